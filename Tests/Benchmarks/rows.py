@@ -17,6 +17,7 @@ class Row:
 NONE = "-"
 FASTAPI = "FastAPI + Redis, 2 processes"
 FASTSTREAM = "FastStream, 2 workers"
+PGBENCH = "pgbench, 32 clients"
 C = "C, librabbitmq"
 C_BATCH = "C, SCHED_BATCH like ours"
 
@@ -51,6 +52,8 @@ ROWS = [
     Row("hour.p50", "300 orders/s for an hour, until both effects", "ms", NONE, None, more_is_better=False),
     Row("hour.p99", "300 orders/s for an hour, until both effects", "ms", NONE, None, more_is_better=False),
     Row("sqlite", "drain, stock down and event id in SQLite", "/s", "pika, one transaction per event", 5),
+    Row("postgresql.http", "POST /orders on PostgreSQL, 32 connections", "/s", PGBENCH, 1),
+    Row("postgresql.drain", "drain the inventory queue on PostgreSQL", "/s", PGBENCH, 1),
     Row("memory.order-service", "resident, idle", "MB", NONE, 40, more_is_better=False),
     Row("memory.order-service.peak", "resident, maximum", "MB", NONE, 100, more_is_better=False),
     Row("memory.inventory", "resident, idle", "MB", NONE, 30, more_is_better=False),

@@ -28,7 +28,7 @@ round_backlog() {
   begin_worker inventory
   end inventory
   run "$work/filled" "$work/yardstick" fill --queues inventory --messages 1000000
-  begin_worker inventory "$work/backlog.db"
+  begin_worker inventory "sqlite:$work/backlog.db"
   run "$work/drained" python3 Tests/Benchmarks/handled.py "$work/backlog.db" 50000
   note_kB memory.inventory.full "$(of_process "${begun[inventory]}" VmHWM)"
   end inventory

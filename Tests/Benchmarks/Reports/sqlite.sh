@@ -13,7 +13,7 @@ round_sqlite() {
   end_workers
   run "$work/filled" "$work/yardstick" fill --queues inventory --messages "$ours_take"
   database=$work/inventory-$round.db
-  begin_worker inventory "$database"
+  begin_worker inventory "sqlite:$database"
   run "$work/ours" python3 Tests/Benchmarks/handled.py "$database" "$ours_take"
   end inventory
   note sqlite ours rate "$work/ours"

@@ -42,13 +42,13 @@ print(next(p["pid"] for p in json.load(open(sys.argv[1]))["processes"] if p["nam
     set_vm_memory_high_watermark absolute 6GB
 }
 
-# begin_worker SERVICE [DATABASE]: not started by `orderctl up`, because it must not run while other systems are
+# begin_worker SERVICE [DATABASE_URL]: not started by `orderctl up`, because it must not run while other systems are
 # measured.
 begin_worker() {
-  local service=$1 database=${2:-$work/$1.db} port
+  local service=$1 database=${2:-sqlite:$work/$1.db} port
   [ -z "${begun[$service]:-}" ] || return 0
   port=$(free_port)
-  begin "$service" "$work/$service.log" env ADMIN_PORT="$port" DATABASE_URL="sqlite:$database" \
+  begin "$service" "$work/$service.log" env ADMIN_PORT="$port" DATABASE_URL="$database" \
     "$programs/$service-worker"
   await 30 "$service" answers "http://127.0.0.1:$port/health/ready"
 }
