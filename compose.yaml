@@ -18,6 +18,12 @@ x-program: &program
   init: true
   # Workers finish in-flight events for up to 25 s, then close their connections.
   stop_grace_period: 35s
+  # Each order adds lines to the log, which Docker does not limit by default.
+  logging:
+    driver: json-file
+    options:
+      max-size: 50m
+      max-file: "3"
   read_only: true
   tmpfs:
     - /tmp
@@ -195,9 +201,16 @@ services:
     volumes:
       - order-service-login:/run/login:ro
 
-  # Distributes the requests over all order services.
+  # Distributes the requests over all order services. For HTTPS, set PROXY_CERTIFICATE to the path of a PEM file with a
+  # certificate and its key. Set HTTP_KEYS before you publish the port to other machines.
   proxy:
     image: caddy:2
+    command:
+      - sh
+      - -c
+      - |
+        [ -c /run/proxy.pem ] || export TLS_DIRECTIVE='tls /run/proxy.pem /run/proxy.pem'
+        exec caddy run --config /etc/caddy/Caddyfile --adapter caddyfile
     restart: unless-stopped
     depends_on:
       - order-service
@@ -205,6 +218,7 @@ services:
       - "127.0.0.1:${HTTP_PORT:-8001}:8001"
     volumes:
       - ./Config/container/Caddyfile:/etc/caddy/Caddyfile:ro
+      - ${PROXY_CERTIFICATE:-/dev/null}:/run/proxy.pem:ro
 
   notification-worker:
     <<: *program
@@ -259,6 +273,7 @@ services:
     environment:
       <<: *operator-environment
       HTTP_PORT: ${HTTP_PORT:-8001}
+      PROXY_CERTIFICATE: ${PROXY_CERTIFICATE:-}
       MANAGEMENT_PORT: ${MANAGEMENT_PORT:-15672}
     healthcheck:
       test: ["CMD", "test", "-e", "/tmp/ready"]
