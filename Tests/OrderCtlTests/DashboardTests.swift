@@ -52,9 +52,9 @@ struct DashboardValueTests {
         #expect(ReplayEngine.step(containing: 11, of: 100).messages == 11..<100)
     }
 
-    @Test("addresses in a message are hidden")
-    func masked() {
-        let body = #"{"email":"ana@example.com","phone":"+49 170 1234567"}"#
-        #expect(MessageView.masked(body) == #"{"email":"…@…","phone":"+…"}"#)
+    @Test("addresses in a message are hidden", arguments: ["+49 170 1234567", "0151 1234567", "+1.555.123.4567"])
+    func masked(phone: String) {
+        let body = #"{"user_id":1234567,"email":"ana@example.com","phone": "\#(phone)"}"#
+        #expect(MessageView.masked(body) == #"{"user_id":1234567,"email":"…@…","phone": "…"}"#)
     }
 }

@@ -385,7 +385,9 @@ struct MessageView {
 
     /// Hides email addresses and telephone numbers.
     static func masked(_ text: String) -> String {
-        text.replacing(/[^\s"@]{1,64}@[^\s"@]{1,255}/, with: "…@…").replacing(/\+[0-9][0-9 ()\-]{5,20}/, with: "+…")
+        text.replacing(/[^\s"@]{1,64}@[^\s"@]{1,255}/, with: "…@…")
+            .replacing(/("phone"\s*:\s*")[^"]*/) { "\($0.1)…" }
+            .replacing(/\+[0-9][0-9 ().\-]{5,20}/, with: "+…")
     }
 }
 
