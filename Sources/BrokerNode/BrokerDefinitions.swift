@@ -185,7 +185,7 @@ package struct BrokerLogins: Equatable, Sendable {
         }
     }
 
-    static func secret() -> String {
+    package static func secret() -> String {
         let characters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789"
         // The system's generator is suitable for secrets.
         return String((0..<32).compactMap { _ in characters.randomElement() })

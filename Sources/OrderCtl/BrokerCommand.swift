@@ -64,7 +64,7 @@ struct BrokerCommand: AsyncParsableCommand {
                 import. Existing secrets in <into>/operator/logins.json are kept.
 
                 With --database, the users also get a login and a schema in a PostgreSQL database: \
-                <into>/<user>/database, the value of DATABASE_URL, and <into>/postgresql/logins.sql for the server to run.
+                <into>/<user>/database, the value of DATABASE_URL, and <into>/postgresql/logins.sql, a script for psql.
                 """
         )
 
@@ -111,30 +111,39 @@ struct LoginFolder {
             try put(logins.operatorKeyEntry, "keys", in: path.appending(user))
         }
         try put(logins.operatorKey, "key", in: own)
-        if let database {
-            // Runs at each start, so that services that were added later get a login, too.
-            var statements = "SET client_min_messages = warning;\n"
-            for user in users {
-                guard let password = logins.password(of: user) else { continue }
-                try put("postgres://\(user):\(password)@\(database)\n", "database", in: path.appending(user))
-                let schema = user == BrokerLogins.operatorName ? "dashboard" : user
-                // Only its owner can use a schema.
-                statements += """
-                    DO $$ BEGIN CREATE ROLE "\(user)"; EXCEPTION WHEN duplicate_object THEN NULL; END $$;
-                    ALTER ROLE "\(user)" LOGIN PASSWORD '\(password)';
-                    CREATE SCHEMA IF NOT EXISTS "\(schema)" AUTHORIZATION "\(user)";
-
-                    """
-            }
-            try put(statements, "logins.sql", in: path.appending("postgresql"))
-            try put(logins.password(of: BrokerLogins.operatorName) ?? "", "password", in: path.appending("postgresql"))
-        }
+        if let database { try writeDatabaseLogins(logins, of: users, at: database) }
         try put(
             String(decoding: definitions.rendered(with: logins), as: UTF8.self),
             "definitions.json",
             in: path.appending("broker")
         )
         return users
+    }
+
+    private func writeDatabaseLogins(_ logins: BrokerLogins, of users: [String], at database: String) throws {
+        // Runs at each start, so that services that were added later get a login, too.
+        var script = "SET client_min_messages = warning;\n"
+        for user in users {
+            guard let password = logins.password(of: user) else { continue }
+            try put("postgres://\(user):\(password)@\(database)\n", "database", in: path.appending(user))
+            let schema = user == BrokerLogins.operatorName ? "dashboard" : user
+            // Only its owner can use a schema. `orderctl database copy` may have created it with another login.
+            script += """
+                DO $$ BEGIN CREATE ROLE "\(user)"; EXCEPTION WHEN duplicate_object THEN NULL; END $$;
+                ALTER ROLE "\(user)" LOGIN PASSWORD '\(password)';
+                CREATE SCHEMA IF NOT EXISTS "\(schema)";
+                ALTER SCHEMA "\(schema)" OWNER TO "\(user)";
+                SELECT format('ALTER TABLE %I.%I OWNER TO "\(user)"', schemaname, tablename) FROM pg_tables
+                    WHERE schemaname = '\(schema)' AND tableowner <> '\(user)' \\gexec
+
+                """
+        }
+        let server = path.appending("postgresql")
+        try put(script, "logins.sql", in: server)
+        // The superuser's password. The server reads it only when it creates the database.
+        if !FileManager.default.fileExists(atPath: server.appending("password").string) {
+            try put(BrokerLogins.secret(), "password", in: server)
+        }
     }
 
     private func put(_ text: String, _ name: String, in folder: FilePath) throws {

@@ -33,11 +33,7 @@ struct DatabaseCommand: AsyncParsableCommand {
             guard let name, name.wholeMatch(of: /[a-z][a-z0-9-]{0,62}/) != nil else {
                 throw CommandError.usage("--service must be the name of a service, such as inventory")
             }
-            let copy = try await DatabaseCopy(from: Database.open(source, migrations: []), to: target)
-            guard try await copy.isUnfinished() else {
-                Console.line("\(target) already contains a complete copy.")
-                return
-            }
+            let copy = try await DatabaseCopy(from: Database.open(source, migrations: []), to: target, schema: name)
             var table = Table("TABLE", "ROWS", "CHECKSUM")
             for (name, rows, checksum) in try await copy.run() { table.add(name, "\(rows)", checksum) }
             Console.line("\(table.text)\nAll rows match. Start \(name) with DATABASE_URL=<the URL of --to>.")
@@ -57,6 +53,7 @@ struct DatabaseCommand: AsyncParsableCommand {
 /// number of rows in the copy is the position at which an interrupted copy continues.
 private struct DatabaseCopy {
     private static let batchSize = 5_000
+    private static let duplicateTable = "SQLSTATE 42P07"
 
     private struct CopiedTable {
         var name: String
@@ -67,8 +64,9 @@ private struct DatabaseCopy {
     private let source: Database
     private let target: Database
     private let tables: [CopiedTable]
+    private let remedy: String
 
-    init(from source: Database, to location: DatabaseLocation) async throws {
+    init(from source: Database, to location: DatabaseLocation, schema: String) async throws {
         self.source = source
         let (statements, tables) = try await source.read { transaction in
             let objects = try transaction.query(
@@ -92,30 +90,35 @@ private struct DatabaseCopy {
             return (try objects.map { try $0.text("sql") }.joined(separator: ";\n"), tables)
         }
         self.tables = tables
-        target = try Database.open(location, migrations: [Migration("database-copy", sql: statements)])
+        remedy = "To start again, delete the service's data in PostgreSQL: DROP SCHEMA \"\(schema)\" CASCADE"
+        do throws(DatabaseError) {
+            target = try Database.open(location, migrations: [Migration("database-copy", sql: statements)])
+        } catch {
+            guard error.detail.contains(Self.duplicateTable) else { throw error }
+            throw CommandError.negativeResult("The service already has tables in \(location). \(remedy)")
+        }
     }
 
-    /// The names of the migrations are copied last. Until then, the service cannot start with the copy.
-    func isUnfinished() async throws -> Bool {
-        try await target.read { try $0.query("SELECT name FROM schema_migrations").count == 1 }
-    }
-
+    /// Copies the missing rows and compares all rows. A finished copy is only compared, because it may be in use.
+    ///
     /// - Returns: The rows and the checksum of each table.
     func run() async throws -> [(name: String, rows: Int, checksum: String)] {
+        // The names of the migrations are copied last. Until then, the service cannot start with the copy.
+        let isFinished = try await target.read { try $0.query("SELECT name FROM schema_migrations").count > 1 }
         var result: [(String, Int, String)] = []
         for table in tables {
-            let rows = try await copy(table)
+            let rows = try await isFinished ? count(table, in: target) : copy(table)
             let expected = try await sourceChecksum(of: table)
             guard try await targetChecksum(of: table) == expected else {
                 throw CommandError.negativeResult(
-                    "The rows of \(table.name) differ. Was the service running during the copy?"
+                    "The rows of \(table.name) differ: one of the databases has changed since the copy began. \(remedy)"
                 )
             }
             result.append((table.name, rows, String(expected, radix: 16)))
         }
         let migrations = try await source.read { try $0.query("SELECT name FROM schema_migrations").map(\.values) }
         try await target.write { transaction in
-            for migration in migrations {
+            for migration in migrations where !isFinished {
                 try transaction.execute("INSERT INTO schema_migrations (name) VALUES ($1)", migration)
             }
         }
@@ -134,6 +137,8 @@ private struct DatabaseCopy {
         var last = done > 0 ? try await key(of: table, number: done) : nil
         while done < total {
             let rows = try await rows(of: table, after: last)
+            // A running service may have deleted rows since they were counted.
+            if rows.isEmpty { break }
             try await target.write { transaction in
                 for row in rows { try transaction.enqueue(insert, Array(row.prefix(table.columns.count))) }
             }

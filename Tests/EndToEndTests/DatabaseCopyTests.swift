@@ -38,6 +38,29 @@ struct DatabaseCopyTests {
         }
     }
 
+    @Test("a copy fails if the file has changed since an earlier copy, or if the service has created its tables")
+    func usedTarget() async throws {
+        let directory = try TemporaryDirectory("copy")
+        let url = try #require(try await TestDatabase.createDatabase(named: directory.path.lastComponent?.string ?? ""))
+        let file = "sqlite:\(directory.text(of: "order-service.db"))"
+        func copy(to service: String) async throws -> FinishedProgram {
+            try await ProgramUnderTest.run(
+                "orderctl",
+                ["database", "copy", "--from", file, "--to", url, "--service", service]
+            )
+        }
+        try await withService(file) { _ in }
+        for _ in 0..<2 { #expect(try await copy(to: "trial").exit == .code(0)) }
+
+        try await fill(file)
+        try await withService(url) { _ in }
+        for service in ["trial", "order-service"] {
+            let refused = try await copy(to: service)
+            #expect(refused.exit == .code(1) && refused.error.contains("DROP SCHEMA"), "\(refused.error)")
+            #expect(try await Self.count(.postgres(url: url, schema: service)) == 0)
+        }
+    }
+
     private static func count(_ location: DatabaseLocation) async throws -> Int {
         let database = try Database.open(location, migrations: [])
         defer { database.close() }

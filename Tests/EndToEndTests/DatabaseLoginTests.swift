@@ -1,5 +1,6 @@
 import BrokerNode
 import Curl
+import FoundationEssentials
 import SystemPackage
 import TestSupport
 import Testing
@@ -12,15 +13,7 @@ struct DatabaseLoginTests {
         // Roles belong to the whole server, and their names contain that of the database.
         for name in ["database-login", "Second.Database"] {
             let url = try #require(try await TestDatabase.createDatabase(named: name))
-            // The administrator created this table, as `orderctl database copy` does.
-            _ = try await query(
-                """
-                CREATE SCHEMA inventory; CREATE TABLE inventory.schema_migrations (
-                    name TEXT PRIMARY KEY, applied_at TIMESTAMPTZ NOT NULL DEFAULT now()
-                )
-                """,
-                at: url
-            )
+            try await createTableAsAdministrator(at: url)
             for start in 1...2 {
                 try await OrderSystem.run(environment: ["DATABASE_URL": url], in: directory) { system in
                     try await checkLogins(of: system, url, database: name, orders: start)
@@ -65,17 +58,23 @@ struct DatabaseLoginTests {
         let folder = try TemporaryDirectory("database-logins")
         let url = try #require(try await TestDatabase.createDatabase(named: folder.path.lastComponent?.string ?? ""))
         let address = try #require(url.split(separator: "@").last)
-        let created = try await ProgramUnderTest.run(
-            "orderctl",
-            ["broker", "logins", "--into", folder.text, "--database", String(address)]
-        )
-        #expect(created.exit == .code(0), "\(created.error)")
+        try await createTableAsAdministrator(at: url)
+        var passwords: Set<String> = []
         let sql = folder.text(of: "postgresql/logins.sql")
         // At each start.
         for _ in 0..<2 {
+            let created = try await ProgramUnderTest.run(
+                "orderctl",
+                ["broker", "logins", "--into", folder.text, "--database", String(address)]
+            )
+            #expect(created.exit == .code(0), "\(created.error)")
+            passwords.insert(try String(contentsOfFile: folder.text(of: "postgresql/password"), encoding: .utf8))
             let prepared = try await ProgramUnderTest.run("/usr/bin/psql", ["-v", "ON_ERROR_STOP=1", "-f", sql, url])
             #expect(prepared.exit == .code(0), "\(prepared.error)")
         }
+        // The superuser's password does not change, and the operator's containers cannot read it.
+        let secrets = try String(contentsOfFile: folder.text(of: "operator/logins.json"), encoding: .utf8)
+        #expect(passwords.count == 1 && !passwords.contains { secrets.contains($0) })
 
         let entry = PackageLayout.configuration.appending("container").appending("entry").string
         let environment = [
@@ -91,6 +90,18 @@ struct DatabaseLoginTests {
         }
         #expect(try await read(as: "inventory").output.contains("Laptop"))
         #expect(try await read(as: "analytics").error.contains("permission denied for schema inventory"))
+    }
+
+    /// Like `orderctl database copy` with the administrator's login.
+    private func createTableAsAdministrator(at url: String) async throws {
+        _ = try await query(
+            """
+            CREATE SCHEMA inventory; CREATE TABLE inventory.schema_migrations (
+                name TEXT PRIMARY KEY, applied_at TIMESTAMPTZ NOT NULL DEFAULT now()
+            )
+            """,
+            at: url
+        )
     }
 
     private func query(_ sql: String, at url: String) async throws -> String {

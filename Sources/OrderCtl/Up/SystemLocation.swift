@@ -120,6 +120,8 @@ struct SystemLocation: Sendable {
             return text
         }
         broker = BrokerSettings(reading: &reader, connectionName: "orderctl")
+        // A command waits 10 s for a connection, which must be enough to try another node.
+        if broker.endpoints.count > 1 { broker.connectTimeout = .seconds(3) }
         management = reader.value(
             "management.url",
             default: Self.managementURL(of: broker.endpoints[0]),

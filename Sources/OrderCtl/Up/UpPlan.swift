@@ -160,6 +160,9 @@ struct UpPlan: Sendable {
                 guard let own = try await Self.createLogin(of: program.service, password, at: url) else { return }
                 logins[program.service] = own
             } catch let error as DatabaseError {
+                guard !error.isOutage else {
+                    throw CommandError.unavailable("Cannot create the database logins; check DATABASE_URL. (\(error))")
+                }
                 // For example, the server may permit only peer authentication.
                 return notes.append("All services use the database login in DATABASE_URL, not their own: \(error)")
             }
