@@ -86,6 +86,7 @@ public struct OrderCreated: EventPayload, Hashable {
         return String(decoding: writer.bytes, as: UTF8.self)
     }
 
+    /// These members are also logged, so personal data belongs in `json()`.
     private func writeDetails(to writer: inout JSONWriter) {
         writer.member("user_id", userID)
         writer.member("product_id", productID)

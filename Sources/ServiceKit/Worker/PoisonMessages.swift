@@ -19,7 +19,7 @@ package final class PoisonMessages: Sendable {
     static let returnLimit = 10
     /// Crashes before a message is dead-lettered, even if the retry schedule is shorter: an operator may have killed
     /// the worker.
-    static let crashLimit = 3
+    static let minimumCrashes = 3
     private static let exclusiveTimeout = Duration.seconds(30)
 
     package static let migration = Migration(
@@ -145,10 +145,12 @@ package final class PoisonMessages: Sendable {
     func begin(_ eventID: String, while isCurrent: () -> Bool) async -> Bool? {
         await retrying(while: isCurrent) { [database] in
             try await database.write { transaction in
-                try transaction.execute(
+                let inserted = try transaction.execute(
                     "INSERT INTO possible_poison_messages (event_id) VALUES ($1) ON CONFLICT DO NOTHING",
                     [.text(eventID)]
-                ) == 0
+                )
+                // If the id is still stored, the previous attempt never reached `end`.
+                return inserted == 0
             }
         }
     }

@@ -31,14 +31,14 @@ package struct RetrySchedule: Hashable, Sendable {
 
     /// The delay after the given number of failed attempts, or nil if no retry is left.
     ///
-    /// A requested delay, such as that of a `Retry-After` header, selects the retry queue that fits it best.
+    /// A requested delay, such as that of a `Retry-After` header, is rounded up to that of a retry queue.
     func delay(afterAttempts attempts: Int, requested: Duration? = nil) -> Duration? {
         guard attempts >= 1, attempts <= delays.count else { return nil }
-        return requested.flatMap { closestDelay(to: $0) } ?? delays[attempts - 1]
+        return requested.flatMap { delay(roundingUp: $0) } ?? delays[attempts - 1]
     }
 
     /// The shortest delay that is at least as long as requested, otherwise the longest; nil if there is no retry queue.
-    func closestDelay(to requested: Duration) -> Duration? {
+    func delay(roundingUp requested: Duration) -> Duration? {
         let sorted = delays.sorted()
         return sorted.first { $0 >= requested } ?? sorted.last
     }

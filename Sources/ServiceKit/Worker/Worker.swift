@@ -161,34 +161,10 @@ package final class Worker: Service {
             metrics.count(.filtered)
             return report(event, .skipped)
         }
-        guard PoisonMessages.isSuspect(delivery) else {
-            await poisonMessages.runConcurrently {
-                await settle(delivery, event, after: runHandler(delivery, event))
-            }
-            return
+        if PoisonMessages.isSuspect(delivery) { return await processPossiblePoisonMessage(delivery, event) }
+        await poisonMessages.runConcurrently {
+            await settle(delivery, event, after: runHandler(delivery, event))
         }
-        if PoisonMessages.returns(of: delivery) >= PoisonMessages.returnLimit {
-            let hasCrashed = await poisonMessages.runFirst {
-                let hasCrashed = await poisonMessages.hasCrashed(event.id) { !consumer.isStale(delivery.tag) }
-                if hasCrashed == false {
-                    await republish(delivery, event)
-                    await waitUntilSettled()
-                }
-                return hasCrashed
-            }
-            // Otherwise, a copy has replaced the message, or the broker delivers it again on a new connection.
-            guard hasCrashed == true else { return }
-        }
-        await poisonMessages.runExclusively {
-            await handleExclusively(delivery, event)
-            await waitUntilSettled()
-        }
-    }
-
-    /// The consumer sends an ack within 5 ms. If the next event crashed the worker before that, both a message and its
-    /// copy would remain.
-    private func waitUntilSettled() async {
-        try? await Task.sleep(for: .milliseconds(20))
     }
 
     private enum HandlerRun {
@@ -300,7 +276,7 @@ package final class Worker: Service {
         _ reason: String,
         after requested: Duration
     ) async {
-        let delay = settings.retry.closestDelay(to: requested)
+        let delay = settings.retry.delay(roundingUp: requested)
         let key = delay.map { ServiceTopology.retryKey($0) } ?? ServiceTopology.retryKey
         let copy = delivery.copy(exchange: service.failures, routingKey: key)
         guard await replace(delivery, event, with: copy) else { return }
@@ -380,6 +356,32 @@ package final class Worker: Service {
 
     // MARK: - Possible poison messages
 
+    private func processPossiblePoisonMessage(_ delivery: Delivery, _ event: EventEnvelope) async {
+        // If other messages caused the returns, a copy resets the count before it reaches the broker's limit.
+        if PoisonMessages.returns(of: delivery) >= PoisonMessages.returnLimit {
+            let hasCrashed = await poisonMessages.runFirst {
+                let hasCrashed = await poisonMessages.hasCrashed(event.id) { !consumer.isStale(delivery.tag) }
+                if hasCrashed == false {
+                    await republish(delivery, event)
+                    await waitUntilSettled()
+                }
+                return hasCrashed
+            }
+            // Otherwise, a copy has replaced the message, or the broker delivers it again on a new connection.
+            guard hasCrashed == true else { return }
+        }
+        await poisonMessages.runExclusively {
+            await handleExclusively(delivery, event)
+            await waitUntilSettled()
+        }
+    }
+
+    /// The consumer sends an ack within 5 ms. If the next event crashed the worker before that, both a message and its
+    /// copy would remain.
+    private func waitUntilSettled() async {
+        try? await Task.sleep(for: .milliseconds(20))
+    }
+
     /// Handles a message that may have crashed its workers, while no other handler runs.
     private func handleExclusively(_ delivery: Delivery, _ event: EventEnvelope) async {
         guard let hasCrashed = await poisonMessages.begin(event.id, while: { !consumer.isStale(delivery.tag) }) else {
@@ -419,7 +421,7 @@ package final class Worker: Service {
         let crashes = RetryHeaders.crashes(in: delivery.properties.headers) + 1
         let error = "the worker crashed \(crashes == 1 ? "once" : "\(crashes) times") while handling only this event"
         let delay = settings.retry.delay(afterAttempts: attempts)
-        if delay == nil, crashes >= PoisonMessages.crashLimit {
+        if delay == nil, crashes >= PoisonMessages.minimumCrashes {
             metrics.count(.crashLimitReached)
             return await deadLetter(delivery, event, .deliveryLimit, error)
         }

@@ -4,11 +4,11 @@ import TestSupport
 import Testing
 
 @Suite("Invalid messages among valid ones", .serialized, .brokerInstalled)
-struct PoisonTests {
+struct InvalidMessageTests {
     @Test(
         "invalid messages are dead letters with a reason, valid orders are done, and a replay works after a fix"
     )
-    func poisonAndUnknownProduct() async throws {
+    func invalidAndUnknownProduct() async throws {
         try await OrderSystem.run { system in
             let before = try await system.stock(of: 2)
             for number in 0..<100 {
