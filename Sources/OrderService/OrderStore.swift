@@ -132,6 +132,7 @@ struct OrderStore: Sendable {
             StoredEvent(
                 id: order.eventID,
                 type: OrderCreated.eventType,
+                version: OrderCreated.eventVersion,
                 source: OrderEvents.source,
                 subject: id,
                 at: now,

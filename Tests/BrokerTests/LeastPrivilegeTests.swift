@@ -147,6 +147,7 @@ struct LeastPrivilegeTests {
                 let rejected = StoredEvent(
                     id: "rejected-1",
                     type: "inventory.rejected",
+                    version: 1,
                     source: "/inventory-worker",
                     subject: "order-1",
                     at: .now,

@@ -37,6 +37,7 @@ struct OutboxTests {
         StoredEvent(
             id: id,
             type: Probe.eventType,
+            version: 1,
             source: "/test",
             subject: id,
             at: time,
@@ -44,19 +45,20 @@ struct OutboxTests {
         )
     }
 
-    private func instance(limit: Int = .max) throws -> Instance {
+    private func instance(limit: Int = .max, broker: BrokerSettings? = nil) async throws -> Instance {
         let database = try Database.open(
             TestDatabase.location(directory.text(of: "orders.db")),
             migrations: [Outbox.migration]
         )
         let outbox = Outbox(
             database,
-            broker: try .suite(),
+            broker: try broker ?? .suite(),
             topology: .sharedExchanges,
             limit: limit,
             keepsHistory: true,
             logger: quiet
         )
+        try await outbox.refresh()
         return Instance(database: database, outbox: outbox)
     }
 
@@ -79,7 +81,7 @@ struct OutboxTests {
 
     @Test("events are published once and in order, including those stored before a queue existed")
     func order() async throws {
-        let instance = try instance()
+        let instance = try await instance()
         try await running(admin, instance.outbox) {
             try await admin.apply(.sharedExchanges, within: .seconds(20))
             try await admin.deleteQueue("outbox.copy", within: .seconds(20))
@@ -100,7 +102,7 @@ struct OutboxTests {
 
     @Test("two instances publish their own events, and the events of an instance that crashed are taken over")
     func takeover() async throws {
-        let (first, second, crashed) = (try instance(), try instance(), try instance())
+        let (first, second, crashed) = (try await instance(), try await instance(), try await instance())
         try await running(admin, first.outbox, second.outbox) {
             try await admin.apply(.sharedExchanges + Self.copy, within: .seconds(20))
             // It never runs, as if it had crashed after the commit.
@@ -115,32 +117,38 @@ struct OutboxTests {
         }
     }
 
-    @Test("events are taken over although their instance's clock was a day ahead")
-    func clockSetBack() async throws {
-        let (instance, crashed) = (try instance(), try instance())
+    @Test("events are taken over although their instance's clock was ahead", arguments: [5, 24 * 60])
+    func clockAhead(minutes: Int64) async throws {
+        let (instance, crashed) = (try await instance(), try await instance())
         try await running(admin, instance.outbox) {
             try await admin.apply(.sharedExchanges + Self.copy, within: .seconds(20))
-            let tomorrow = Timestamp(milliseconds: Timestamp.now.milliseconds + 86_400_000)
-            try await crashed.append(ids(0..<5), at: tomorrow)
+            let future = Timestamp(milliseconds: Timestamp.now.milliseconds + minutes * 60_000)
+            try await crashed.append(ids(0..<5), at: future)
             _ = try await instance.database.write { transaction in
-                try transaction.execute(
-                    "INSERT INTO instances (id, seen_ms) SELECT DISTINCT owner, at_ms FROM outbox WHERE true ON CONFLICT DO NOTHING"
-                )
+                try transaction.execute("UPDATE instances SET seen_ms = $1", [.integer(future.milliseconds)])
             }
+            #expect(try await published(5) == ids(0..<5))
+        }
+    }
+
+    @Test("events are taken over from an instance that reaches the database but not the broker")
+    func disconnectedInstance() async throws {
+        let unreachable = BrokerSettings(endpoints: try Endpoint.parseList("amqp://127.0.0.1:1"), connectionName: "")
+        let (connected, disconnected) = (try await instance(), try await instance(broker: unreachable))
+        try await running(admin, connected.outbox, disconnected.outbox) {
+            try await admin.apply(.sharedExchanges + Self.copy, within: .seconds(20))
+            try await disconnected.append(ids(0..<5))
             #expect(try await published(5) == ids(0..<5))
         }
     }
 
     @Test("an event is published although the outcome of its commit was unknown")
     func unknownCommit() async throws {
-        let instance = try instance()
+        let instance = try await instance()
         try await running(admin, instance.outbox) {
             try await admin.apply(.sharedExchanges + Self.copy, within: .seconds(20))
             try await instance.append(ids(0..<1))
             _ = try await published(1)
-            try await eventually("the instance is registered") {
-                try await instance.database.read { try $0.queryOne("SELECT id FROM instances") } != nil
-            }
             // The same rows as those of `append`, but the outbox is not notified.
             try await instance.database.write { transaction in
                 try Outbox.store(Self.event("unknown", at: .now), in: transaction)
@@ -154,7 +162,7 @@ struct OutboxTests {
 
     @Test("an outbox publishes its remaining events before it stops")
     func stop() async throws {
-        let instance = try instance()
+        let instance = try await instance()
         try await running(admin) {
             try await admin.apply(.sharedExchanges + Self.copy, within: .seconds(20))
             let group = ServiceGroup(services: [instance.outbox], logger: quiet)
@@ -169,7 +177,7 @@ struct OutboxTests {
 
     @Test("the limit counts stored events and reservations")
     func limit() async throws {
-        let instance = try instance(limit: 3)
+        let instance = try await instance(limit: 3)
         // Without a broker connection, because the outbox does not run.
         try await instance.append(ids(0..<2))
         try await instance.outbox.refresh()

@@ -41,7 +41,7 @@ struct SharedDatabaseTests {
             }
             try await group.waitForAll()
         }
-        _ = try await second.line(containing: "Taking over the events of a stopped instance")
+        _ = try await second.line(containing: "Taking over the events")
         try await eventually("the outbox is empty") {
             try await system.number("SELECT COUNT(*) AS x FROM outbox", of: "order-service") == 0
         }

@@ -204,6 +204,21 @@ struct DatabaseTests {
         #expect(Database.url(url, login: "me", password: "new") == expected)
     }
 
+    @Test(
+        "no part of a password is reported, whichever characters it contains",
+        arguments: ["?", "/", "@", "%", "#", ":", "&", "=", "/?", "@[", "%00"],
+        ["postgres://user:PASSWORD@127.0.0.1:1/name", "postgres://127.0.0.1:1/name?password=PASSWORD"]
+    )
+    func unusualPassword(characters: String, url: String) {
+        let url = url.replacing("PASSWORD", with: "hunter\(characters)hunter")
+        let error = #expect(throws: DatabaseError.self) {
+            let location = try DatabaseLocation.parse(url, schema: "shop")
+            #expect("\(location)" == "postgres://127.0.0.1:1/name schema shop")
+            _ = try Database.open(location, migrations: [])
+        }
+        #expect(error?.detail.contains("hunter") == false)
+    }
+
     @Test("a PostgreSQL server that cannot be reached is reported without the password")
     func unreachable() throws {
         let location = try DatabaseLocation.parse("postgres://user:hunter2@127.0.0.1:1/name", schema: "shop")

@@ -147,6 +147,7 @@ extension StoredEvent {
     static let sample = StoredEvent(
         id: "018f0000-0000-7000-8000-000000000001",
         type: "order.created",
+        version: 1,
         source: "/order-service",
         subject: "order-1",
         at: Timestamp(milliseconds: 1_767_323_045_678),

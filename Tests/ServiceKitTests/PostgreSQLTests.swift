@@ -1,8 +1,9 @@
+import Dispatch
 import ServiceKit
 import TestSupport
 import Testing
 
-@Suite("A PostgreSQL server that closes connections", .enabled(if: TestDatabase.isPostgreSQL))
+@Suite("Failures of a PostgreSQL server", .enabled(if: TestDatabase.isPostgreSQL))
 struct PostgreSQLTests {
     @Test("a write and a read succeed after the server has closed all connections")
     func reconnecting() async throws {
@@ -22,6 +23,51 @@ struct PostgreSQLTests {
         }
         try await rig.database.add("after")
         #expect(try await rig.database.names() == ["after", "before"])
+    }
+
+    @Test("a write is retried after a conflict", arguments: ["deadlock_detected", "serialization_failure"])
+    func conflict(condition: String) async throws {
+        // A rollback does not reset a sequence, so only the first attempt fails.
+        let failOnce = Migration(
+            "fail-once-1",
+            sql: """
+                CREATE SEQUENCE attempts;
+                CREATE FUNCTION fail_once() RETURNS trigger LANGUAGE plpgsql AS
+                    $$ BEGIN IF nextval('attempts') = 1 THEN RAISE \(condition); END IF; RETURN NULL; END $$;
+                CREATE TRIGGER fail_once AFTER INSERT ON items FOR EACH ROW EXECUTE FUNCTION fail_once();
+                """
+        )
+        let database = try DatabaseRig().reopened([failOnce])
+        try await database.add("retried")
+        #expect(try await database.names() == ["retried"])
+    }
+
+    @Test("if the server does not respond, waiting reads fail together instead of connecting one after the other")
+    func silentServer() async throws {
+        guard case .postgres(let url, let schema) = try DatabaseRig().database.location else { return }
+        let port = try #require(url.firstMatch(of: /:([0-9]+)\//).flatMap { UInt16($0.1) })
+        try await FaultProxy.with(upstream: port) { proxy in
+            let url = url.replacing(":\(port)/", with: ":\(proxy.port)/") + "?connect_timeout=2"
+            let location = DatabaseLocation.postgres(url: url, schema: schema)
+            // `open` blocks its thread, and the proxy needs the cooperative pool.
+            let database = try await withCheckedThrowingContinuation { continuation in
+                DispatchQueue(label: "open")
+                    .async { continuation.resume(with: Result { try Database.open(location, migrations: []) }) }
+            }
+            await proxy.apply(.discard)
+            await withTaskGroup(of: Void.self) { group in
+                for _ in 0..<100 {
+                    group.addTask {
+                        let error = await #expect(throws: DatabaseError.self) {
+                            try await database.read(timeout: .seconds(20)) { _ in }
+                        }
+                        #expect(error?.operation == .open)
+                    }
+                }
+            }
+            await proxy.heal()
+            try await eventually("a read succeeds") { try await database.names().isEmpty }
+        }
     }
 
     @Test("a server that became a standby is not used")

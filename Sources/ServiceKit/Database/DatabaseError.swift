@@ -6,6 +6,8 @@ public struct DatabaseError: Error, Hashable, Sendable {
     public enum Kind: Hashable, Sendable {
         /// Another process holds the lock, or too many writes are waiting.
         case busy
+        /// PostgreSQL reported a deadlock or a serialization failure.
+        case conflict
         /// The disk is full, or the file has reached its size limit.
         case full
         /// The file or its directory cannot be written.
@@ -46,7 +48,7 @@ public struct DatabaseError: Error, Hashable, Sendable {
     /// released.
     public var isOutage: Bool {
         switch kind {
-        case .busy, .full, .readOnly, .unavailable, .corrupt, .outcomeUnknown: true
+        case .busy, .conflict, .full, .readOnly, .unavailable, .corrupt, .outcomeUnknown: true
         case .constraint, .closed, .unsupported, .misuse: false
         }
     }
@@ -69,6 +71,14 @@ public enum DatabaseLocation: Hashable, Sendable {
     /// - Throws: `unsupported`; the detail does not repeat the text.
     public static func parse(_ text: String, schema: String) throws(DatabaseError) -> DatabaseLocation {
         if text.hasPrefix("postgres://") || text.hasPrefix("postgresql://") {
+            // libpq's own errors would quote parts of the password.
+            guard PostgreSQL.isValid(url: text), !afterLogin(of: text).contains("@") else {
+                throw DatabaseError(
+                    .unsupported,
+                    during: .open,
+                    "invalid PostgreSQL URL; percent-encode special characters in the password, such as %40 for @"
+                )
+            }
             return .postgres(url: text, schema: schema)
         }
         guard text.hasPrefix("sqlite:") else {
@@ -83,6 +93,11 @@ public enum DatabaseLocation: Hashable, Sendable {
             throw DatabaseError(.unsupported, during: .open, "sqlite: needs the path of a file, not :memory: or a URI")
         }
         return .sqlite(path: path)
+    }
+
+    /// The hosts, the database and the parameters. As in libpq, a login ends at the first `@` before any slash.
+    private static func afterLogin(of url: String) -> String {
+        url.replacing(/^[a-z]+:\/\/(?:[^@\/]*@)?/, with: "")
     }
 
     /// An id that is equal in two processes if they use the same database, even in different containers; nil if the
@@ -110,7 +125,7 @@ extension DatabaseLocation: CustomStringConvertible {
         case .sqlite(let path): "sqlite:\(path)"
         case .postgres(let url, let schema):
             // Parameters, which follow the question mark, can include a password.
-            "postgres://\(url.prefix { $0 != "?" }.split(separator: "@").last ?? "") schema \(schema)"
+            "postgres://\(Self.afterLogin(of: url).prefix { $0 != "?" }) schema \(schema)"
         }
     }
 }

@@ -92,7 +92,8 @@ final class GroupCommit: Sendable {
         commitTogether(group, on: session) ?? commitWithSavepoints(group, on: session)
     }
 
-    /// Returns nil, without a reply, if one of several writes failed. All of them were rolled back.
+    /// Returns nil, without a reply, if the group was rolled back and must run again: one of several writes failed, or
+    /// the database reported a deadlock.
     private func commitTogether(
         _ group: ArraySlice<any PendingWork>,
         on session: some WritingSession
@@ -114,7 +115,7 @@ final class GroupCommit: Sendable {
             }
         }
         session.rollback()
-        guard group.count == 1 else { return nil }
+        guard group.count == 1, (failure ?? error as? DatabaseError)?.kind != .conflict else { return nil }
         group[group.startIndex].reply(failure)
         return []
     }

@@ -2,13 +2,15 @@ import CLinux
 import CPostgreSQL
 import Dispatch
 import FoundationEssentials
+import OrderEvents
 import Synchronization
 
 /// PostgreSQL through libpq: one connection that writes, four that read.
 ///
 /// As on SQLite, only one transaction writes to the tables of a service at a time, across all processes: each one
 /// begins with an advisory lock. Therefore nothing can change between a check and the write that depends on it, and
-/// there are no deadlocks. The writes of many callers share one transaction, so the lock costs little.
+/// only another client, such as `psql`, can cause a deadlock. The writes of many callers share one transaction, so the
+/// lock costs little.
 final class PostgreSQL: StorageEngine {
     private static let readerCount = 4
 
@@ -25,6 +27,12 @@ final class PostgreSQL: StorageEngine {
             Result { () throws(DatabaseError) in try connection.migrate(migrations) }
         }
         try result.get()
+    }
+
+    static func isValid(url: String) -> Bool {
+        guard let options = unsafe PQconninfoParse(url, nil) else { return false }
+        unsafe PQconninfoFree(options)
+        return true
     }
 
     var commitCount: Int { commits.count }
@@ -93,6 +101,7 @@ private final class PostgreSQLThread: Sendable {
     private var statements: [StatementKey: String] = [:]
     /// The number of statements that were sent and whose results were not read.
     private var enqueued = 0
+    private var connectFailure: (error: DatabaseError, at: ContinuousClock.Instant)?
     private var responseTimeout = statementTimeout + .seconds(5)
 
     init(url: String, schema: String, lockTimeout: Duration) {
@@ -154,19 +163,27 @@ private final class PostgreSQLThread: Sendable {
     }
 
     private func connect() throws(DatabaseError) {
+        // Callers that waited for a failed attempt share its error. Otherwise, each would add a timeout of its own.
+        if let connectFailure, .now < connectFailure.at + .milliseconds(100) { throw connectFailure.error }
         close()
         unsafe handle = oe_pg_connect(url)
         guard isConnected else {
             let message = unsafe String(cString: PQerrorMessage(handle)).split(separator: "\n").joined(separator: "; ")
             close()
-            throw DatabaseError(.unavailable, during: .open, message)
+            let error = DatabaseError(.unavailable, during: .open, message)
+            connectFailure = (error, .now)
+            throw error
         }
+        // The idle timeout does not apply in the middle of a pipeline. There, only TCP detects a disconnected host.
         try run(
             """
             SET search_path TO "\(schema)";
             SET lock_timeout = \(Int(lockTimeout / .milliseconds(1)));
             SET statement_timeout = \(Int(Self.statementTimeout / .milliseconds(1)));
             SET idle_in_transaction_session_timeout = \(Int(Self.idleTimeout / .milliseconds(1)));
+            SET tcp_user_timeout = \(Int(Self.idleTimeout / .milliseconds(1)));
+            SET tcp_keepalives_idle = 2;
+            SET tcp_keepalives_interval = 1;
             SET client_min_messages = error
             """,
             during: .open
@@ -233,6 +250,11 @@ private final class PostgreSQLThread: Sendable {
 
     func query(_ sql: String, _ arguments: [SQLValue]) throws(DatabaseError) -> [Row] {
         try runPrepared(sql, arguments).rows
+    }
+
+    func currentTime() throws(DatabaseError) -> Timestamp {
+        let rows = try query("SELECT (extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now", [])
+        return Timestamp(milliseconds: try rows.first?.integer("now") ?? 0)
     }
 
     /// Sends a statement in pipeline mode: https://www.postgresql.org/docs/current/libpq-pipeline-mode.html
@@ -467,6 +489,7 @@ extension DatabaseError {
             case "53100": .full
             // Lock timeout, statement timeout.
             case "55P03", "57014": .busy
+            case "40001", "40P01": .conflict
             // For example a standby.
             case "25006": .readOnly
             case "XX001", "XX002": .corrupt

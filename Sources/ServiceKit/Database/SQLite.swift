@@ -1,6 +1,7 @@
 import Dispatch
 import FoundationEssentials
 import GRDB
+import OrderEvents
 import Synchronization
 
 /// SQLite through GRDB: one connection that writes, four that read.
@@ -134,6 +135,7 @@ private struct SQLiteSession: WritingSession {
     func commit() throws(DatabaseError) { try run("COMMIT TRANSACTION", during: .commit) }
     func rollback() { try? connection.rollback() }
     func flush() {}
+    func currentTime() -> Timestamp { .now }
 
     /// GRDB's own methods prepare these statements each time.
     private func run(_ sql: String, during operation: DatabaseError.Operation) throws(DatabaseError) {

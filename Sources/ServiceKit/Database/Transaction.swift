@@ -1,3 +1,5 @@
+internal import OrderEvents
+
 /// Runs SQL statements in one transaction.
 ///
 /// Placeholders are `$1`, `$2` and so on, in any order. Each connection prepares a statement once, so the text should
@@ -41,6 +43,11 @@ public struct Transaction {
         try session.query(sql, arguments).first
     }
 
+    /// Reads the database's clock, which is the same for the instances on all hosts.
+    func currentTime() throws(DatabaseError) -> Timestamp {
+        try session.currentTime()
+    }
+
     /// Runs a function once after the commit, in the task that called `write`, for example to log or to count.
     ///
     /// It does not run if the transaction fails. Ignored in a transaction that only reads.
@@ -54,6 +61,7 @@ protocol SQLSession {
     func enqueue(_ sql: String, _ arguments: [SQLValue]) throws(DatabaseError)
     func execute(_ sql: String, _ arguments: [SQLValue]) throws(DatabaseError) -> Int
     func query(_ sql: String, _ arguments: [SQLValue]) throws(DatabaseError) -> [Row]
+    func currentTime() throws(DatabaseError) -> Timestamp
 }
 
 extension SQLSession {

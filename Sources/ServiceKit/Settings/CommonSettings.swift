@@ -128,7 +128,7 @@ extension DatabaseError: ExplainedError {
     /// The exit code of a program that cannot start because of this error.
     public var exitCode: ExitCode {
         switch kind {
-        case .busy, .full, .readOnly, .unavailable: .unavailable
+        case .busy, .conflict, .full, .readOnly, .unavailable: .unavailable
         case .unsupported: .settings
         case .corrupt, .constraint, .outcomeUnknown, .closed, .misuse: .failure
         }
@@ -139,7 +139,7 @@ extension DatabaseError: ExplainedError {
 
     fileprivate var remedy: String {
         switch kind {
-        case .busy: "another process holds the lock: stop it"
+        case .busy, .conflict: "another process holds the lock: stop it"
         case .full: "free up space on its disk"
         case .readOnly, .unavailable: "check that the file is writable, or that the server is reachable"
         case .corrupt: "restore it from a backup; nothing was changed"

@@ -106,7 +106,7 @@ package struct StoredEvent: Hashable, Sendable {
     package init(
         id: String,
         type: String,
-        version: Int = 1,
+        version: Int,
         source: String,
         subject: String,
         at: Timestamp,

@@ -14,15 +14,13 @@ internal import Synchronization
 ///
 ///     outbox(event_id, at_ms, owner)   a row exists until the broker has confirmed the event; the owner publishes it
 ///     instances(id, seen_ms)           each instance updates its row every second; the events of one that stopped
-///                                      are taken over after 5 s
+///                                      or cannot reach the broker are taken over after 5 s
 ///
 /// An event can be published twice after a crash, a lost connection or a takeover. Its id remains the same.
 package final class Outbox: Service {
     private static let batchSize = 1_024
     private static let heartbeat = Duration.seconds(1)
     private static let instanceTimeout: Int64 = 5_000
-    /// Rows from a time further in the future are from before the clock was set back, and count as old.
-    private static let clockTolerance: Int64 = 600_000
     /// How long events are still published after a graceful shutdown begins. The rest is published after the next
     /// start.
     private static let drain = Duration.seconds(5)
@@ -120,6 +118,8 @@ package final class Outbox: Service {
 
     /// Stores an event in the transaction of its cause. It is published after the commit.
     package func append(_ event: StoredEvent, in transaction: Transaction) throws(DatabaseError) {
+        // A worker does not renew its registration while the outbox is empty.
+        if !keepsHistory, !isDisconnected { try register(in: transaction) }
         try Self.store(event, in: transaction)
         try transaction.enqueue(
             "INSERT INTO outbox (event_id, at_ms, owner) VALUES ($1, $2, $3)",
@@ -162,41 +162,20 @@ package final class Outbox: Service {
     ///
     /// Call it once before the service accepts work; `run` repeats it every second.
     package func refresh() async throws {
-        let (instance, keepsHistory) = (instance, keepsHistory)
         if !keepsHistory {
             // A worker that publishes no events must not write every second.
             let isEmpty = try await database.read { try $0.queryOne("SELECT 1 AS one FROM outbox LIMIT 1") == nil }
             if isEmpty { return }
         }
-        let (count, oldest, takenOver) = try await database.write { transaction in
-            let now = Timestamp.now.milliseconds
-            try transaction.execute(
-                """
-                INSERT INTO instances (id, seen_ms) VALUES ($1, $2)
-                ON CONFLICT (id) DO UPDATE SET seen_ms = excluded.seen_ms
-                """,
-                [.text(instance), .integer(now)]
-            )
-            let recent = now - Self.instanceTimeout...now + Self.clockTolerance
-            try transaction.execute(
-                "DELETE FROM instances WHERE seen_ms < $1 OR seen_ms > $2",
-                [.integer(recent.lowerBound), .integer(recent.upperBound)]
-            )
+        let (count, oldest, takenOver) = try await database.write { [self] transaction in
             let owners = try transaction.query(
-                """
-                SELECT owner, COUNT(*) AS count, MIN(at_ms) AS oldest, MAX(at_ms) AS newest FROM outbox GROUP BY owner
-                """
+                "SELECT owner, COUNT(*) AS count, MIN(at_ms) AS oldest FROM outbox GROUP BY owner"
             )
-            let running = try Set(transaction.query("SELECT id FROM instances").map { try $0.text("id") })
             var takenOver = 0
-            for owner in owners where try !running.contains(owner.text("owner")) {
-                // Newer events may belong to an instance that is about to register. All events are taken over together,
-                // so that they are published in order.
-                guard try !recent.contains(owner.integer("newest")) else { continue }
-                takenOver += try transaction.execute(
-                    "UPDATE outbox SET owner = $1 WHERE owner = $2",
-                    [.text(instance), .text(owner.text("owner"))]
-                )
+            // Without a broker, this instance lets its row expire, so that a connected one publishes its events.
+            if !isDisconnected {
+                try register(in: transaction)
+                takenOver = try takeOverEvents(of: owners.map { try $0.text("owner") }, in: transaction)
             }
             let oldest = try owners.map { try $0.integer("oldest") }.min()
             return (try owners.reduce(0) { try $0 + Int($1.integer("count")) }, oldest, takenOver)
@@ -206,10 +185,40 @@ package final class Outbox: Service {
             state.oldest = oldest.map { Timestamp(milliseconds: $0) }
         }
         if takenOver > 0 {
-            logger.info("Taking over the events of a stopped instance", metadata: ["events": "\(takenOver)"])
+            logger.info(
+                "Taking over the events of a stopped or disconnected instance",
+                metadata: ["events": "\(takenOver)"]
+            )
         }
         // Also publishes events whose commit took effect although the connection to the database was lost.
         if count > 0 { wake.yield() }
+    }
+
+    private var isDisconnected: Bool { if case .waiting = status { true } else { false } }
+
+    private func register(in transaction: Transaction) throws(DatabaseError) {
+        try transaction.enqueue(
+            "INSERT INTO instances (id, seen_ms) VALUES ($1, $2) ON CONFLICT (id) DO UPDATE SET seen_ms = $2",
+            [.text(instance), .integer(transaction.currentTime().milliseconds)]
+        )
+    }
+
+    /// Takes over the events of those owners whose registration has expired, and returns the number of events.
+    private func takeOverEvents(of owners: [String], in transaction: Transaction) throws -> Int {
+        // A time in the future is from before the clock was set back.
+        try transaction.execute(
+            "DELETE FROM instances WHERE ABS(seen_ms - $1) > $2",
+            [.integer(transaction.currentTime().milliseconds), .integer(Self.instanceTimeout)]
+        )
+        let registered = try transaction.query("SELECT id FROM instances").map { try $0.text("id") }
+        var count = 0
+        for owner in owners where !registered.contains(owner) {
+            count += try transaction.execute(
+                "UPDATE outbox SET owner = $1 WHERE owner = $2",
+                [.text(instance), .text(owner)]
+            )
+        }
+        return count
     }
 
     // MARK: - Publishing

@@ -174,6 +174,7 @@ final class OutcomeReporter: Sendable {
             let message = StoredEvent(
                 id: UUIDv7.next().description,
                 type: OutcomeBatch.eventType,
+                version: OutcomeBatch.eventVersion,
                 source: "/\(service)-worker",
                 subject: service,
                 at: .now,
