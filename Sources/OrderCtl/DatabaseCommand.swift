@@ -132,8 +132,7 @@ private struct DatabaseCopy {
         var done = try await count(table, in: target)
         var progress = Progress("rows of \(table.name)", total: total)
         let columns = table.columns.joined(separator: ", ")
-        let placeholders = table.columns.indices.map { "$\($0 + 1)" }.joined(separator: ", ")
-        let insert = "INSERT INTO \"\(table.name)\" (\(columns)) VALUES (\(placeholders))"
+        let insert = "INSERT INTO \"\(table.name)\" (\(columns)) VALUES \(placeholders(table.columns.indices))"
         var last = done > 0 ? try await key(of: table, number: done) : nil
         while done < total {
             let rows = try await rows(of: table, after: last)
@@ -170,12 +169,12 @@ private struct DatabaseCopy {
     /// The next rows of the source, each followed by its key.
     private func rows(of table: CopiedTable, after last: [SQLValue]?) async throws -> [[SQLValue]] {
         let key = table.key.joined(separator: ", ")
-        let placeholders = table.key.indices.map { "$\($0 + 1)" }.joined(separator: ", ")
+        let condition = last == nil ? "" : "WHERE (\(key)) > \(placeholders(table.key.indices))"
         return try await source.read { transaction in
             try transaction.query(
                 """
                 SELECT \((table.columns + table.key).joined(separator: ", ")) FROM "\(table.name)"
-                \(last == nil ? "" : "WHERE (\(key)) > (\(placeholders))") ORDER BY \(key) LIMIT \(Self.batchSize)
+                \(condition) ORDER BY \(key) LIMIT \(Self.batchSize)
                 """,
                 last ?? []
             )

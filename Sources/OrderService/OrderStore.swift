@@ -127,7 +127,7 @@ struct OrderStore: Sendable {
             acceptedAt: now,
             traceParent: traceParent
         )
-        try tx.enqueue(OrderSchema.insertOrder, order.values)
+        try tx.enqueueInsert(OrderSchema.insertOrder, order.values)
         try outbox.append(
             StoredEvent(
                 id: order.eventID,
@@ -142,7 +142,7 @@ struct OrderStore: Sendable {
             in: tx
         )
         if let key {
-            try tx.enqueue(
+            try tx.enqueueInsert(
                 "INSERT INTO idempotency_keys (key, order_id) VALUES ($1, $2)",
                 [.text(key.text), .text(id)]
             )

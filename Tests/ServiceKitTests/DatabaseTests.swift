@@ -52,6 +52,45 @@ struct DatabaseTests {
         #expect(amount == Int64(sizes.count))
     }
 
+    @Test("a query sees the inserts that were enqueued before it", arguments: [1, 2, 16, 17, 2_000])
+    func enqueuedInserts(count: Int) async throws {
+        let rig = try DatabaseRig()
+        let rows: [[SQLValue]] = (0..<count)
+            .map { [.text("\(10_000 + $0)"), $0.isMultiple(of: 3) ? .null : .integer(Int64($0))] }
+        let stored = try await rig.database.write { transaction in
+            for row in rows { try transaction.enqueueInsert("INSERT INTO items (name, amount) VALUES ($1, $2)", row) }
+            return try transaction.query("SELECT name, amount FROM items ORDER BY name").map(\.values)
+        }
+        #expect(stored == rows)
+    }
+
+    @Test(
+        "an enqueued insert that fails does not affect the other writes of its commit",
+        arguments: [["negative", -1], ["NUL \u{0}", 1]] as [[SQLValue]]
+    )
+    func failedInsert(invalid: [SQLValue]) async throws {
+        let rig = try DatabaseRig()
+        let sql = "INSERT INTO items (name, amount) VALUES ($1, $2)"
+        try await withThrowingDiscardingTaskGroup { group in
+            for number in 0..<50 {
+                group.addTask { try await rig.database.write { try $0.enqueueInsert(sql, [.text("\(number)"), 1]) } }
+                group.addTask {
+                    let error = await #expect(throws: DatabaseError.self) {
+                        try await rig.database.write { try $0.enqueueInsert(sql, invalid) }
+                    }
+                    #expect(error?.kind == .constraint)
+                }
+                group.addTask {
+                    _ = try? await rig.database.write { transaction in
+                        try transaction.enqueueInsert(sql, invalid)
+                        throw CancellationError()
+                    }
+                }
+            }
+        }
+        #expect(try await rig.database.names().count == 50)
+    }
+
     @Test("two handles on one file see each other's commits, and both may write")
     func twoHandles() async throws {
         let rig = try DatabaseRig()

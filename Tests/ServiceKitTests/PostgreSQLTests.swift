@@ -70,6 +70,22 @@ struct PostgreSQLTests {
         }
     }
 
+    @Test("a write does not scan a table that was small when its statement was prepared")
+    func growingTable() async throws {
+        let rig = try DatabaseRig()
+        try await rig.database.add("first")
+        let scanned = try await rig.database.write { transaction in
+            try transaction.execute("ANALYZE items")
+            for number in 0..<500 {
+                try transaction.execute("INSERT INTO items (name) VALUES ($1)", [.text("\(number)")])
+                try transaction.execute("UPDATE items SET amount = 1 WHERE name = $1", [.text("\(number)")])
+            }
+            let sql = "SELECT seq_tup_read FROM pg_stat_xact_user_tables WHERE relid = 'items'::regclass"
+            return try transaction.queryOne(sql)?.integer("seq_tup_read")
+        }
+        #expect(scanned == 0)
+    }
+
     @Test("a server that became a standby is not used")
     func standby() async throws {
         let rig = try DatabaseRig()
@@ -127,6 +143,9 @@ struct PostgreSQLTests {
         ])
         await #expect {
             try await rig.database.add("kill")
+        } throws: { ($0 as? DatabaseError)?.kind == .outcomeUnknown }
+        await #expect {
+            try await rig.database.write { try $0.enqueueInsert("INSERT INTO items (name) VALUES ($1)", ["kill"]) }
         } throws: { ($0 as? DatabaseError)?.kind == .outcomeUnknown }
         try await rig.database.add("next")
     }

@@ -76,7 +76,7 @@ public enum DatabaseLocation: Hashable, Sendable {
                 throw DatabaseError(
                     .unsupported,
                     during: .open,
-                    "invalid PostgreSQL URL; percent-encode special characters in the password, such as %40 for @"
+                    "invalid PostgreSQL URL; percent-encode special characters in the user and password (@ is %40)"
                 )
             }
             return .postgres(url: text, schema: schema)

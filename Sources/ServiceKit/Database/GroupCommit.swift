@@ -8,6 +8,7 @@ protocol WritingSession: SQLSession {
     func flush() throws(DatabaseError)
     /// Waits until no other transaction writes to the same tables.
     func begin() throws(DatabaseError)
+    /// If an enqueued statement failed, nothing is committed, and the error's `operation` is `.statement`.
     func commit() throws(DatabaseError)
     func rollback()
 }
@@ -108,9 +109,13 @@ final class GroupCommit: Sendable {
         var failure: DatabaseError?
         if error == nil {
             do throws(DatabaseError) {
-                try session.flush()
-                return finish(group, on: session)
+                try finish(group, on: session)
+                return []
             } catch {
+                // A failed commit may have taken effect, so the group must not run again.
+                guard error.operation == .statement else {
+                    return abandon(group, at: group.endIndex - 1, error, on: session)
+                }
                 failure = error
             }
         }
@@ -130,13 +135,12 @@ final class GroupCommit: Sendable {
             do throws(DatabaseError) {
                 _ = try session.execute("SAVEPOINT write", [])
                 var error = group[index].run(on: session, group: number)
-                if error == nil {
-                    do throws(DatabaseError) {
-                        try session.flush()
-                    } catch let failure {
-                        failures[index] = failure
-                        error = failure
-                    }
+                // Also after an error, because an enqueued statement that fails would prevent the rollback.
+                do throws(DatabaseError) {
+                    try session.flush()
+                } catch let failure {
+                    failures[index] = failure
+                    error = error ?? failure
                 }
                 guard session.isInTransaction else { return abandon(group, at: index, error, on: session) }
                 if error != nil { _ = try session.execute("ROLLBACK TO SAVEPOINT write", []) }
@@ -145,7 +149,12 @@ final class GroupCommit: Sendable {
                 return abandon(group, at: index, error, on: session)
             }
         }
-        return finish(group, failures, on: session)
+        do throws(DatabaseError) {
+            try finish(group, failures, on: session)
+            return []
+        } catch {
+            return abandon(group, at: group.endIndex - 1, error, on: session)
+        }
     }
 
     /// Returns the number of the group, or nil after replying to all writes that the transaction could not begin.
@@ -180,16 +189,10 @@ final class GroupCommit: Sendable {
         _ group: ArraySlice<any PendingWork>,
         _ failures: [Int: DatabaseError] = [:],
         on session: some WritingSession
-    ) -> ArraySlice<any PendingWork> {
-        do throws(DatabaseError) {
-            try session.commit()
-            commits.add(1, ordering: .relaxed)
-            for index in group.indices { group[index].reply(failures[index]) }
-        } catch {
-            session.rollback()
-            for write in group { write.reply(error) }
-        }
-        return []
+    ) throws(DatabaseError) {
+        try session.commit()
+        commits.add(1, ordering: .relaxed)
+        for index in group.indices { group[index].reply(failures[index]) }
     }
 
     private func takeAll() -> [any PendingWork] {

@@ -13,6 +13,13 @@ import Synchronization
 /// lock costs little.
 final class PostgreSQL: StorageEngine {
     private static let readerCount = 4
+    /// Makes the writer find rows by index, as SQLite does.
+    ///
+    /// Otherwise, a statement that was planned for an empty outbox still scans it under load, which made `POST /orders`
+    /// up to four times slower. These settings inflate the estimated cost of unavoidable scans, so JIT must be off.
+    private static let writerSettings = """
+        SET enable_seqscan = off; SET enable_mergejoin = off; SET enable_hashjoin = off; SET jit = off
+        """
 
     private let writer: PostgreSQLThread
     private let readers: [PostgreSQLThread]
@@ -20,7 +27,7 @@ final class PostgreSQL: StorageEngine {
     private let commits = GroupCommit()
 
     init(url: String, schema: String, migrations: [Migration], lockTimeout: Duration) throws(DatabaseError) {
-        writer = PostgreSQLThread(url: url, schema: schema, lockTimeout: lockTimeout)
+        writer = PostgreSQLThread(url: url, schema: schema, lockTimeout: lockTimeout, settings: Self.writerSettings)
         readers = (0..<Self.readerCount)
             .map { _ in PostgreSQLThread(url: url, schema: schema, lockTimeout: lockTimeout) }
         let result: Result<Void, DatabaseError> = writer.runAndWait { connection in
@@ -67,8 +74,8 @@ private final class PostgreSQLThread: Sendable {
     private let queue = DispatchQueue(label: "database")
     private let connection: Mutex<PostgreSQLConnection>
 
-    init(url: String, schema: String, lockTimeout: Duration) {
-        connection = Mutex(PostgreSQLConnection(url: url, schema: schema, lockTimeout: lockTimeout))
+    init(url: String, schema: String, lockTimeout: Duration, settings: String = "") {
+        connection = Mutex(PostgreSQLConnection(url: url, schema: schema, lockTimeout: lockTimeout, settings: settings))
     }
 
     func run(_ body: @escaping @Sendable (PostgreSQLConnection) -> Void) {
@@ -85,7 +92,8 @@ private final class PostgreSQLThread: Sendable {
     /// The server cancels a statement after this time, for example if the disk does not respond.
     private static let statementTimeout = Duration.seconds(30)
     private static let pipelineLimit = 100
-    /// The server then ends the transaction of a host that is disconnected, which releases the lock.
+    private static let rowsPerInsert = 16
+    /// After this time, the server ends the transaction of a disconnected host, which releases the lock.
     private static let idleTimeout = Duration.seconds(5)
 
     private struct StatementKey: Hashable {
@@ -96,18 +104,23 @@ private final class PostgreSQLThread: Sendable {
     private let url: String
     private let schema: String
     private let lockTimeout: Duration
+    /// Additional `SET` statements for each new connection.
+    private let settings: String
     private var handle: OpaquePointer?
     /// The names of the prepared statements.
     private var statements: [StatementKey: String] = [:]
     /// The number of statements that were sent and whose results were not read.
     private var enqueued = 0
+    /// The rows that were not sent yet, by statement.
+    private var inserts: [String: [[SQLValue]]] = [:]
     private var connectFailure: (error: DatabaseError, at: ContinuousClock.Instant)?
     private var responseTimeout = statementTimeout + .seconds(5)
 
-    init(url: String, schema: String, lockTimeout: Duration) {
+    init(url: String, schema: String, lockTimeout: Duration, settings: String = "") {
         self.url = url
         self.schema = schema
         self.lockTimeout = lockTimeout
+        self.settings = settings
     }
 
     deinit { close() }
@@ -116,6 +129,7 @@ private final class PostgreSQLThread: Sendable {
         unsafe PQfinish(handle)
         unsafe handle = nil
         statements = [:]
+        inserts = [:]
         enqueued = 0
     }
 
@@ -153,17 +167,21 @@ private final class PostgreSQLThread: Sendable {
     }
 
     func commit() throws(DatabaseError) {
-        try run("COMMIT", during: .commit)
+        // PostgreSQL reports no error for the COMMIT of a failed transaction; it rolls the transaction back.
+        guard try runPrepared("COMMIT", [], during: .commit).command == "COMMIT" else {
+            throw DatabaseError(.misuse, during: .commit, "a statement had failed, so nothing was committed")
+        }
     }
 
     func rollback() {
+        inserts = [:]
         try? flush()
         guard isConnected, isInTransaction else { return }
         try? run("ROLLBACK", during: .statement)
     }
 
     private func connect() throws(DatabaseError) {
-        // Callers that waited for a failed attempt share its error. Otherwise, each would add a timeout of its own.
+        // For a moment after a failed attempt, queued callers fail at once. Otherwise, their timeouts would add up.
         if let connectFailure, .now < connectFailure.at + .milliseconds(100) { throw connectFailure.error }
         close()
         unsafe handle = oe_pg_connect(url)
@@ -184,7 +202,8 @@ private final class PostgreSQLThread: Sendable {
             SET tcp_user_timeout = \(Int(Self.idleTimeout / .milliseconds(1)));
             SET tcp_keepalives_idle = 2;
             SET tcp_keepalives_interval = 1;
-            SET client_min_messages = error
+            SET client_min_messages = error;
+            \(settings)
             """,
             during: .open
         )
@@ -237,11 +256,7 @@ private final class PostgreSQLThread: Sendable {
     /// Runs one or more statements without parameters.
     func run(_ sql: String, during operation: DatabaseError.Operation) throws(DatabaseError) {
         try flush()
-        let result = try lastResult(during: operation, isSent: unsafe PQsendQuery(handle, sql) == 1)
-        // PostgreSQL reports no error for the COMMIT of a failed transaction; it rolls the transaction back.
-        if operation == .commit, result.command != "COMMIT" {
-            throw DatabaseError(.misuse, during: .commit, "a statement had failed, so nothing was committed")
-        }
+        _ = try lastResult(during: operation, isSent: unsafe PQsendQuery(handle, sql) == 1)
     }
 
     func execute(_ sql: String, _ arguments: [SQLValue]) throws(DatabaseError) -> Int {
@@ -259,35 +274,64 @@ private final class PostgreSQLThread: Sendable {
 
     /// Sends a statement in pipeline mode: https://www.postgresql.org/docs/current/libpq-pipeline-mode.html
     func enqueue(_ sql: String, _ arguments: [SQLValue]) throws(DatabaseError) {
+        try sendInserts()
         let parameters = try Parameters(arguments)
-        let name = try prepare(sql, parameters.types)
+        try enqueue(prepared: prepare(sql, parameters.types), parameters)
+    }
+
+    private func enqueue(prepared name: String, _ parameters: Parameters) throws(DatabaseError) {
         if enqueued == 0 { _ = unsafe PQenterPipelineMode(handle) }
         enqueued += 1
         // The server stops reading if no one reads its results.
         if !send(name, parameters) || enqueued == Self.pipelineLimit { try flush() }
     }
 
-    func flush() throws(DatabaseError) {
-        if enqueued > 0 { _ = try finishPipeline() }
+    func enqueueInsert(_ sql: String, _ row: [SQLValue]) throws(DatabaseError) {
+        // An error while sending would affect the rows of other callers.
+        try rejectNUL(in: row)
+        inserts[sql, default: []].append(row)
+        if inserts[sql]?.count == Self.rowsPerInsert { try sendInserts() }
     }
 
-    private func runPrepared(_ sql: String, _ arguments: [SQLValue]) throws(DatabaseError) -> StatementResult {
-        // `enqueue` discards the results when it reaches the limit.
-        if enqueued == Self.pipelineLimit - 1 { try flush() }
-        if enqueued > 0 {
-            // One round trip for this statement and those before it.
-            try enqueue(sql, arguments)
-            return try finishPipeline()
+    /// Sends one statement per table instead of one per row, which makes `POST /orders` about 10% faster.
+    private func sendInserts() throws(DatabaseError) {
+        for (sql, rows) in exchange(&inserts, with: [:]) {
+            let parameters = try Parameters(rows.flatMap(\.self))
+            // Type 0 means the type of the column, so rows with and without nulls share a prepared statement.
+            let name = try prepare(sql, parameters.types.map { _ in 0 }, rows: rows.count)
+            try enqueue(prepared: name, parameters)
         }
-        let parameters = try Parameters(arguments)
-        let name = try prepare(sql, parameters.types)
-        return try lastResult(during: .statement, isSent: send(name, parameters))
     }
 
-    private func prepare(_ sql: String, _ types: [Oid]) throws(DatabaseError) -> String {
+    func flush() throws(DatabaseError) {
+        try sendInserts()
+        if enqueued > 0 { _ = try finishPipeline(during: .statement) }
+    }
+
+    /// Needs one round trip for this statement and those that were enqueued before it.
+    private func runPrepared(
+        _ sql: String,
+        _ arguments: [SQLValue],
+        during operation: DatabaseError.Operation = .statement
+    ) throws(DatabaseError) -> StatementResult {
+        try sendInserts()
+        let parameters = try Parameters(arguments)
+        let isSent = send(try prepare(sql, parameters.types), parameters)
+        guard enqueued > 0 else { return try lastResult(during: operation, isSent: isSent) }
+        return try finishPipeline(during: operation)
+    }
+
+    /// - Parameter rows: How many times to repeat the list of values, `($1, $2, …)`, of an `INSERT`.
+    private func prepare(_ sql: String, _ types: [Oid], rows: Int = 1) throws(DatabaseError) -> String {
         let key = StatementKey(sql: sql, types: types)
         if let name = statements[key] { return name }
         try flush()
+        var sql = sql
+        if rows > 1 {
+            let columns = types.count / rows
+            let lists = (0..<rows).map { row in placeholders(row * columns..<(row + 1) * columns) }
+            sql.replace(lists[0], with: lists.joined(separator: ", "))
+        }
         let name = "s\(statements.count)"
         let isSent = unsafe PQsendPrepare(handle, name, sql, Int32(types.count), types) == 1
         _ = try lastResult(during: .statement, isSent: isSent)
@@ -323,7 +367,9 @@ private final class PostgreSQLThread: Sendable {
     }
 
     /// Waits for the results of all enqueued statements and returns the last one, or throws the first error.
-    private func finishPipeline() throws(DatabaseError) -> StatementResult {
+    ///
+    /// - Parameter operation: If it is `commit`, a lost connection throws `outcomeUnknown`.
+    private func finishPipeline(during operation: DatabaseError.Operation) throws(DatabaseError) -> StatementResult {
         enqueued = 0
         var last = StatementResult()
         var failure: DatabaseError?
@@ -331,7 +377,7 @@ private final class PostgreSQLThread: Sendable {
         let deadline = ContinuousClock.now + responseTimeout
         while !isFinished {
             // The results of each statement end with nil.
-            guard let result = unsafe try nextResult(before: deadline, during: .statement) else {
+            guard let result = unsafe try nextResult(before: deadline, during: operation) else {
                 isFinished = !isConnected
                 continue
             }
@@ -349,7 +395,7 @@ private final class PostgreSQLThread: Sendable {
             }
         }
         _ = unsafe PQexitPipelineMode(handle)
-        try checkConnection(during: .statement)
+        try checkConnection(during: operation)
         if let failure { throw failure }
         return last
     }
@@ -391,14 +437,11 @@ private struct Parameters {
     private var bytes: [CChar] = []
 
     init(_ arguments: [SQLValue]) throws(DatabaseError) {
+        try rejectNUL(in: arguments)
         for argument in arguments {
             switch argument {
             case .integer(let integer): append("\(integer)", type: 20)
-            case .text(let text):
-                guard !text.utf8.contains(0) else {
-                    throw DatabaseError(.constraint, during: .statement, "text must not contain NUL")
-                }
-                append(text, type: 25)
+            case .text(let text): append(text, type: 25)
             case .real(let real): append("\(real)", type: 701)
             case .blob(let blob): append("\\x" + Hex.text(blob), type: 17)
             case .null:
@@ -411,8 +454,7 @@ private struct Parameters {
     private mutating func append(_ text: String, type: Oid) {
         types.append(type)
         offsets.append(bytes.count)
-        bytes += text.utf8.map { CChar(bitPattern: $0) }
-        bytes.append(0)
+        bytes += text.utf8CString
     }
 
     func withPointers<Result>(_ body: (UnsafePointer<UnsafePointer<CChar>?>?) -> Result) -> Result {

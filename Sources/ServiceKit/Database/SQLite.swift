@@ -174,10 +174,7 @@ private struct SQLiteSession: WritingSession {
     /// Appends the values as array literals of four, because GRDB reads a sequence of unknown type one element at a
     /// time, with a protocol witness call for each.
     private func bindings(_ arguments: [SQLValue]) throws(DatabaseError) -> StatementArguments {
-        // GRDB passes text as a C string, which would end at the first NUL.
-        for case .text(let text) in arguments where text.utf8.contains(0) {
-            throw DatabaseError(.constraint, during: .statement, "text must not contain NUL")
-        }
+        try rejectNUL(in: arguments)
         var bindings = StatementArguments()
         var rest = arguments.map(\.databaseValue)[...]
         while rest.count >= 4 {

@@ -33,6 +33,13 @@ public struct Transaction {
         try session.enqueue(sql, arguments)
     }
 
+    /// Enqueues an `INSERT … VALUES ($1, $2, …)` of one row.
+    ///
+    /// On PostgreSQL, consecutive inserts are grouped by table, so they must not depend on each other.
+    package func enqueueInsert(_ sql: String, _ row: [SQLValue]) throws(DatabaseError) {
+        try session.enqueueInsert(sql, row)
+    }
+
     /// Runs one statement, which may contain `RETURNING`, and returns all rows.
     public func query(_ sql: String, _ arguments: [SQLValue] = []) throws(DatabaseError) -> [Row] {
         try session.query(sql, arguments)
@@ -59,6 +66,7 @@ public struct Transaction {
 /// A connection of a storage engine, on the connection's own thread.
 protocol SQLSession {
     func enqueue(_ sql: String, _ arguments: [SQLValue]) throws(DatabaseError)
+    func enqueueInsert(_ sql: String, _ row: [SQLValue]) throws(DatabaseError)
     func execute(_ sql: String, _ arguments: [SQLValue]) throws(DatabaseError) -> Int
     func query(_ sql: String, _ arguments: [SQLValue]) throws(DatabaseError) -> [Row]
     func currentTime() throws(DatabaseError) -> Timestamp
@@ -68,6 +76,22 @@ extension SQLSession {
     func enqueue(_ sql: String, _ arguments: [SQLValue]) throws(DatabaseError) {
         _ = try execute(sql, arguments)
     }
+
+    func enqueueInsert(_ sql: String, _ row: [SQLValue]) throws(DatabaseError) {
+        try enqueue(sql, row)
+    }
+}
+
+/// Both engines receive text as a C string, which would end at the first NUL.
+func rejectNUL(in arguments: [SQLValue]) throws(DatabaseError) {
+    for case .text(let text) in arguments where text.utf8.contains(0) {
+        throw DatabaseError(.constraint, during: .statement, "text must not contain NUL")
+    }
+}
+
+/// The placeholders for the arguments at these indices, such as `($1, $2)` for `0..<2`.
+package func placeholders(_ indices: Range<Int>) -> String {
+    "(\(indices.map { "$\($0 + 1)" }.joined(separator: ", ")))"
 }
 
 /// Used only on the writer's thread.

@@ -118,10 +118,10 @@ package final class Outbox: Service {
 
     /// Stores an event in the transaction of its cause. It is published after the commit.
     package func append(_ event: StoredEvent, in transaction: Transaction) throws(DatabaseError) {
-        // A worker does not renew its registration while the outbox is empty.
-        if !keepsHistory, !isDisconnected { try register(in: transaction) }
+        // A worker's registration expires while the outbox is empty.
+        if !keepsHistory { try register(in: transaction) }
         try Self.store(event, in: transaction)
-        try transaction.enqueue(
+        try transaction.enqueueInsert(
             "INSERT INTO outbox (event_id, at_ms, owner) VALUES ($1, $2, $3)",
             [.text(event.id), .integer(event.at.milliseconds), .text(instance)]
         )
@@ -130,7 +130,7 @@ package final class Outbox: Service {
 
     /// Adds an event to the history without publishing it. Does nothing if the event is already stored.
     package static func store(_ event: StoredEvent, in transaction: Transaction) throws(DatabaseError) {
-        try transaction.enqueue(
+        try transaction.enqueueInsert(
             """
             INSERT INTO events (id, at_ms, type, version, source, subject, traceparent, body)
             VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT DO NOTHING
@@ -171,12 +171,9 @@ package final class Outbox: Service {
             let owners = try transaction.query(
                 "SELECT owner, COUNT(*) AS count, MIN(at_ms) AS oldest FROM outbox GROUP BY owner"
             )
-            var takenOver = 0
-            // Without a broker, this instance lets its row expire, so that a connected one publishes its events.
-            if !isDisconnected {
-                try register(in: transaction)
-                takenOver = try takeOverEvents(of: owners.map { try $0.text("owner") }, in: transaction)
-            }
+            try register(in: transaction)
+            let takenOver =
+                isDisconnected ? 0 : try takeOverEvents(of: owners.map { try $0.text("owner") }, in: transaction)
             let oldest = try owners.map { try $0.integer("oldest") }.min()
             return (try owners.reduce(0) { try $0 + Int($1.integer("count")) }, oldest, takenOver)
         }
@@ -197,15 +194,18 @@ package final class Outbox: Service {
     private var isDisconnected: Bool { if case .waiting = status { true } else { false } }
 
     private func register(in transaction: Transaction) throws(DatabaseError) {
+        // Without a broker, this instance lets its row expire, so that a connected one takes over its events. It writes
+        // another row instead, because the health check depends on this write.
+        let id = isDisconnected ? "disconnected" : instance
         try transaction.enqueue(
             "INSERT INTO instances (id, seen_ms) VALUES ($1, $2) ON CONFLICT (id) DO UPDATE SET seen_ms = $2",
-            [.text(instance), .integer(transaction.currentTime().milliseconds)]
+            [.text(id), .integer(transaction.currentTime().milliseconds)]
         )
     }
 
     /// Takes over the events of those owners whose registration has expired, and returns the number of events.
     private func takeOverEvents(of owners: [String], in transaction: Transaction) throws -> Int {
-        // A time in the future is from before the clock was set back.
+        // ABS also expires rows that were written before the clock was set back.
         try transaction.execute(
             "DELETE FROM instances WHERE ABS(seen_ms - $1) > $2",
             [.integer(transaction.currentTime().milliseconds), .integer(Self.instanceTimeout)]
@@ -333,16 +333,19 @@ package final class Outbox: Service {
     /// Both happen in one transaction, because each transaction costs a switch to the database's thread.
     private func nextBatch(removing confirmed: [String]) async throws -> [StoredEvent] {
         let batch = try await database.write { [instance, keepsHistory] transaction in
-            for id in confirmed {
-                try transaction.enqueue("DELETE FROM outbox WHERE event_id = $1", [.text(id)])
-                if !keepsHistory { try transaction.enqueue("DELETE FROM events WHERE id = $1", [.text(id)]) }
+            // Each list length needs its own prepared statement, so a list has at most 32 ids.
+            for start in stride(from: 0, to: confirmed.count, by: 32) {
+                let ids = confirmed[start...].prefix(32).map { SQLValue.text($0) }
+                let list = placeholders(ids.indices)
+                try transaction.enqueue("DELETE FROM outbox WHERE event_id IN \(list)", ids)
+                if !keepsHistory { try transaction.enqueue("DELETE FROM events WHERE id IN \(list)", ids) }
             }
             return
                 try transaction.query(
                     """
-                    SELECT id, events.at_ms AS at_ms, type, version, source, subject, traceparent, body
-                    FROM outbox JOIN events ON events.id = outbox.event_id
-                    WHERE owner = $1 ORDER BY event_id LIMIT \(Self.batchSize)
+                    SELECT id, at_ms, type, version, source, subject, traceparent, body FROM events
+                    WHERE id IN (SELECT event_id FROM outbox WHERE owner = $1 ORDER BY event_id LIMIT \(Self.batchSize))
+                    ORDER BY id
                     """,
                     [.text(instance)]
                 )

@@ -357,7 +357,7 @@ package final class Worker: Service {
     // MARK: - Possible poison messages
 
     private func processPossiblePoisonMessage(_ delivery: Delivery, _ event: EventEnvelope) async {
-        // If other messages caused the returns, a copy resets the count before it reaches the broker's limit.
+        // If other messages caused the redeliveries, republishing keeps this one below the broker's delivery limit.
         if PoisonMessages.returns(of: delivery) >= PoisonMessages.returnLimit {
             let hasCrashed = await poisonMessages.runFirst {
                 let hasCrashed = await poisonMessages.hasCrashed(event.id) { !consumer.isStale(delivery.tag) }
