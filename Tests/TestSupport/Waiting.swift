@@ -17,7 +17,7 @@ package struct TestFailure: Error, CustomStringConvertible {
 /// A condition that throws counts as false. `message` is the condition in words.
 package func eventually(
     within timeout: Duration = .seconds(30),
-    every interval: Duration = .milliseconds(50),
+    every interval: Duration? = nil,
     _ message: @autoclosure () -> String,
     _ condition: () async throws -> Bool
 ) async throws {
@@ -29,7 +29,7 @@ package func eventually(
 /// Waits until `value` returns a value other than `nil`.
 package func eventualValue<Value>(
     within timeout: Duration = .seconds(30),
-    every interval: Duration = .milliseconds(50),
+    every interval: Duration? = nil,
     _ message: @autoclosure () -> String,
     _ value: () async throws -> Value?
 ) async throws -> Value {
@@ -37,7 +37,8 @@ package func eventualValue<Value>(
     var lastError: (any Error)?
     while true {
         // Checked once more after the timeout, because this process may have been suspended.
-        let isLast = ContinuousClock.now >= limit
+        let start = ContinuousClock.now
+        let isLast = start >= limit
         do {
             if let value = try await value() { return value }
             lastError = nil
@@ -45,7 +46,9 @@ package func eventualValue<Value>(
             lastError = error
         }
         if isLast { break }
-        try await Task.sleep(for: interval)
+        // An expensive check, such as one that starts a program, must not keep a processor busy.
+        let pause = min(max((.now - start) * 3, .milliseconds(50)), .milliseconds(500))
+        try await Task.sleep(for: interval ?? pause)
     }
     let reason = lastError.map { "; last error: \($0)" } ?? ""
     throw TestFailure(description: "did not happen within \(timeout): \(message())\(reason)")
