@@ -34,45 +34,36 @@ struct NotificationClaims: Sendable {
         let lifetime = Self.lifetime.milliseconds
         let expiresAt = now.milliseconds + lifetime
         return try await database.write { tx in
-            let row = try tx.queryOne(
+            if let result = try EventReceipts.result(of: eventID, in: tx) { return .handled(result) }
+            let inserted = try tx.execute(
                 """
                 INSERT INTO notification_claims (event_id, expires_at, attempts) VALUES ($1, $2, 1)
-                ON CONFLICT (event_id) DO UPDATE SET expires_at = $2, attempts = notification_claims.attempts + 1
-                WHERE notification_claims.expires_at <= $3 OR notification_claims.expires_at > $4
-                RETURNING attempts
+                ON CONFLICT DO NOTHING
                 """,
-                [
-                    .text(eventID), .integer(expiresAt), .integer(now.milliseconds),
-                    .integer(expiresAt + Self.clockTolerance.milliseconds),
-                ]
+                [.text(eventID), .integer(expiresAt)]
             )
-            guard let row else {
-                let other = try tx.queryOne(
-                    "SELECT expires_at FROM notification_claims WHERE event_id = $1",
-                    [.text(eventID)]
-                )
-                let remaining = try min((other?.integer("expires_at") ?? 0) - now.milliseconds, lifetime)
-                return .claimedElsewhere(.milliseconds(remaining))
+            if inserted == 1 { return .granted(Claim(eventID: eventID, expiresAt: expiresAt, isRepeat: false)) }
+
+            let sql = "SELECT expires_at FROM notification_claims WHERE event_id = $1"
+            let remaining = try (tx.queryOne(sql, [.text(eventID)])?.integer("expires_at") ?? 0) - now.milliseconds
+            if remaining > 0, remaining <= lifetime + Self.clockTolerance.milliseconds {
+                return .claimedElsewhere(.milliseconds(min(remaining, lifetime)))
             }
-            // After the claim: the instance that held it before may have written the receipt in the meantime.
-            if let result = try EventReceipts.result(of: eventID, in: tx) {
-                try tx.execute("DELETE FROM notification_claims WHERE event_id = $1", [.text(eventID)])
-                return .handled(result)
-            }
-            return .granted(
-                Claim(eventID: eventID, expiresAt: expiresAt, isRepeat: try row.integer("attempts") > 1)
+            try tx.execute(
+                "UPDATE notification_claims SET expires_at = $2, attempts = attempts + 1 WHERE event_id = $1",
+                [.text(eventID), .integer(expiresAt)]
             )
+            return .granted(Claim(eventID: eventID, expiresAt: expiresAt, isRepeat: true))
         }
     }
 
     /// Writes the receipt after the message has been sent.
     func complete(_ claim: Claim, _ result: HandlerResult) async throws {
         try await database.write { tx in
-            // If sending took longer than the claim, another instance may have sent the message, too.
-            if try EventReceipts.result(of: claim.eventID, in: tx) == nil {
-                try EventReceipts.insert(claim.eventID, result, in: tx)
-            }
-            try tx.execute("DELETE FROM notification_claims WHERE event_id = $1", [.text(claim.eventID)])
+            let deleted = try tx.execute("DELETE FROM notification_claims WHERE event_id = $1", [.text(claim.eventID)])
+            // If the claim has expired, another instance may have replaced it with a receipt.
+            if deleted == 0, try EventReceipts.result(of: claim.eventID, in: tx) != nil { return }
+            try EventReceipts.insert(claim.eventID, result, in: tx)
         }
     }
 
