@@ -90,7 +90,10 @@ private struct DatabaseCopy {
             return (try objects.map { try $0.text("sql") }.joined(separator: ";\n"), tables)
         }
         self.tables = tables
-        remedy = "To start again, delete the service's data in PostgreSQL: DROP SCHEMA \"\(schema)\" CASCADE"
+        remedy = """
+            If the service has stored new data in PostgreSQL, keep that data and do not copy again. Otherwise, run \
+            DROP SCHEMA "\(schema)" CASCADE, then repeat this command.
+            """
         do throws(DatabaseError) {
             target = try Database.open(location, migrations: [Migration("database-copy", sql: statements)])
         } catch {
