@@ -116,7 +116,8 @@ public struct Program<Settings: Sendable>: Sendable {
         var groupLogger = context.logger
         groupLogger.logLevel = max(groupLogger.logLevel, .error)
         var configuration = ServiceGroupConfiguration(
-            services: services,
+            // The default name lists all properties of a service by reflection, which delays the start by 7 ms.
+            services: services.map { .init(service: $0, serviceName: "\(type(of: $0))") },
             gracefulShutdownSignals: [.sigterm, .sigint],
             logger: groupLogger
         )
