@@ -11,7 +11,8 @@ static int release(struct dl_phdr_info *object, size_t size, void *unused) {
   (void)size;
   (void)unused;
   const uintptr_t page = (uintptr_t)sysconf(_SC_PAGESIZE);
-  for (int i = 0; i < object->dlpi_phnum; i++) {
+  /* Backward, because the first segment contains this table. Reading it later would map up to 64 KB again. */
+  for (int i = object->dlpi_phnum - 1; i >= 0; i--) {
     const ElfW(Phdr) *part = &object->dlpi_phdr[i];
     if (part->p_type != PT_LOAD || (part->p_flags & PF_W)) continue;
     const uintptr_t start = object->dlpi_addr + part->p_vaddr;
