@@ -47,6 +47,7 @@ let nioEmbedded = Target.Dependency.product(name: "NIOEmbedded", package: "swift
 let nioHTTP1 = Target.Dependency.product(name: "NIOHTTP1", package: "swift-nio")
 let nioPosix = Target.Dependency.product(name: "NIOPosix", package: "swift-nio")
 let signals = Target.Dependency.product(name: "UnixSignals", package: "swift-service-lifecycle")
+let sqlite = Target.Dependency.product(name: "GRDBSQLite", package: "GRDB.swift")
 let subprocess = Target.Dependency.product(name: "Subprocess", package: "swift-subprocess")
 let tracing = Target.Dependency.product(name: "Tracing", package: "swift-distributed-tracing")
 let system = Target.Dependency.product(name: "SystemPackage", package: "swift-system")
@@ -161,9 +162,8 @@ let package = Package(
             "ServiceKit",
             [
                 "CLinux", "COpenSSL", "CPostgreSQL", "CrashPoints", "OrderEvents", "RabbitMQ", configuration,
-                coreMetrics, grdb,
-                hummingbird, hummingbirdCore, lifecycle, logging, metrics, nioCore, nioHTTP1, nioPosix, signals, system,
-                tracing,
+                coreMetrics, grdb, hummingbird, hummingbirdCore, lifecycle, logging, metrics, nioCore, nioHTTP1,
+                nioPosix, signals, sqlite, system, tracing,
             ]
         ),
         library("Curl", ["CCurl"]),
@@ -181,8 +181,7 @@ let package = Package(
             "OrderCtl",
             [
                 "BrokerNode", "Curl", "OrderEvents", "RabbitMQ", "ServiceKit", arguments, hummingbird, hummingbirdCore,
-                lifecycle,
-                logging, mustache, signals, subprocess, system,
+                lifecycle, logging, mustache, signals, subprocess, system,
             ]
         ),
 

@@ -150,6 +150,19 @@ struct DatabaseTests {
         #expect(row?.values == [.text("second"), .text("first"), .text("second$1")])
     }
 
+    @Test("too few or too many arguments are an error, and the statement still works", .sqliteOnly)
+    func argumentCount() async throws {
+        let rig = try DatabaseRig()
+        let sql = "SELECT $3, $1"
+        for arguments in [[], [1, 2], [1, 2, 3, 4]] as [[SQLValue]] {
+            let error = await #expect(throws: DatabaseError.self) {
+                try await rig.database.write { try $0.query(sql, arguments) }
+            }
+            #expect(error?.kind == .misuse)
+            #expect(try await rig.database.write { try $0.queryOne(sql, [1, 2, 3])?.values } == [3, 1])
+        }
+    }
+
     @Test("every type of value is read as it was written")
     func values() async throws {
         let values: [SQLValue] = [

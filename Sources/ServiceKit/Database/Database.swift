@@ -90,9 +90,7 @@ public final class Database: Sendable {
     ) async throws -> Value {
         try await withCheckedThrowingContinuation { continuation in
             let reply = Reply(continuation)
-            if let timeout {
-                timeouts.add(timeout, isOver: { reply.isSent }) { _ = reply.resume(with: .failure(late)) }
-            }
+            if let timeout { timeouts.add(reply, timeout: timeout, error: late) }
             begin(reply)
         }
     }
@@ -161,8 +159,14 @@ private final class PendingWrite<Value: Sendable>: PendingWork {
     }
 }
 
+/// A reply, whatever its result's type.
+private protocol PendingReply: AnyObject, Sendable {
+    var isSent: Bool { get }
+    func fail(with error: DatabaseError)
+}
+
 /// Resumes a caller once: with its result or at its timeout.
-private final class Reply<Value: Sendable>: Sendable {
+private final class Reply<Value: Sendable>: PendingReply {
     private let continuation: Mutex<CheckedContinuation<Value, any Error>?>
 
     init(_ continuation: CheckedContinuation<Value, any Error>) {
@@ -171,12 +175,11 @@ private final class Reply<Value: Sendable>: Sendable {
 
     var isSent: Bool { continuation.withLock { $0 == nil } }
 
+    func fail(with error: DatabaseError) { _ = resume(with: .failure(error)) }
+
     /// - Returns: Whether the caller was still waiting.
     func resume(with result: Result<Value, any Error>) -> Bool {
-        let waiting = continuation.withLock { continuation in
-            defer { continuation = nil }
-            return continuation
-        }
+        let waiting = continuation.withLock { $0.take() }
         waiting?.resume(with: result)
         return waiting != nil
     }
@@ -189,18 +192,14 @@ private final class Timeouts: Sendable {
 
     private struct Wait {
         let deadline: ContinuousClock.Instant
-        let isOver: @Sendable () -> Bool
-        let expire: @Sendable () -> Void
+        let reply: any PendingReply
+        let error: DatabaseError
     }
 
     private let waits = Mutex<(list: [Wait], isRunning: Bool)>(([], false))
 
-    func add(
-        _ timeout: Duration,
-        isOver: @escaping @Sendable () -> Bool,
-        expire: @escaping @Sendable () -> Void
-    ) {
-        let wait = Wait(deadline: .now.advanced(by: timeout), isOver: isOver, expire: expire)
+    func add(_ reply: any PendingReply, timeout: Duration, error: DatabaseError) {
+        let wait = Wait(deadline: .now.advanced(by: timeout), reply: reply, error: error)
         let mustStart = waits.withLock { waits in
             waits.list.append(wait)
             defer { waits.isRunning = true }
@@ -215,7 +214,7 @@ private final class Timeouts: Sendable {
             try? await Task.sleep(for: Self.interval)
             let now = ContinuousClock.now
             let expired: [Wait]? = waits.withLock { waits in
-                waits.list.removeAll { $0.isOver() }
+                waits.list.removeAll { $0.reply.isSent }
                 guard !waits.list.isEmpty else {
                     waits.isRunning = false
                     return nil
@@ -223,7 +222,7 @@ private final class Timeouts: Sendable {
                 return waits.list.filter { $0.deadline <= now }
             }
             guard let expired else { return }
-            for wait in expired { wait.expire() }
+            for wait in expired { wait.reply.fail(with: wait.error) }
         }
     }
 }

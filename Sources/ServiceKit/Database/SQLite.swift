@@ -1,8 +1,8 @@
 import Dispatch
 import FoundationEssentials
 import GRDB
+import GRDBSQLite
 import OrderEvents
-import Synchronization
 
 /// SQLite through GRDB: one connection that writes, four that read.
 ///
@@ -147,43 +147,63 @@ private struct SQLiteSession: WritingSession {
     }
 
     func execute(_ sql: String, _ arguments: [SQLValue]) throws(DatabaseError) -> Int {
-        do {
-            let statement = try connection.cachedStatement(sql: Placeholders.translate(sql))
-            try statement.execute(arguments: try bindings(arguments))
-            return connection.changesCount
-        } catch {
-            throw DatabaseError(translating: error, during: .statement)
-        }
+        _ = try query(sql, arguments)
+        return connection.changesCount
     }
 
     func query(_ sql: String, _ arguments: [SQLValue]) throws(DatabaseError) -> [Row] {
+        try rejectNUL(in: arguments)
         do {
-            let statement = try connection.cachedStatement(sql: Placeholders.translate(sql))
-            let columns = statement.columnNames
-            var result: [Row] = []
-            let rows = try GRDB.Row.fetchCursor(statement, arguments: try bindings(arguments))
-            while let row = try rows.next() {
-                result.append(Row(columns: columns, values: row.databaseValues.map { SQLValue($0) }))
+            let statement = try connection.cachedStatement(sql: sql)
+            defer {
+                unsafe sqlite3_reset(statement.sqliteStatement)
+                unsafe sqlite3_clear_bindings(statement.sqliteStatement)
             }
-            return result
+            try bind(arguments, to: statement)
+            return try rows(of: statement)
         } catch {
             throw DatabaseError(translating: error, during: .statement)
         }
     }
 
-    /// Appends the values as array literals of four, because GRDB reads a sequence of unknown type one element at a
-    /// time, with a protocol witness call for each.
-    private func bindings(_ arguments: [SQLValue]) throws(DatabaseError) -> StatementArguments {
-        try rejectNUL(in: arguments)
-        var bindings = StatementArguments()
-        var rest = arguments.map(\.databaseValue)[...]
-        while rest.count >= 4 {
-            let first = rest.startIndex
-            _ = bindings.append(contentsOf: [rest[first], rest[first + 1], rest[first + 2], rest[first + 3]])
-            rest = rest.dropFirst(4)
+    // The next two methods call SQLite directly. In a profile of `Config/bench flow`, GRDB's `StatementArguments` and
+    // cursors took about as much time as SQLite itself.
+
+    /// SQLite reads `$2` as a name and numbers the parameters by first appearance, so the name selects the argument:
+    /// https://www.sqlite.org/lang_expr.html#varparam
+    private func bind(_ arguments: [SQLValue], to statement: Statement) throws {
+        let handle = unsafe statement.sqliteStatement
+        let mismatch = DatabaseError(.misuse, during: .statement, "the arguments do not match the placeholders")
+        var highest = 0
+        for parameter in stride(from: 1, through: unsafe sqlite3_bind_parameter_count(handle), by: 1) {
+            var number = Int(parameter)
+            if let name = unsafe sqlite3_bind_parameter_name(handle, parameter) {
+                number = Int(unsafe String(cString: name + 1)) ?? number
+            }
+            guard arguments.indices.contains(number - 1) else { throw mismatch }
+            let code = unsafe arguments[number - 1].databaseValue.bind(to: handle, at: parameter)
+            guard code == SQLITE_OK else { throw failure(code) }
+            highest = max(highest, number)
         }
-        for value in rest { _ = bindings.append(contentsOf: [value]) }
-        return bindings
+        guard highest == arguments.count else { throw mismatch }
+    }
+
+    private func rows(of statement: Statement) throws -> [Row] {
+        let handle = unsafe statement.sqliteStatement
+        var rows: [Row] = []
+        while case let code = unsafe sqlite3_step(handle), code != SQLITE_DONE {
+            guard code == SQLITE_ROW else { throw failure(code) }
+            let columns = statement.columnNames
+            let values = columns.indices.map {
+                SQLValue(unsafe DatabaseValue(sqliteStatement: handle, index: CInt($0)))
+            }
+            rows.append(Row(columns: columns, values: values))
+        }
+        return rows
+    }
+
+    private func failure(_ code: CInt) -> GRDB.DatabaseError {
+        GRDB.DatabaseError(resultCode: ResultCode(rawValue: code), message: connection.lastErrorMessage)
     }
 }
 
@@ -206,35 +226,6 @@ extension SQLValue {
         case .string(let text): self = .text(text)
         case .blob(let data): self = .blob([UInt8](data))
         }
-    }
-}
-
-/// Translates `$1` to SQLite's `?1`.
-///
-/// SQLite reads `$1` as a name and numbers names by first appearance, so `$2` before `$1` would swap the arguments:
-/// https://www.sqlite.org/lang_expr.html#varparam
-private enum Placeholders {
-    /// Programs use a few dozen constant statements.
-    private static let cacheLimit = 1_024
-    private static let cache = Mutex<[String: String]>([:])
-
-    static func translate(_ sql: String) -> String {
-        if let known = cache.withLock({ $0[sql] }) { return known }
-        var bytes = Array(sql.utf8)
-        var quote: UInt8?
-        for index in bytes.indices {
-            let byte = bytes[index]
-            if let open = quote {
-                if byte == open { quote = nil }
-            } else if byte == UInt8(ascii: "'") || byte == UInt8(ascii: "\"") {
-                quote = byte
-            } else if byte == UInt8(ascii: "$"), index + 1 < bytes.count, (0x31...0x39).contains(bytes[index + 1]) {
-                bytes[index] = UInt8(ascii: "?")
-            }
-        }
-        let translated = String(decoding: bytes, as: UTF8.self)
-        cache.withLock { if $0.count < cacheLimit { $0[sql] = translated } }
-        return translated
     }
 }
 

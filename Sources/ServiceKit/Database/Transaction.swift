@@ -84,8 +84,12 @@ extension SQLSession {
 
 /// Both engines receive text as a C string, which would end at the first NUL.
 func rejectNUL(in arguments: [SQLValue]) throws(DatabaseError) {
-    for case .text(let text) in arguments where text.utf8.contains(0) {
-        throw DatabaseError(.constraint, during: .statement, "text must not contain NUL")
+    for case .text(let text) in arguments {
+        // `utf8.contains` took 1% of the order service's time in `Config/bench flow`.
+        let bytes = text.utf8.span
+        if bytes.indices.contains(where: { bytes[$0] == 0 }) {
+            throw DatabaseError(.constraint, during: .statement, "text must not contain NUL")
+        }
     }
 }
 
