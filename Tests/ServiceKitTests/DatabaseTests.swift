@@ -279,4 +279,17 @@ struct DatabaseTests {
             ($0 as? DatabaseError)?.kind == .unavailable && !"\($0)".contains("hunter2")
         }
     }
+
+    @Test("a function that ignores the error of a rollback writes nothing afterwards", .sqliteOnly)
+    func ignoredRollback() async throws {
+        let rig = try DatabaseRig()
+        await #expect(throws: DatabaseError.self) {
+            try await rig.database.write { transaction in
+                try transaction.execute("INSERT INTO items (name) VALUES ('effect')")
+                _ = try? transaction.execute("INSERT OR ROLLBACK INTO items (name) VALUES ('effect')")
+                try transaction.execute("INSERT INTO items (name) VALUES ('receipt')")
+            }
+        }
+        #expect(try await rig.database.names().isEmpty)
+    }
 }

@@ -178,10 +178,7 @@ final class GroupCommit: Sendable {
         on session: some WritingSession
     ) -> ArraySlice<any PendingWork> {
         session.rollback()
-        let reason =
-            error as? DatabaseError
-            ?? DatabaseError(.unavailable, during: .statement, "the transaction was rolled back")
-        for write in group[...index] { write.reply(reason) }
+        for write in group[...index] { write.reply(error as? DatabaseError ?? .rolledBack) }
         return group[(index + 1)...]
     }
 
@@ -201,4 +198,8 @@ final class GroupCommit: Sendable {
             return state.waiting
         }
     }
+}
+
+extension DatabaseError {
+    static let rolledBack = DatabaseError(.unavailable, during: .statement, "the transaction was rolled back")
 }

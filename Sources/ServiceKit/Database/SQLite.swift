@@ -152,6 +152,8 @@ private struct SQLiteSession: WritingSession {
     }
 
     func query(_ sql: String, _ arguments: [SQLValue]) throws(DatabaseError) -> [Row] {
+        // If the caller has ignored the error that caused a rollback, SQLite would commit this statement on its own.
+        guard isInTransaction else { throw .rolledBack }
         try rejectNUL(in: arguments)
         do {
             let statement = try connection.cachedStatement(sql: sql)
