@@ -62,4 +62,18 @@ struct HealthTests {
         let report = await health.report()
         #expect(text(report) == #"{"status":"unavailable","checks":{"program":"stopping"}}"#)
     }
+
+    @Test("requests that overlap all receive the result of the check")
+    func overlapping() async {
+        let health = HealthRegistry(timeout: .seconds(60))
+        health.register("database") {
+            for _ in 0..<100 { await Task.yield() }
+            return .ok
+        }
+        let failures = await withTaskGroup(of: Bool.self) { group in
+            for _ in 0..<20 { group.addTask { await health.report().isHealthy } }
+            return await group.reduce(0) { $0 + ($1 ? 0 : 1) }
+        }
+        #expect(failures == 0)
+    }
 }

@@ -13,7 +13,8 @@ public enum HealthCheck: Sendable, Equatable {
 public final class HealthRegistry: Sendable {
     private struct Check {
         var run: @Sendable () async -> HealthCheck
-        var isRunning = false
+        /// Set until `run` returns, even after the timeout, so that a check that hangs is not started again.
+        var result: Task<HealthCheck, Never>?
     }
 
     private let checks = Mutex<[String: Check]>([:])
@@ -28,7 +29,7 @@ public final class HealthRegistry: Sendable {
     ///
     /// - Parameters:
     ///   - name: One word, such as `broker`.
-    ///   - check: Runs for each request of `/health/ready`, at most once at a time; after 1 s it counts as failing.
+    ///   - check: Runs for `/health/ready`; requests that overlap share one run. After 1 s it counts as failing.
     public func register(_ name: String, check: @escaping @Sendable () async -> HealthCheck) {
         checks.withLock { $0[name] = Check(run: check) }
     }
@@ -40,31 +41,24 @@ public final class HealthRegistry: Sendable {
 
     /// Runs all checks at the same time.
     package func report() async -> HealthReport {
-        let names = checks.withLock { $0.keys.sorted() }
-        var results = await withTaskGroup(of: (String, HealthCheck).self) { group in
-            for name in names {
-                group.addTask { (name, await self.run(name)) }
-            }
-            return await group.reduce(into: [:]) { $0[$1.0] = $1.1 }
+        let running = checks.withLock { checks in
+            for (name, check) in checks where check.result == nil { checks[name]?.result = start(check, named: name) }
+            return checks.compactMapValues(\.result)
         }
+        var results: [String: HealthCheck] = [:]
+        for (name, task) in running { results[name] = await task.value }
         if isStopping.load(ordering: .relaxed) { results["program"] = .failing("stopping") }
         return HealthReport(results: results)
     }
 
-    private func run(_ name: String) async -> HealthCheck {
-        let late = HealthCheck.failing("no response within \(timeout.text)")
-        let check = checks.withLock { checks -> Check? in
-            // A check that did not respond is not started again: it may hang forever.
-            guard let check = checks[name], !check.isRunning else { return nil }
-            checks[name]?.isRunning = true
-            return check
+    private func start(_ check: Check, named name: String) -> Task<HealthCheck, Never> {
+        // Unstructured because several requests wait for it.
+        Task {
+            await withTimeout(timeout) {
+                defer { self.checks.withLock { $0[name]?.result = nil } }
+                return await check.run()
+            } ?? .failing("no response within \(timeout.text)")
         }
-        guard let check else { return late }
-        return await withTimeout(timeout) {
-            let result = await check.run()
-            self.checks.withLock { $0[name]?.isRunning = false }
-            return result
-        } ?? late
     }
 }
 
