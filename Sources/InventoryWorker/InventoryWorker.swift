@@ -27,13 +27,12 @@ enum InventoryWorker {
         func counter(_ outcome: String) -> Counter {
             Counter(label: "inventory_orders_total", dimensions: [("outcome", outcome)], factory: worker.metrics)
         }
-        let (sold, rejected, unknown) = (counter("sold"), counter("rejected"), counter("unknown_product"))
+        let (sold, rejected) = (counter("sold"), counter("rejected"))
 
         worker.on(OrderCreated.self) { order, tx in
             // A negative quantity would increase the stock. The order service never sends one, but others may.
             guard order.quantity >= 1 else { return .deadLetter("quantity must be at least 1") }
             guard let item = try Stock.take(order.quantity, of: order.productID, in: tx) else {
-                unknown.increment()
                 return .deadLetter("unknown product \(order.productID)")
             }
             guard item.isSold else {
