@@ -25,6 +25,7 @@ struct StockRoutes: Sendable {
     private func addStock(to id: Int64, _ request: Request) async throws -> Response {
         let body = try JSONValue(requestBody: try await request.jsonBody()).object ?? JSONObject()
         var errors: [HTTPProblem.InvalidField] = []
+        if id < 1 { errors.append(.init("product_id", "must be a positive integer")) }
         let key = request.headers[.idempotencyKey].flatMap { IdempotencyKey($0)?.text }
         if key == nil { errors.append(.init("Idempotency-Key", "must be 1 to 255 visible ASCII characters")) }
         let quantity = body["add"]?.integer.flatMap { (1...1_000_000_000).contains($0) ? $0 : nil }
@@ -33,7 +34,7 @@ struct StockRoutes: Sendable {
         if let name, name.isEmpty || name.utf8.count > 200 || name.unicodeScalars.contains(where: { $0.value < 0x20 }) {
             errors.append(.init("name", "must be one line of 1 to 200 bytes"))
         }
-        guard let key, let quantity, errors.isEmpty, id >= 1 else { throw HTTPProblem.invalid(errors) }
+        guard let key, let quantity, errors.isEmpty else { throw HTTPProblem.invalid(errors) }
         let product: Product? = try await database.write { tx in
             let description = "\(id) \(quantity) \(name ?? "")"
             let earlier = try tx.queryOne("SELECT request FROM added_stock WHERE idempotency_key = $1", [.text(key)])

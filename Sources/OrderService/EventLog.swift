@@ -29,7 +29,7 @@ struct EventLog: Sendable {
     /// Events in the order of their ids. An event that a handler published follows its cause, even if it is much newer.
     func events(_ query: Query) async throws -> [Entry] {
         var conditions: [String] = []
-        var arguments: [SQLValue] = []
+        var arguments: [SQLValue] = [.integer(Int64(query.limit))]
         func add(_ condition: String, _ value: SQLValue) {
             arguments.append(value)
             conditions.append("\(condition) $\(arguments.count)")
@@ -41,13 +41,13 @@ struct EventLog: Sendable {
         if let until = query.until { add("events.at_ms <=", .integer(until.milliseconds)) }
         let condition = conditions.isEmpty ? "" : "WHERE \(conditions.joined(separator: " AND "))"
         let order = query.newestFirst ? "DESC" : "ASC"
-        let sql = "\(Self.select) \(condition) ORDER BY id \(order) LIMIT \(query.limit)"
+        let sql = "\(Self.select) \(condition) ORDER BY id \(order) LIMIT $1"
         return try await database.read { [arguments] tx in try tx.query(sql, arguments).map { try Entry(row: $0) } }
     }
 
     func event(_ id: String) async throws -> Entry? {
         try await database.read { tx in
-            try tx.queryOne("\(Self.select) WHERE id = $1", [.text(id)]).map { try Entry(row: $0) }
+            try tx.queryOne("\(Self.select) WHERE id IN ($1, LOWER($1))", [.text(id)]).map { try Entry(row: $0) }
         }
     }
 

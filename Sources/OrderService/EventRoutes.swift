@@ -32,22 +32,18 @@ struct EventRoutes: Sendable {
     private func list(_ request: Request) async throws -> Response {
         var query = QueryReader(request)
         let limit = query.integer("limit", in: 1...1_000, default: 50)
-        let since = query.value("since", "must be an RFC 3339 time") { Timestamp($0) }
-        let until = query.value("until", "must be an RFC 3339 time") { Timestamp($0) }
-        let newestFirst = query.value("sort", "must be asc or desc") { ["asc": false, "desc": true][$0] }
-        try query.finish()
-        var events = try await log.events(
-            EventLog.Query(
-                after: query.text("after"),
-                // One more shows whether there is another page.
-                limit: limit + 1,
-                type: query.text("type"),
-                subject: query.text("subject"),
-                since: since,
-                until: until,
-                newestFirst: newestFirst ?? false
-            )
+        let selection = EventLog.Query(
+            after: query.text("after"),
+            // One more shows whether there is another page.
+            limit: limit + 1,
+            type: query.text("type"),
+            subject: query.text("subject").map { UUIDv7($0)?.description ?? $0 },
+            since: query.value("since", "must be an RFC 3339 time") { Timestamp($0) },
+            until: query.value("until", "must be an RFC 3339 time") { Timestamp($0) },
+            newestFirst: query.value("sort", "must be asc or desc") { ["asc": false, "desc": true][$0] } ?? false
         )
+        try query.finish()
+        var events = try await log.events(selection)
         let hasNext = events.count > limit
         events = Array(events.prefix(limit))
         var writer = JSONWriter()

@@ -35,6 +35,8 @@ struct EventRoutesTests {
             + #""data":\#(String(decoding: order.payload.json(), as: UTF8.self))}"#
         #expect(try await send(rig, "/events").body == #"{"events":[\#(event)],"next":null}"#)
         #expect(try await send(rig, "/events/\(order.eventID)").body == event)
+        #expect(try await send(rig, "/events/\(order.eventID.uppercased())").body == event)
+        #expect(try await send(rig, "/events?subject=\(order.id.uppercased())").body.contains(event))
         #expect(try await send(rig, "/events/\(order.id)").status == 404)
         try await rig.confirmEvents()
         #expect(try await send(rig, "/events").body.contains(#""state":"published""#))
@@ -57,7 +59,10 @@ struct EventRoutesTests {
 
     @Test(
         "invalid parameters get 422",
-        arguments: ["limit=1001", "since=yesterday", "until=2026-13-01T00:00:00Z", "sort=up"]
+        arguments: [
+            "limit=1001", "since=yesterday", "until=2026-13-01T00:00:00Z", "sort=up", "after=%00", "type=a%00",
+            "subject=%00",
+        ]
     )
     func invalidParameters(query: String) async throws {
         #expect(try await send(rig(), "/events?\(query)").status == 422)

@@ -57,6 +57,19 @@ struct EventEnvelopeTests {
         #expect(envelope.subject == nil && envelope.traceparent == nil)
         #expect(envelope.properties.headers["traceparent"] == .string(text))
     }
+
+    @Test("an event is stored without a byte order mark, which is invalid inside another JSON text")
+    func byteOrderMark() throws {
+        let delivery = Delivery(
+            tag: DeliveryTag(epoch: 1, number: 1),
+            wasRedelivered: false,
+            exchange: "",
+            routingKey: "",
+            properties: MessageProperties(messageID: "1", type: "t"),
+            body: Array("\u{FEFF}{}".utf8)
+        )
+        #expect(StoredEvent(try EventEnvelope(delivery), at: .now).body == Array("{}".utf8))
+    }
 }
 
 /// Amounts were text in whole units in version 1.

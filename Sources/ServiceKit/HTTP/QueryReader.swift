@@ -11,11 +11,12 @@ package struct QueryReader {
         parameters = request.uri.queryParameters
     }
 
-    /// The first value that is not empty: HTML forms and URL templates send `after=` for no value.
-    package func text(_ name: String) -> String? {
-        parameters[values: name[...]].first { !$0.isEmpty }.map { String($0) }
+    package mutating func text(_ name: String) -> String? {
+        value(name, "must not contain NUL") { $0.utf8.contains(0) ? nil : $0 }
     }
 
+    /// Reads the first value that is not empty: HTML forms and URL templates send `after=` for no value.
+    ///
     /// - Parameters:
     ///   - rule: What the value must be, for the client.
     ///   - parse: Returns nil if the value is invalid.
@@ -24,8 +25,8 @@ package struct QueryReader {
         _ rule: String,
         parse: (String) -> Value?
     ) -> Value? {
-        guard let text = text(name) else { return nil }
-        if let value = parse(text) { return value }
+        guard let text = parameters[values: name[...]].first(where: { !$0.isEmpty }) else { return nil }
+        if let value = parse(String(text)) { return value }
         errors.append(HTTPProblem.InvalidField(name, rule))
         return nil
     }

@@ -133,7 +133,8 @@ package struct StoredEvent: Hashable, Sendable {
             subject: envelope.subject ?? "",
             at: at,
             traceparent: envelope.traceparent,
-            body: envelope.body
+            // `GET /events` embeds the body in its response, in which a byte order mark is invalid.
+            body: Array(envelope.body.trimmingPrefix("\u{FEFF}".utf8))
         )
     }
 

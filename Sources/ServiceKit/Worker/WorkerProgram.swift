@@ -210,12 +210,9 @@ public final class WorkerSetup {
         routes.get("/receipts") { [database] request, _ in
             var query = QueryReader(request)
             let limit = query.integer("limit", in: 1...10_000, default: 1_000)
+            let after = query.text("after") ?? ""
             try query.finish()
-            let receipts = try await EventReceipts.receipts(
-                after: query.text("after") ?? "",
-                limit: limit,
-                in: database
-            )
+            let receipts = try await EventReceipts.receipts(after: after, limit: limit, in: database)
             var json = JSONWriter()
             json.object { json in
                 json.member("receipts", array: { json in for receipt in receipts { receipt.write(to: &json) } })
