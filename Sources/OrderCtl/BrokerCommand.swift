@@ -26,6 +26,7 @@ struct BrokerCommand: AsyncParsableCommand {
         var service: String?
         @Option(help: "Directory of a running `orderctl up` (UP_DIRECTORY; default .run).")
         var directory: String?
+        @Flag(help: "Print JSON.") var json = false
 
         func run() async throws {
             let directory = UpDirectory.choose(directory, environment: ProcessInfo.processInfo.environment)
@@ -33,7 +34,8 @@ struct BrokerCommand: AsyncParsableCommand {
                 try UpDirectory.checkSettingsFallback(in: directory, isNamed: false)
                 throw CommandError.unavailable("No system is running in \(directory); is `orderctl up` running?")
             }
-            Console.line(try Self.url(running, for: service, logins: UpDirectory.logins(in: directory)))
+            let url = try Self.url(running, for: service, logins: UpDirectory.logins(in: directory))
+            if json { try Console.json(["url": url]) } else { Console.line(url) }
         }
 
         /// The URL of the broker of a running `up`. If `up` uses an existing broker, all services share the login in

@@ -21,6 +21,7 @@ struct DatabaseCommand: AsyncParsableCommand {
         @Option(help: "The file: sqlite:<path>.") var from: String
         @Option(help: "The database: postgres://user:password@host/name.") var to: String
         @Option(help: "The service; default: the name of the file without its extension.") var service: String?
+        @Flag(help: "Print the number of rows in each table as JSON.") var json = false
 
         func run() async throws {
             let source = try location(from, schema: "")
@@ -34,8 +35,12 @@ struct DatabaseCommand: AsyncParsableCommand {
                 throw CommandError.usage("--service must be the name of a service, such as inventory")
             }
             let copy = try await DatabaseCopy(from: Database.open(source, migrations: []), to: target, schema: name)
+            let copied = try await copy.run()
+            guard !json else {
+                return try Console.json(Dictionary(uniqueKeysWithValues: copied.map { name, rows, _ in (name, rows) }))
+            }
             var table = Table("TABLE", "ROWS", "CHECKSUM")
-            for (name, rows, checksum) in try await copy.run() { table.add(name, "\(rows)", checksum) }
+            for (name, rows, checksum) in copied { table.add(name, "\(rows)", checksum) }
             Console.line("\(table.text)\nAll rows match. Start \(name) with DATABASE_URL=<the URL of --to>.")
         }
 

@@ -144,6 +144,7 @@ struct DeadLettersCommand: AsyncParsableCommand {
             }
             try await options.location.locate()
                 .withRepair { try await $0.replay(letter, of: options.service, withBody: Array(body.utf8)) }
+            guard !options.location.json else { return try Console.json(["sent": 1]) }
             Console.line("Sent the edited message to \(options.service).")
         }
     }
@@ -162,6 +163,7 @@ struct DeadLettersCommand: AsyncParsableCommand {
                     try await repair.restore(discarded)
                     return discarded.count
                 }
+            guard !location.json else { return try Console.json(["restored": count]) }
             Console.line("\(counted(count, "message")) restored.")
         }
     }

@@ -184,6 +184,8 @@ struct DashboardTests {
             try await eventually("all orders have failed") {
                 try await system.deadLetters(of: "inventory").count == count
             }
+            let orders = try await request("GET", "orders?user_id=7", on: system).text
+            #expect(orders.contains(#"&amp;user_id=7">Older orders"#), "the next page has the same filter")
             let page = try await request("GET", "failures", on: system).text
             let group = try #require(page.firstMatch(of: /failures\/inventory\/([0-9a-f]+)/)).1
             let form = "action=replay&rate=40&seen=9999"
@@ -232,7 +234,8 @@ struct DashboardTests {
             let path = "failures/inventory/message/\(id)"
             #expect(try await request("POST", path, "action=discard", on: system).status == 303)
             #expect(try await system.deadLetters(of: "inventory").isEmpty)
-            #expect(try await system.orderctl("dead-letters", "restore", "inventory").exit == .code(0))
+            let restore = try await system.orderctl("dead-letters", "restore", "inventory", "--json")
+            #expect(try JSONValue(Array(restore.output.utf8)).object?["restored"]?.integer == 1)
             let restored = try #require(try await system.deadLetters(of: "inventory").first)
             #expect(restored.id == id && restored.error == "unknown product 4242")
 

@@ -31,6 +31,9 @@ struct InvalidMessageTests {
             // Listing dead letters leaves them in the queue.
             #expect(try await system.deadLetters(of: "inventory").count == 2)
             try await fixAndReplay(system)
+            // The invalid message belongs to no order, so no journey shows its result.
+            let replay = try await system.orderctl("dead-letters", "replay", "analytics", "--rate", "10")
+            #expect(replay.error.contains("1 of 1 failed again"), "\(replay.output)")
         }
     }
 

@@ -1,3 +1,4 @@
+import RabbitMQ
 import Testing
 
 @testable import OrderCtl
@@ -56,5 +57,22 @@ struct DashboardValueTests {
     func masked(phone: String) {
         let body = #"{"user_id":1234567,"email":"ana@example.com","phone": "\#(phone)"}"#
         #expect(MessageView.masked(body) == #"{"user_id":1234567,"email":"…@…","phone": "…"}"#)
+    }
+
+    @Test(
+        "a discarded message is restored with the values of its headers",
+        arguments: [
+            .bytes([0, 255]), .rawString([255]), .timestamp(1_767_323_045), .decimal(scale: 2, value: 999), .float(0.1),
+            .double(0.5), .double(.infinity), .uint64(.max), .void, "20", 20, true,
+            .array([.table(["trace_id": .bytes([1])])]),
+        ] as [FieldValue]
+    )
+    func restoredHeaders(value: FieldValue) throws {
+        let properties = MessageProperties(headers: ["some_header": value])
+        let stored = try Console.jsonText(
+            MessageDetails(exchange: "", routingKey: "", properties: properties, body: [])
+        )
+        let restored = try MessageDetails(snakeCaseJSON: Array(stored.utf8)).message(exchange: "", routingKey: "")
+        #expect(restored.properties.headers == properties.headers)
     }
 }

@@ -114,9 +114,13 @@ struct DashboardPages: Sendable {
             add("order", order)
             return Page(title: "Order \(address.path[1])", section: "orders", regions: regions)
         case "orders":
-            let query = ["after", "user_id", "status"]
-                .compactMap { name in address.query[name].map { "&\(name)=\($0.percentEncoded)" } }
-            add("orders", try await orders("limit=50" + query.joined(), state, root: root))
+            func parameter(_ name: String) -> String {
+                address.query[name].map { "&\(name)=\($0.percentEncoded)" } ?? ""
+            }
+            let filter = parameter("user_id") + parameter("status")
+            var list = try await orders("limit=50" + parameter("after") + filter, state, root: root)
+            list.filter = filter
+            add("orders", list)
             return Page(title: "Orders", section: "orders", regions: regions)
         case "failures" where address.path.count == 4:
             add("message", try await message(address.path[3], of: address.path[1], address))

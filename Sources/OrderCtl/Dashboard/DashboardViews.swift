@@ -128,6 +128,8 @@ struct OrderList {
     let orders: [OrderSummary]
     let next: String?
     let root: String
+    /// The query parameters that the link to the next page repeats.
+    var filter = ""
 }
 
 /// An order with the result of each service.

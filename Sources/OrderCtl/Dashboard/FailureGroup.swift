@@ -83,7 +83,7 @@ extension DeadLetter {
 
     /// The id of the order that the event concerns.
     var orderID: String? {
-        let subject = message.properties.headers["cloudEvents_subject"]?.text ?? message.properties.correlationID
+        let subject = (try? EventEnvelope(message))?.subject ?? message.properties.correlationID
         return subject.flatMap { UUIDv7($0) }?.description
     }
 }

@@ -233,7 +233,8 @@ struct RepairStore: Sendable {
     /// Deletes everything that is older than a week.
     func prune() async throws {
         try await database.write { tx in
-            for (table, id) in [("discarded_messages", "id"), ("actions", "id"), ("replay_messages", "replay_id")] {
+            let ids = ["discarded_messages": "id", "actions": "id", "replays": "id", "replay_messages": "replay_id"]
+            for (table, id) in ids {
                 try tx.execute("DELETE FROM \(table) WHERE \(id) < $1", [Self.oldestID])
             }
         }

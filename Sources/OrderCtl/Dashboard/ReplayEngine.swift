@@ -5,7 +5,8 @@ import ServiceKit
 /// Replays the dead letters that an operator selected, in steps: one message, ten messages, then the rest.
 ///
 /// After the first and the second step, it waits for the results of the service. If more than 20% failed again, it
-/// stops. A service in another language may report no results; then the engine looks for new dead letters.
+/// stops. A service in another language may report no results, and a message may belong to no order. Then the engine
+/// looks for new dead letters.
 ///
 /// The progress is in the database, so a replay continues after a crash. A message that was published before the crash
 /// but was still in the dead-letter queue is published again, and its service applies the event once.
@@ -152,12 +153,12 @@ struct ReplayEngine: Sendable {
     ) async throws -> String? {
         let client = ServiceClient(location)
         let deadline = ContinuousClock.now + Self.resultTimeout
-        var waiting = messages.filter { $0.orderID != nil }
+        var waiting = messages
         var failures: [String] = []
         var (hasReadOrder, reportsOutcomes) = (false, false)
         while !waiting.isEmpty, .now < deadline {
             for message in waiting {
-                guard let order = try? await client.json("/orders/\(message.orderID ?? "")") else { continue }
+                guard let id = message.orderID, let order = try? await client.json("/orders/\(id)") else { continue }
                 hasReadOrder = true
                 let results = Journey(order).entries.filter { $0.service == service }
                 reportsOutcomes = reportsOutcomes || !results.isEmpty
@@ -169,7 +170,8 @@ struct ReplayEngine: Sendable {
             }
             try await Task.sleep(for: .milliseconds(200))
         }
-        if !waiting.isEmpty, hasReadOrder, !reportsOutcomes {
+        let unreported = waiting.filter { $0.orderID == nil || (hasReadOrder && !reportsOutcomes) }
+        if !unreported.isEmpty {
             let (letters, isIdle) = try await BrokerSession.withAdmin(location.broker) { broker in
                 let letters = try await DeadLetterQueue(service: service, broker: broker)
                     .read(with: location.broker, logger: BrokerSession.silent)
@@ -177,10 +179,10 @@ struct ReplayEngine: Sendable {
             }
             failures +=
                 letters.filter { letter in
-                    waiting.contains { $0.key == letter.key && $0.failedAt < letter.lastFailedAt ?? "" }
+                    unreported.contains { $0.key == letter.key && $0.failedAt < letter.lastFailedAt ?? "" }
                 }
                 .map { $0.error ?? "no reason" }
-            if isIdle { waiting = [] }
+            if isIdle { waiting.removeAll(where: unreported.contains) }
         }
         if failures.count * 5 > messages.count, let reason = failures.last {
             return "\(failures.count) of \(messages.count) failed again (\(reason))"

@@ -153,7 +153,7 @@ struct UpLock: ~Copyable {
         }
         // A command that checks whether `up` is running holds the lock briefly.
         for _ in 0..<20 {
-            if Self.lock(file) {
+            if flock(file.rawValue, LOCK_EX | LOCK_NB) == 0 {
                 self.file = file
                 return
             }
@@ -173,15 +173,12 @@ struct UpLock: ~Copyable {
     static func isHeld(in directory: FilePath) -> Bool {
         guard let file = open(in: directory, options: .closeOnExec) else { return false }
         defer { try? file.close() }
-        return !lock(file)
+        // Shared, because several commands may check at the same time.
+        return flock(file.rawValue, LOCK_SH | LOCK_NB) != 0
     }
 
     private static func open(in directory: FilePath, options: FileDescriptor.OpenOptions) -> FileDescriptor? {
         let path = directory.appending("up.lock")
         return try? FileDescriptor.open(path, .readWrite, options: options, permissions: .ownerReadWrite)
-    }
-
-    private static func lock(_ file: FileDescriptor) -> Bool {
-        flock(file.rawValue, LOCK_EX | LOCK_NB) == 0
     }
 }
