@@ -133,45 +133,19 @@ struct Statistics: Sendable {
             if let since { json.member("since", since) } else { json.member("since", json: Array("null".utf8)) }
             json.member("until", until)
             json.member("bucket_seconds", intervalMinutes * 60)
-            json.member(
-                "totals",
-                array: { json in
-                    for figures in totals { json.object { figures.write(to: &$0) } }
-                }
-            )
-            json.member(
-                "cohorts",
-                array: { json in
-                    for row in cohorts {
-                        json.object { json in
-                            json.member("cohort", row.cohort.rawValue)
-                            row.figures.write(to: &json)
-                        }
-                    }
-                }
-            )
-            json.member(
-                "products",
-                array: { json in
-                    for row in products {
-                        json.object { json in
-                            json.member("product_id", row.productID)
-                            row.figures.write(to: &json)
-                        }
-                    }
-                }
-            )
-            json.member(
-                "series",
-                array: { json in
-                    for row in series {
-                        json.object { json in
-                            json.member("at", row.start)
-                            row.figures.write(to: &json, withAverage: false)
-                        }
-                    }
-                }
-            )
+            json.member("totals", objects: totals) { json, figures in figures.write(to: &json) }
+            json.member("cohorts", objects: cohorts) { json, row in
+                json.member("cohort", row.cohort.rawValue)
+                row.figures.write(to: &json)
+            }
+            json.member("products", objects: products) { json, row in
+                json.member("product_id", row.productID)
+                row.figures.write(to: &json)
+            }
+            json.member("series", objects: series) { json, row in
+                json.member("at", row.start)
+                row.figures.write(to: &json, withAverage: false)
+            }
         }
     }
 }

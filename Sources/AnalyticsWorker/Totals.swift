@@ -45,7 +45,7 @@ extension CountedOrder {
         guard createdAt >= Self.year2000, createdAt.milliseconds <= now.milliseconds + 86_400_000 else {
             throw ImplausibleOrder(description: "created_at is before 2000 or more than a day in the future")
         }
-        guard order.currency.utf8.count == 3, order.currency.utf8.allSatisfy({ (0x41...0x5A).contains($0) }) else {
+        guard order.currency.isCurrencyCode else {
             throw ImplausibleOrder(description: "currency is not an ISO 4217 code")
         }
         guard (0...Self.largest.units).contains(Int64(order.quantity)) else {

@@ -35,25 +35,26 @@ package struct BrokerDefinitions: Sendable {
         sections["users"]?.array?.compactMap { $0.object?["name"]?.string } ?? []
     }
 
-    /// Adds a user, unless the template has it.
-    package mutating func add(_ user: BrokerUser) {
-        guard !users.contains(user.name) else { return }
+    /// Adds the user of a worker, unless the template has it. A service that publishes events must be in the template.
+    package mutating func add(worker service: String) {
+        guard !users.contains(service) else { return }
         change("users") {
             $0.append(
                 .object(
                     JSONObject(members: [
-                        ("name", .string(user.name)), ("tags", .array([])), ("limits", .object(JSONObject())),
+                        ("name", .string(service)), ("tags", .array([])), ("limits", .object(JSONObject())),
                     ])
                 )
             )
         }
+        let permissions = ServiceTopology(service).permissions()
         change("permissions") {
             $0.append(
                 .object(
                     JSONObject(members: [
-                        ("user", .string(user.name)), ("vhost", .string("/")),
-                        ("configure", .string(user.configure)), ("write", .string(user.write)),
-                        ("read", .string(user.read)),
+                        ("user", .string(service)), ("vhost", .string("/")),
+                        ("configure", .string(permissions.configure)), ("write", .string(permissions.write)),
+                        ("read", .string(permissions.read)),
                     ])
                 )
             )
@@ -78,9 +79,7 @@ package struct BrokerDefinitions: Sendable {
                 users[index] = .object(user)
             }
         }
-        var json = JSONWriter()
-        json.value(JSONValue.object(definitions.sections))
-        return Data(json.bytes)
+        return Data(JSONValue.object(definitions.sections).bytes)
     }
 
     private mutating func change(_ section: String, _ change: (inout [JSONValue]) -> Void) {
@@ -88,24 +87,6 @@ package struct BrokerDefinitions: Sendable {
         change(&entries)
         sections.members.removeAll { $0.name == section }
         sections.members.append((section, .array(entries)))
-    }
-}
-
-/// A user and its permissions on the virtual host `/`.
-///
-/// Each permission is a regular expression for the names of exchanges and queues.
-/// - SeeAlso: RabbitMQ guide *Access Control*.
-package struct BrokerUser: Hashable, Sendable {
-    package var name: String
-    package var configure: String
-    package var write: String
-    package var read: String
-
-    package init(_ name: String, configure: String, write: String, read: String) {
-        self.name = name
-        self.configure = configure
-        self.write = write
-        self.read = read
     }
 }
 
@@ -138,7 +119,7 @@ package struct BrokerLogins: Equatable, Sendable {
 
     /// The entry of ``operatorKey`` for the setting `http.keys`.
     package var operatorKeyEntry: String {
-        "\(Self.operatorName)/admin/\(Hex.text(Digest.sha256(Array(operatorKey.utf8))))"
+        APIKeys.entry(name: Self.operatorName, scopes: "admin", key: operatorKey)
     }
 
     /// Reads the secrets from a file, and adds those that are missing.
@@ -151,11 +132,7 @@ package struct BrokerLogins: Equatable, Sendable {
         logins.add(users)
         guard logins != known else { return logins }
         do {
-            try FileManager.default.createDirectory(
-                atPath: file.removingLastComponent().string,
-                withIntermediateDirectories: true,
-                attributes: [.posixPermissions: 0o700]
-            )
+            try PrivateFile.createDirectory(file.removingLastComponent())
             let encoder = JSONEncoder()
             encoder.outputFormatting = [.prettyPrinted, .sortedKeys]
             try PrivateFile.write(encoder.encode(logins.secrets), to: file)
@@ -185,10 +162,10 @@ package struct BrokerLogins: Equatable, Sendable {
         }
     }
 
-    package static func secret() -> String {
+    package static func secret(length: Int = 32) -> String {
         let characters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789"
         // The system's generator is suitable for secrets.
-        return String((0..<32).compactMap { _ in characters.randomElement() })
+        return String((0..<length).compactMap { _ in characters.randomElement() })
     }
 
     /// Hashes a password as RabbitMQ stores it: Base64 of four bytes of salt and SHA-256 of salt and password.

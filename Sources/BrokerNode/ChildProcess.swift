@@ -1,5 +1,6 @@
 import FoundationEssentials
 import Glibc
+import ServiceKit
 import Subprocess
 import Synchronization
 package import SystemPackage
@@ -97,12 +98,7 @@ package final class ChildProcess: Sendable {
 
     /// Waits until the process has ended; returns `nil` after the timeout.
     package func waitForExit(within timeout: Duration) async -> Exit? {
-        await withTaskGroup(of: Void.self) { group in
-            group.addTask { await self.ended.wait() }
-            group.addTask { try? await Task.sleep(for: timeout) }
-            await group.next()
-            group.cancelAll()
-        }
+        _ = await withTimeout(timeout) { await self.ended.wait() }
         return exit
     }
 
@@ -310,5 +306,12 @@ private final class Promise<Value: Sendable>: Sendable {
             // Unstructured because it must continue after the caller's cancellation.
             await Task { await self.wait() }.value
         }
+    }
+}
+
+extension String {
+    /// The text as one word of a shell command.
+    package var shellQuoted: String {
+        wholeMatch(of: /[A-Za-z0-9_.\/:@%+=,-]+/) == nil ? "'\(replacing("'", with: #"'\''"#))'" : self
     }
 }

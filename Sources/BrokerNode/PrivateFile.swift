@@ -4,6 +4,15 @@ package import SystemPackage
 
 /// A file that only its owner can read, from the moment when it is created.
 package enum PrivateFile {
+    /// Creates a directory that only its owner can open, unless it exists.
+    package static func createDirectory(_ path: FilePath) throws {
+        try FileManager.default.createDirectory(
+            atPath: path.string,
+            withIntermediateDirectories: true,
+            attributes: [.posixPermissions: 0o700]
+        )
+    }
+
     /// Replaces the whole file at once.
     ///
     /// - Throws: The system's error; then the file is unchanged.

@@ -229,8 +229,8 @@ package struct NodeSettings: Sendable {
     package var ports: NodePorts
     /// The passwords; a user of `definitions.json` without one cannot log in.
     package var logins: BrokerLogins
-    /// Users in addition to those of `definitions.json`.
-    package var additionalUsers: [BrokerUser]
+    /// Workers that get a user in addition to those of `definitions.json`.
+    package var additionalUsers: [String]
     /// Environment variables that mark the processes of the node.
     package var marks: [String: String] = [:]
     /// The cluster of the node; `nil` is a single node with its own port mapper.
@@ -245,7 +245,7 @@ package struct NodeSettings: Sendable {
         configuration: FilePath,
         ports: NodePorts,
         logins: BrokerLogins = BrokerLogins(),
-        additionalUsers: [BrokerUser] = [],
+        additionalUsers: [String] = [],
         startTimeout: Duration = .seconds(60)
     ) {
         self.directory = directory
@@ -386,7 +386,7 @@ private struct NodeFiles {
                 try PrivateFile.write(Data(contentsOf: source), to: home.appending(name))
             }
             var definitions = try BrokerDefinitions(inFolder: settings.configuration)
-            for user in settings.additionalUsers { definitions.add(user) }
+            for user in settings.additionalUsers { definitions.add(worker: user) }
             // The node imports this file at each start.
             try PrivateFile.write(
                 definitions.rendered(with: settings.logins),
@@ -408,7 +408,7 @@ private struct NodeFiles {
     /// Writes a `rabbitmqctl` for this node; the installed one looks for the cookie and the port mapper elsewhere.
     private func writeCommandLineTool() throws {
         let variables = environment.sorted { $0.key < $1.key }
-            .map { "export \($0.key)='\($0.value.replacing("'", with: #"'\''"#))'\n" }
+            .map { "export \($0.key)=\($0.value.shellQuoted)\n" }
         let script = "#!/bin/sh\n\(variables.joined())exec /usr/lib/rabbitmq/bin/rabbitmqctl --quiet \"$@\"\n"
         let path = home.appending("rabbitmqctl")
         try PrivateFile.write(script.utf8, to: path)

@@ -26,14 +26,11 @@ struct StockRoutes: Sendable {
         let body = try JSONValue(requestBody: try await request.jsonBody()).object ?? JSONObject()
         var errors: [HTTPProblem.InvalidField] = []
         if id < 1 { errors.append(.init("product_id", "must be a positive integer")) }
-        let key = request.headers[.idempotencyKey].flatMap { IdempotencyKey($0)?.text }
-        if key == nil { errors.append(.init("Idempotency-Key", "must be 1 to 255 visible ASCII characters")) }
+        let key = request.idempotencyKey(isRequired: true, errors: &errors)?.text
         let quantity = body["add"]?.integer.flatMap { (1...1_000_000_000).contains($0) ? $0 : nil }
         if quantity == nil { errors.append(.init("add", "must be an integer from 1 to 1000000000")) }
         let name = body["name"]?.string
-        if let name, name.isEmpty || name.utf8.count > 200 || name.unicodeScalars.contains(where: { $0.value < 0x20 }) {
-            errors.append(.init("name", "must be one line of 1 to 200 bytes"))
-        }
+        if let name, !Catalog.isValidName(name) { errors.append(.init("name", Catalog.nameRule)) }
         guard let key, let quantity, errors.isEmpty else { throw HTTPProblem.invalid(errors) }
         let product: Product? = try await database.write { tx in
             let description = "\(id) \(quantity) \(name ?? "")"

@@ -16,8 +16,6 @@ struct CustomerDirectory: Sendable {
     /// The default of `customers.file`, and the only file that may be missing.
     static let defaultFile = "Config/customers.csv"
     private static let columns = ["user_id", "name", "email", "phone", "channel", "language"]
-    /// The whole file is kept in memory.
-    private static let maxFileSize = 64 << 20
 
     private let customers: [Int64: Customer]
 
@@ -37,51 +35,14 @@ struct CustomerDirectory: Sendable {
             self.init()
             return
         }
-        guard let data = FileManager.default.contents(atPath: file), data.count <= Self.maxFileSize,
-            let text = String(validating: data, as: UTF8.self)
-        else {
-            throw SettingsError(problems: [
-                "customers.file: \(file) cannot be read as UTF-8, or is over 64 MiB"
-            ])
+        let rows = try CSVReader.table(at: file, setting: "customers.file", columns: Self.columns) {
+            id,
+            fields throws(InvalidValue) in (id, try Self.customer(fields, languages))
         }
-        let records: [CSVReader.Record]
-        do throws(CSVReader.Malformed) {
-            records = try CSVReader.records(in: text)
-        } catch {
-            throw SettingsError(problems: ["\(file) line \(error.line): \(error.rule)"])
-        }
-        guard records.first?.fields == Self.columns else {
-            throw SettingsError(problems: ["\(file) line 1: must be \(Self.columns.joined(separator: ","))"])
-        }
-        var customers: [Int64: Customer] = [:]
-        var problems: [String] = []
-        for record in records.dropFirst() {
-            do throws(InvalidValue) {
-                let (userID, customer) = try Self.customer(record.fields, languages)
-                guard customers.updateValue(customer, forKey: userID) == nil else {
-                    throw InvalidValue("user_id \(userID) is already on an earlier line")
-                }
-            } catch {
-                problems.append("\(file) line \(record.line): \(error.rule)")
-            }
-        }
-        if problems.count > 20 {
-            problems = problems.prefix(20) + ["… and \(problems.count - 20) more"]
-        }
-        guard problems.isEmpty else { throw SettingsError(problems: problems) }
-        self.init(customers)
+        self.init(Dictionary(uniqueKeysWithValues: rows))
     }
 
-    private static func customer(
-        _ fields: [String],
-        _ languages: Set<String>
-    ) throws(InvalidValue) -> (userID: Int64, Customer) {
-        guard fields.count == columns.count else {
-            throw InvalidValue("must have 6 fields, has \(fields.count)")
-        }
-        guard let userID = Int64(fields[0]), userID >= 1 else {
-            throw InvalidValue("user_id must be an integer of at least 1")
-        }
+    private static func customer(_ fields: [String], _ languages: Set<String>) throws(InvalidValue) -> Customer {
         guard fields[1].utf8.count <= 200, !fields[1].unicodeScalars.contains(where: LogText.isUnsafe) else {
             throw InvalidValue("name must be one line of at most 200 bytes")
         }
@@ -99,14 +60,13 @@ struct CustomerDirectory: Sendable {
             throw InvalidValue("language has no templates; available: \(known)")
         }
         func value(_ field: String) -> String? { field.isEmpty ? nil : field }
-        let customer = Customer(
+        return Customer(
             name: value(fields[1]),
             email: value(fields[2]),
             phone: value(fields[3]),
             channel: channel,
             language: fields[5]
         )
-        return (userID, customer)
     }
 }
 

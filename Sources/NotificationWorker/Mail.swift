@@ -99,7 +99,7 @@ struct Mailbox: Sendable {
     /// `"Ada Lovelace" <ada@customers.example>`; a name that is not ASCII is encoded.
     var header: String {
         guard !name.isEmpty else { return address.text }
-        let name = MailHeader.withoutControlCharacters(name)
+        let name = name.singleLine()
         // Some mail programs decode `=?` within quotation marks, too.
         guard MailHeader.isPlain(name) else {
             return "\(MailHeader.encoded(name, after: 10)) <\(address.text)>"
@@ -125,10 +125,6 @@ extension Mailbox {
 }
 
 enum MailHeader {
-    static func withoutControlCharacters(_ text: String) -> String {
-        String(String.UnicodeScalarView(text.unicodeScalars.map { LogText.isUnsafe($0) ? " " : $0 }))
-    }
-
     /// Whether a string can be used in a header as it is; mail programs would decode a string that looks encoded.
     static func isPlain(_ text: String) -> Bool {
         text.utf8.allSatisfy { (0x20..<0x7F).contains($0) } && !text.contains("=?")
@@ -138,7 +134,7 @@ enum MailHeader {
     ///
     /// `indent` is the number of characters before the text on the first line, at most 10.
     static func encoded(_ text: String, after indent: Int) -> String {
-        let text = withoutControlCharacters(text)
+        let text = text.singleLine()
         guard !isPlain(text) || indent + text.utf8.count > 78 else { return text }
         // An encoded word has at most 75 characters, 12 of them around the base64 text, and must not split a character.
         var words: [String] = []

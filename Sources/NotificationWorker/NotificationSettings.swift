@@ -72,18 +72,7 @@ struct NotificationSettings: Sendable {
             default: "en",
             "language of customers who are not in customers.file"
         )
-        rate = reader.value(
-            "notification.rate",
-            default: nil,
-            shownAs: "unlimited",
-            "messages per second through each transport"
-        ) { text throws(InvalidValue) in
-            guard text != "unlimited" else { return nil }
-            guard let rate = Double(text), (0.1...10_000).contains(rate) else {
-                throw InvalidValue("must be a number from 0.1 to 10000, or unlimited")
-            }
-            return rate
-        }
+        rate = reader.rate("notification.rate", upTo: 10_000, "messages per second through each transport")
         customers = reader.text(
             "customers.file",
             default: CustomerDirectory.defaultFile,
@@ -218,20 +207,6 @@ struct NotificationSettings: Sendable {
             reader.refuse("smtp.tls", because: rule)
         }
         return server
-    }
-}
-
-extension SettingsReader {
-    /// Reads an optional setting; the default, `none`, means that it is not set.
-    fileprivate mutating func optional<Value>(
-        _ key: String,
-        isSecret: Bool = false,
-        _ help: String,
-        parse: (String) throws(InvalidValue) -> Value
-    ) -> Value? {
-        value(key, default: nil, shownAs: "none", isSecret: isSecret, help) { text throws(InvalidValue) in
-            text == "none" ? nil : try parse(text)
-        }
     }
 }
 

@@ -54,10 +54,7 @@ struct Notifier: Sendable {
 
     func notify(about event: some CustomerEvent, eventID: String) async -> HandlerResult {
         // The currency is part of the text.
-        guard event.currency.utf8.count == 3, event.currency.utf8.allSatisfy({ (65...90).contains($0) })
-        else {
-            return .deadLetter("currency must be three capital letters")
-        }
+        guard event.currency.isCurrencyCode else { return .deadLetter("currency must be three capital letters") }
         let message = composer.message(about: event, eventID: eventID)
         let outlet = outlets[message.channel]
         guard message.address != nil || !outlet.transport.needsAddress else {

@@ -101,8 +101,6 @@ struct Templates: Sendable {
 enum Escape {
     /// The text between the quotation marks of a JSON string.
     static func json(_ text: String) -> String {
-        var json = JSONWriter()
-        json.value(text)
-        return String(decoding: json.bytes.dropFirst().dropLast(), as: UTF8.self)
+        String(decoding: JSONValue.string(text).bytes.dropFirst().dropLast(), as: UTF8.self)
     }
 }

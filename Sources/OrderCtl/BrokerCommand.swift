@@ -73,6 +73,7 @@ struct BrokerCommand: AsyncParsableCommand {
         @Option(help: "Directory to write to.") var into: String
         @Option(help: "Host and port at which programs reach the broker.") var address = "127.0.0.1:5672"
         @Option(help: "Host, port and name of a PostgreSQL database, such as db:5432/shop.") var database: String?
+        @Flag(help: "Print JSON.") var json = false
 
         func run() async throws {
             let current = FilePath(FileManager.default.currentDirectoryPath)
@@ -85,6 +86,7 @@ struct BrokerCommand: AsyncParsableCommand {
                     ),
                     services: ProgramFolder.own.builtServices()
                 )
+            guard !json else { return try Console.json(["users": users]) }
             Console.line("Created logins for \(users.joined(separator: ", ")) in \(into).")
         }
     }
@@ -103,7 +105,7 @@ struct LoginFolder {
     /// everyone.
     func write(configuration: FilePath, services: [String]) throws -> [String] {
         var definitions = try BrokerDefinitions(inFolder: configuration.appending("rabbitmq"))
-        for service in services { definitions.add(BrokerUser(worker: service)) }
+        for service in services { definitions.add(worker: service) }
         let own = path.appending(BrokerLogins.operatorName)
         let logins = try BrokerLogins.loadOrCreate(in: own.appending("logins.json"), for: definitions.users)
         let users = definitions.users.sorted()

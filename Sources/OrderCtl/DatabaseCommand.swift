@@ -31,7 +31,7 @@ struct DatabaseCommand: AsyncParsableCommand {
             let name = service ?? (path.split(separator: "/").last ?? "").split(separator: ".").first.map(String.init)
             let target = try location(to, schema: name ?? "")
             guard case .postgres = target else { throw CommandError.usage("--to must begin with postgres://") }
-            guard let name, name.wholeMatch(of: /[a-z][a-z0-9-]{0,62}/) != nil else {
+            guard let name, name.isServiceName else {
                 throw CommandError.usage("--service must be the name of a service, such as inventory")
             }
             let copy = try await DatabaseCopy(from: Database.open(source, migrations: []), to: target, schema: name)

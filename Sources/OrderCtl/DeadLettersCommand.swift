@@ -109,9 +109,7 @@ struct DeadLettersCommand: AsyncParsableCommand {
         @OptionGroup var options: DeadLetterOptions
 
         func validate() throws {
-            if let rate, !(1...1_000).contains(rate) {
-                throw ValidationError("--rate must be an integer from 1 to 1000")
-            }
+            try check("--rate", rate, in: 1...1_000)
         }
 
         func run() async throws {
@@ -202,7 +200,7 @@ struct DeadLetterOptions: ParsableArguments {
     @OptionGroup var location: LocationOptions
 
     func validate() throws {
-        guard service.wholeMatch(of: /[a-z][a-z0-9-]{0,63}/) != nil else {
+        guard service.isServiceName else {
             throw ValidationError("\"\(service)\" is not the name of a service")
         }
         if let limit, limit < 1 { throw ValidationError("--limit must be a positive integer") }
@@ -223,13 +221,9 @@ struct DeadLetterOptions: ParsableArguments {
 
     /// Reads the matching dead letters, and leaves them in their queue.
     func read() async throws -> [DeadLetter] {
-        let location = try await location.locate()
         let filter = filter
-        let letters = try await explainingMissingQueue {
-            try await BrokerSession.withAdmin(location.broker) { broker in
-                try await DeadLetterQueue(service: service, broker: broker)
-                    .read(limit: 200_000, with: location.broker, logger: BrokerSession.silent)
-            }
+        let letters = try await withQueue { queue, location in
+            try await queue.read(limit: 200_000, with: location.broker, logger: BrokerSession.silent)
         }
         return Array(
             letters.filter { filter.selects($0) }.sorted { ($0.lastFailedAt ?? "") < ($1.lastFailedAt ?? "") }
@@ -237,29 +231,17 @@ struct DeadLetterOptions: ParsableArguments {
         )
     }
 
-    private func explainingMissingQueue<Result>(_ body: () async throws -> Result) async throws -> Result {
-        do {
-            return try await body()
-        } catch let error as RabbitMQError where error.kind == .refused(.notFound) {
-            throw CommandError.negativeResult("Queue \(service).dead does not exist. Has \(service) ever been started?")
-        }
-    }
-
-    /// Runs the body with the matching dead letters. Those that it does not settle return to their queue.
-    func withLetters<Result: Sendable>(
-        _ body: ([DeadLetter], DeadLetterQueue, SystemLocation) async throws -> Result
+    /// Connects to the broker. Messages that the body takes but does not settle return to the queue.
+    private func withQueue<Result: Sendable>(
+        _ body: (DeadLetterQueue, SystemLocation) async throws -> Result
     ) async throws -> Result {
         let location = try await location.locate()
-        return try await explainingMissingQueue {
-            try await BrokerSession.withAdmin(location.broker) { broker in
-                let queue = DeadLetterQueue(service: service, broker: broker)
-                let total = try await queue.count()
-                var progress = Progress("dead letters read", total: total ?? 0)
-                let letters = try await queue.take(where: { filter.selects($0) }, limit: limit ?? .max) {
-                    progress.advance(to: $0)
-                }
-                return try await body(letters, queue, location)
+        do {
+            return try await BrokerSession.withAdmin(location.broker) { broker in
+                try await body(DeadLetterQueue(service: service, broker: broker), location)
             }
+        } catch let error as RabbitMQError where error.kind == .refused(.notFound) {
+            throw CommandError.negativeResult("Queue \(service).dead does not exist. Has \(service) ever been started?")
         }
     }
 
@@ -269,7 +251,11 @@ struct DeadLetterOptions: ParsableArguments {
         dryRun: Bool,
         _ work: ([DeadLetter], DeadLetterQueue, SystemLocation) async throws -> DeadLetterQueue.Result
     ) async throws {
-        let (letters, result) = try await withLetters { letters, queue, location in
+        let (letters, result) = try await withQueue { queue, location in
+            var progress = Progress("dead letters read", total: try await queue.count() ?? 0)
+            let letters = try await queue.take(where: { filter.selects($0) }, limit: limit ?? .max) {
+                progress.advance(to: $0)
+            }
             if dryRun { queue.putBack(letters) }
             let result = dryRun ? nil : try await work(letters, queue, location)
             return (letters.map(DeadLetterSummary.init), result)
@@ -389,7 +375,7 @@ extension DeadLettersCommand.Replay {
         let location = try await options.location.locate()
         let result = try await location.withRepair { repair in
             try await ReplayEngine(store: repair.store, locate: { location })
-                .replay(letters, of: options.service, cause: "selected messages", rate: rate, by: repair.user)
+                .replay(letters, of: options.service, rate: rate, by: repair.user)
         }
         if options.location.json {
             try Console.json(["state": result.state.rawValue, "note": result.note])

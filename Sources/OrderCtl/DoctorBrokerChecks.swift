@@ -1,3 +1,4 @@
+import BrokerNode
 import Curl
 import RabbitMQ
 import ServiceKit
@@ -8,6 +9,12 @@ struct BrokerFacts: Sendable {
 
     struct Overview: Decodable, Sendable {
         var rabbitmqVersion: String
+
+        /// Zero if the version cannot be parsed.
+        var version: (major: Int, minor: Int) {
+            let numbers = rabbitmqVersion.split(separator: ".").prefix(2).compactMap { Int($0) }
+            return numbers.count == 2 ? (numbers[0], numbers[1]) : (0, 0)
+        }
     }
 
     struct Node: Decodable, Sendable {
@@ -35,7 +42,7 @@ struct BrokerFacts: Sendable {
         var limits: Values?
     }
 
-    struct Permissions: Decodable, Sendable {
+    struct Permissions: Decodable, Hashable, Sendable {
         var user: String
         var vhost = "/"
         var configure = ""
@@ -160,8 +167,7 @@ struct BrokerChecks {
 
     private var version: Finding {
         let text = facts.overview.rabbitmqVersion
-        let numbers = text.split(separator: ".").prefix(2).compactMap { Int($0) }
-        guard numbers.count == 2, (numbers[0], numbers[1]) >= Self.oldestVersion else {
+        guard facts.overview.version >= Self.oldestVersion else {
             let remedy =
                 "sudo apt-get install rabbitmq-server  # 3.10 or later: older versions lose dead letters"
             return .problem("broker version", "RabbitMQ \(text)", remedy)

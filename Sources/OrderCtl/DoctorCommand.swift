@@ -128,11 +128,10 @@ struct DoctorCommand: AsyncParsableCommand {
             return [.ok("broker", "accepts connections at \(address)")]
                 + (findings.isEmpty ? [none] : findings)
         } catch {
-            let reason = (error as? CommandError)?.message ?? "\(error)"
             return [
                 .problem(
                     "queues",
-                    "cannot count messages: \(reason)",
+                    "cannot count messages: \(error)",
                     "orderctl doctor  # if it fails again, see the log of the broker"
                 )
             ]
@@ -276,12 +275,5 @@ extension [Finding] {
                 return "\(marks[finding.state] ?? "") \(text)\(remedy)"
             }
             .joined(separator: "\n")
-    }
-}
-
-extension String {
-    /// The text as one word of a shell command.
-    var shellQuoted: String {
-        wholeMatch(of: /[A-Za-z0-9_.\/:@%+=,-]+/) == nil ? "'\(replacing("'", with: #"'\''"#))'" : self
     }
 }

@@ -1,4 +1,6 @@
+import BrokerNode
 import RabbitMQ
+import ServiceKit
 
 /// Finds policies that make the broker drop, redirect or refuse messages of this system.
 ///
@@ -9,9 +11,6 @@ import RabbitMQ
 struct PolicyChecks {
     let facts: BrokerFacts
     let topology: Topology
-
-    /// The delivery limit of the dead-letter queues.
-    private static let unlimited: FieldValue = 2_000_000_000
 
     var findings: [Finding] {
         let exchanges = Set(topology.exchanges.map(\.name))
@@ -42,7 +41,7 @@ struct PolicyChecks {
     private func checkLimit(of queue: BrokerObjects.Queue) -> [Finding] {
         guard queue.name.hasSuffix(".dead"), queue.arguments["x-queue-type"] == "quorum",
             queue.arguments["x-delivery-limit"] == nil, queue.effectivePolicyDefinition?["delivery-limit"] == nil,
-            let version = facts.overview.rabbitmqVersion.split(separator: ".").first.flatMap({ Int($0) }), version >= 4
+            facts.overview.version.major >= 4
         else { return [] }
         return [
             .problem(
@@ -98,7 +97,7 @@ struct PolicyChecks {
             return "the queue and its messages are deleted after \(value) ms without a consumer"
         case "delivery-limit":
             let result = isDeadLetterQueue ? "are lost" : "become dead letters"
-            guard isLower(value, than: queue, key), value != Self.unlimited else { return nil }
+            guard isLower(value, than: queue, key), value != ServiceTopology.unlimitedDeliveries else { return nil }
             return "messages \(result) after \(value) redeliveries"
         case "max-length", "max-length-bytes":
             guard isLower(value, than: queue, key) else { return nil }

@@ -20,9 +20,7 @@ struct EventsCommand: AsyncParsableCommand {
         @Option(help: "Maximum number of events.") var limit = 50
 
         func validate() throws {
-            guard (1...1_000_000).contains(limit) else {
-                throw ValidationError("--limit must be an integer from 1 to 1000000")
-            }
+            try check("--limit", limit, in: 1...1_000_000)
         }
 
         func run() async throws {

@@ -54,12 +54,10 @@ struct EventsReplayCommand: AsyncParsableCommand {
     }
 
     func validate() throws {
-        guard to.wholeMatch(of: /[a-z][a-z0-9-]{0,63}/) != nil else {
+        guard to.isServiceName else {
             throw ValidationError("\"\(to)\" is not the name of a service")
         }
-        guard (1...100_000).contains(rate) else {
-            throw ValidationError("--rate must be an integer from 1 to 100000")
-        }
+        try check("--rate", rate, in: 1...100_000)
     }
 
     func run() async throws {

@@ -1,5 +1,5 @@
 import ArgumentParser
-import FoundationEssentials
+import BrokerNode
 import ServiceKit
 
 struct KeyCommand: ParsableCommand {
@@ -16,23 +16,16 @@ struct KeyCommand: ParsableCommand {
     @Option(help: "Scopes, joined by +.") var scopes = "orders:write+orders:read"
     @Flag(help: "Print JSON instead of lines.") var json = false
 
-    private static let known: Set = ["orders:write", "orders:read", "admin"]
-
     func validate() throws {
-        guard name.wholeMatch(of: /[A-Za-z0-9._-]{1,64}/) != nil else {
-            throw ValidationError("--name must be 1 to 64 letters, digits, dots, hyphens or underscores")
-        }
-        let words = scopes.split(separator: "+", omittingEmptySubsequences: false).map(String.init)
-        guard Self.known.isSuperset(of: words) else {
-            throw ValidationError("--scopes must be orders:write, orders:read or admin, joined by +")
+        guard APIKeys.Key.isValidName(name[...]) else { throw ValidationError("--name \(APIKeys.Key.nameRule)") }
+        guard APIKeys.Scope.list(scopes[...]) != nil else {
+            throw ValidationError("--scopes \(APIKeys.Scope.listRule)")
         }
     }
 
     func run() throws {
-        let random = (0..<32).map { _ in UInt8.random(in: .min ... .max) }
-        let key = Data(random).base64EncodedString()
-            .replacing("+", with: "-").replacing("/", with: "_").replacing("=", with: "")
-        let entry = "\(name)/\(scopes)/\(Hex.text(Digest.sha256(Array(key.utf8))))"
+        let key = BrokerLogins.secret(length: 43)
+        let entry = APIKeys.entry(name: name, scopes: scopes, key: key)
         if json {
             try Console.json(["key": key, "entry": entry])
         } else {

@@ -77,9 +77,11 @@ struct OrderCtl: AsyncParsableCommand {
 }
 
 /// Ends a command: `orderctl` prints the message and exits with the code.
-struct CommandError: Error, Equatable {
+struct CommandError: Error, Equatable, CustomStringConvertible {
     let code: Int32
     let message: String
+
+    var description: String { message }
 
     /// A negative result: a check found a problem, or the requested object does not exist.
     static func negativeResult(_ message: String) -> CommandError { CommandError(code: 1, message: message) }
@@ -103,4 +105,16 @@ struct CommandError: Error, Equatable {
     static func settings(_ message: String) -> CommandError {
         CommandError(code: ExitCode.settings.rawValue, message: message)
     }
+}
+
+extension ParsableArguments {
+    func check<Value: BinaryInteger>(_ option: String, _ value: Value?, in range: ClosedRange<Value>) throws {
+        guard let value, !range.contains(value) else { return }
+        throw ValidationError("\(option) must be an integer from \(range.lowerBound) to \(range.upperBound)")
+    }
+}
+
+extension String {
+    /// At most 63 characters, because a service's schema in PostgreSQL has the same name.
+    var isServiceName: Bool { wholeMatch(of: /[a-z][a-z0-9-]{0,62}/) != nil }
 }

@@ -54,6 +54,26 @@ struct ServiceClient: Sendable {
         }
     }
 
+    /// Places an order and returns it.
+    func placeOrder(_ body: [UInt8]) async throws(CommandError) -> JSONValue {
+        let response = try await post(body, "/orders")
+        guard response.status == 201, let order = (try? JSONValue(response.body))?.object?["order"] else {
+            throw Self.error(response, from: Topology.orderServiceName)
+        }
+        return order
+    }
+
+    /// Adds a delivery of goods; returns false if the product does not exist and has no name.
+    func addStock(_ count: Int64, of product: Int64, name: String?) async throws(CommandError) -> Bool {
+        let body = JSONWriter.object { json in
+            json.member("add", count)
+            json.member("name", name)
+        }
+        let response = try await post(body, "/stock/\(product)", to: "inventory")
+        guard [200, 404].contains(response.status) else { throw Self.error(response, from: "inventory") }
+        return response.status == 200
+    }
+
     /// Sends a POST request with an idempotency key, and repeats it with the same key for up to 30 s while the outcome
     /// is unknown or the service is unavailable. So the effect happens at most once.
     ///
@@ -65,7 +85,7 @@ struct ServiceClient: Sendable {
     ) async throws(CommandError) -> HTTPResponse {
         let key = UUIDv7.next().description
         let deadline = ContinuousClock.now.advanced(by: .seconds(30))
-        var pause = Duration.milliseconds(100)
+        var attempt = 0
         while true {
             let isLast = Task.isCancelled || ContinuousClock.now >= deadline
             do {
@@ -74,8 +94,8 @@ struct ServiceClient: Sendable {
             } catch {
                 guard error.code == ExitCode.unavailable.rawValue, !isLast else { throw error }
             }
-            try? await Task.sleep(for: pause)
-            pause = min(pause * 2, .seconds(2))
+            attempt += 1
+            try? await Task.sleep(for: Backoff(base: .milliseconds(100), limit: .seconds(2)).delay(attempt: attempt))
         }
     }
 
@@ -179,26 +199,7 @@ extension String {
         }
         .joined()
     }
-}
 
-extension String {
-    /// The text of a path segment. Invalid escapes remain.
-    var percentDecoded: String {
-        let parts = split(separator: "%", omittingEmptySubsequences: false)
-        let bytes = parts.dropFirst()
-            .flatMap { part in
-                (Hex.bytes(part.prefix(2)).flatMap { $0.count == 1 ? $0 : nil })
-                    .map { $0 + Array(part.dropFirst(2).utf8) }
-                    ?? Array("%\(part)".utf8)
-            }
-        return String(decoding: Array((parts.first ?? "").utf8) + bytes, as: UTF8.self)
-    }
-}
-
-extension JSONValue {
-    var bytes: [UInt8] {
-        var writer = JSONWriter()
-        writer.value(self)
-        return writer.bytes
-    }
+    /// The text of a path segment; unchanged if it contains an invalid escape.
+    var percentDecoded: String { URLLogin.bytes(self[...]).map { String(decoding: $0, as: UTF8.self) } ?? self }
 }

@@ -19,9 +19,7 @@ struct StatsCommand: AsyncParsableCommand {
     @OptionGroup var location: LocationOptions
 
     func validate() throws {
-        guard (1...1_000).contains(top) else {
-            throw ValidationError("--top must be an integer from 1 to 1000")
-        }
+        try check("--top", top, in: 1...1_000)
         if let since, Timestamp(since, before: .now) == nil {
             throw ValidationError("--since \(Timestamp.argumentRule)")
         }

@@ -1,6 +1,4 @@
 import ArgumentParser
-import Curl
-import OrderEvents
 
 struct StockCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -24,9 +22,7 @@ struct StockCommand: AsyncParsableCommand {
 
     func validate() throws {
         if let product, product < 1 { throw ValidationError("<product> must be a positive integer") }
-        if let add, !(1...1_000_000_000).contains(add) {
-            throw ValidationError("--add must be an integer from 1 to 1000000000")
-        }
+        try check("--add", add, in: 1...1_000_000_000)
         if add != nil, product == nil { throw ValidationError("--add requires a product") }
         if let name {
             guard add != nil else { throw ValidationError("--name requires --add") }
@@ -38,7 +34,12 @@ struct StockCommand: AsyncParsableCommand {
 
     func run() async throws {
         let client = ServiceClient(try await location.locate())
-        if let product, let add { try await deliver(add, of: product, client) }
+        if let product, let add {
+            try await client.checkLiveness(of: "inventory")
+            guard try await client.addStock(add, of: product, name: name) else {
+                throw CommandError.negativeResult("Product \(product) does not exist. To create it, add --name.")
+            }
+        }
         let stock = try await client.get([Product].self, "/stock", from: "inventory")
         let products = stock.filter { product == nil || $0.productId == product }
         if let product, products.isEmpty { throw CommandError.negativeResult("Product \(product) does not exist.") }
@@ -46,24 +47,5 @@ struct StockCommand: AsyncParsableCommand {
         var table = Table("PRODUCT", "NAME", "STOCK")
         for product in products { table.add("\(product.productId)", product.name, "\(product.stock)") }
         Console.line(table.text)
-    }
-
-    private func deliver(
-        _ count: Int64,
-        of product: Int64,
-        _ client: ServiceClient
-    ) async throws(CommandError) {
-        try await client.checkLiveness(of: "inventory")
-        var writer = JSONWriter()
-        writer.object { writer in
-            writer.member("add", count)
-            writer.member("name", name)
-        }
-        let response = try await client.post(writer.bytes, "/stock/\(product)", to: "inventory")
-        switch response.status {
-        case 200..<300: return
-        case 404: throw .negativeResult("Product \(product) does not exist. To create it, add --name.")
-        default: throw ServiceClient.error(response, from: "inventory")
-        }
     }
 }

@@ -24,9 +24,7 @@ struct SubmitCommand: AsyncParsableCommand {
     private static let concurrency = 16
 
     func validate() throws {
-        guard (1...1_000_000).contains(count) else {
-            throw ValidationError("--count must be an integer from 1 to 1000000")
-        }
+        try check("--count", count, in: 1...1_000_000)
         guard price.wholeMatch(of: /-?[0-9]{1,18}(\.[0-9]{1,18})?/) != nil else {
             throw ValidationError("--price must be a number such as 999.99")
         }
@@ -35,8 +33,7 @@ struct SubmitCommand: AsyncParsableCommand {
     func run() async throws {
         let client = ServiceClient(try await location.locate(), connections: min(count, Self.concurrency))
         try await client.checkLiveness()
-        var writer = JSONWriter()
-        writer.object { writer in
+        let body = JSONWriter.object { writer in
             writer.member("user_id", user)
             writer.member("product_id", product)
             writer.member("quantity", quantity)
@@ -44,7 +41,6 @@ struct SubmitCommand: AsyncParsableCommand {
             writer.member("email", email)
             writer.member("phone", phone)
         }
-        let body = writer.bytes
         let started = ContinuousClock.now
         var progress = Progress("orders placed", total: count)
         var orders: [JSONValue] = []
@@ -69,11 +65,7 @@ struct SubmitCommand: AsyncParsableCommand {
 
     private static func place(_ body: [UInt8], _ client: ServiceClient) async -> Result<JSONValue, CommandError> {
         do throws(CommandError) {
-            let response = try await client.post(body, "/orders")
-            guard response.status == 201, let order = (try? JSONValue(response.body))?.object?["order"] else {
-                return .failure(ServiceClient.error(response, from: Topology.orderServiceName))
-            }
-            return .success(order)
+            return .success(try await client.placeOrder(body))
         } catch {
             return .failure(error)
         }

@@ -100,7 +100,7 @@ struct TopologyOptions: ParsableArguments {
     /// The expected topology of the services, and the addresses of the system.
     func resolve() async throws -> (Topology, SystemLocation) {
         let location = try await location.locate(retryDelays: retryDelays)
-        for service in services where service.wholeMatch(of: /[a-z][a-z0-9-]{0,63}/) == nil {
+        for service in services where !service.isServiceName {
             throw CommandError.usage("\"\(service)\" is not the name of a service.")
         }
         var environment = ProcessInfo.processInfo.environment

@@ -64,8 +64,7 @@ public struct InventoryRejected: EventPayload, Hashable {
 
     /// The body of the event; the same rejection always gives the same bytes.
     public func json() -> [UInt8] {
-        var writer = JSONWriter()
-        writer.object { writer in
+        JSONWriter.object { writer in
             writer.member("order_id", orderID)
             writer.member("user_id", userID)
             writer.member("product_id", productID)
@@ -78,6 +77,5 @@ public struct InventoryRejected: EventPayload, Hashable {
             writer.member("email", email)
             writer.member("phone", phone)
         }
-        return writer.bytes
     }
 }

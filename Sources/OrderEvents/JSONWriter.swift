@@ -1,7 +1,6 @@
 /// Writes JSON that must have the same bytes each time, or that is written thousands of times per second.
 ///
-///     var writer = JSONWriter()
-///     writer.object { writer in
+///     let bytes = JSONWriter.object { writer in
 ///         writer.member("id", order.id)
 ///         writer.member("email", order.email)  // left out if it is nil
 ///     }
@@ -17,6 +16,13 @@ public struct JSONWriter: Sendable {
     public init(spaced: Bool = false) {
         isSpaced = spaced
         bytes.reserveCapacity(256)
+    }
+
+    /// Returns the JSON text of one object.
+    public static func object(_ members: (inout JSONWriter) throws -> Void) rethrows -> [UInt8] {
+        var writer = JSONWriter()
+        try writer.object(members)
+        return writer.bytes
     }
 
     /// Writes an object.
@@ -69,6 +75,16 @@ public struct JSONWriter: Sendable {
     public mutating func member(_ name: String, array elements: (inout JSONWriter) throws -> Void) rethrows {
         self.name(name)
         try array(elements)
+    }
+
+    /// Writes a member that is an array with one object for each element.
+    @inlinable
+    public mutating func member<Element>(
+        _ name: String,
+        objects elements: [Element],
+        _ members: (inout JSONWriter, Element) -> Void
+    ) {
+        member(name, array: { writer in for element in elements { writer.object { members(&$0, element) } } })
     }
 
     /// Writes a member whose value is JSON already.
@@ -161,6 +177,13 @@ extension Timestamp: JSONWritable {
 }
 
 extension JSONValue: JSONWritable {
+    /// The value as JSON text.
+    package var bytes: [UInt8] {
+        var writer = JSONWriter()
+        writer.value(self)
+        return writer.bytes
+    }
+
     /// Writes the value as it was parsed; numbers are unchanged.
     public func writeJSON(to writer: inout JSONWriter) {
         switch self {

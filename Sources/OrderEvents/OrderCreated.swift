@@ -69,14 +69,12 @@ public struct OrderCreated: EventPayload, Hashable {
 
     /// The body of the event; the same order always gives the same bytes.
     public func json() -> [UInt8] {
-        var writer = JSONWriter()
-        writer.object { writer in
+        JSONWriter.object { writer in
             writer.member("id", id)
             writeDetails(to: &writer)
             writer.member("email", email)
             writer.member("phone", phone)
         }
-        return writer.bytes
     }
 
     /// The order as one line of the log, without its id and personal data: `{"user_id": 123, "product_id": 1, …}`.
@@ -86,8 +84,8 @@ public struct OrderCreated: EventPayload, Hashable {
         return String(decoding: writer.bytes, as: UTF8.self)
     }
 
-    /// These members are also logged, so personal data belongs in `json()`.
-    private func writeDetails(to writer: inout JSONWriter) {
+    /// These members are also logged and returned to HTTP clients, so personal data belongs in `json()`.
+    package func writeDetails(to writer: inout JSONWriter) {
         writer.member("user_id", userID)
         writer.member("product_id", productID)
         writer.member("quantity", quantity)

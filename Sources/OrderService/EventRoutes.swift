@@ -46,12 +46,10 @@ struct EventRoutes: Sendable {
         var events = try await log.events(selection)
         let hasNext = events.count > limit
         events = Array(events.prefix(limit))
-        var writer = JSONWriter()
-        writer.object { writer in
+        return Response.json { writer in
             writer.member("events", array: { writer in for event in events { writer.event(event) } })
             writer.member(next: hasNext ? events.last?.event.id : nil)
         }
-        return .json(writer.bytes)
     }
 
     private func show(_ context: ServiceRequestContext) async throws -> Response {

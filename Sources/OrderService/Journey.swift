@@ -18,8 +18,7 @@ struct JourneyEntry: Hashable, Sendable {
     var detail: String?
 
     var json: [UInt8] {
-        var writer = JSONWriter()
-        writer.object { writer in
+        JSONWriter.object { writer in
             writer.member("service", service)
             writer.member("state", state.rawValue)
             writer.member("attempt", attempt)
@@ -29,7 +28,6 @@ struct JourneyEntry: Hashable, Sendable {
             writer.member("event_id", eventID)
             writer.member("next_at", nextAt)
         }
-        return writer.bytes
     }
 }
 

@@ -15,12 +15,6 @@ struct OrderRoutes: Sendable {
     private let accepted = Counter(label: "orders_accepted_total")
     private let replayed = Counter(label: "orders_replayed_total")
 
-    init(store: OrderStore, journeys: JourneyStore, streams: JourneyStreams) {
-        self.store = store
-        self.journeys = journeys
-        self.streams = streams
-    }
-
     func add(to router: Router<ServiceRequestContext>) {
         router.post("/orders") { request, _ in try await place(request) }
         router.get("/orders") { request, _ in try await list(request) }
@@ -33,11 +27,7 @@ struct OrderRoutes: Sendable {
     private func place(_ request: Request) async throws -> Response {
         let json = try JSONValue(requestBody: try await request.jsonBody(timeout: bodyTimeout))
         var errors: [HTTPProblem.InvalidField] = []
-        let keyText = request.headers[.idempotencyKey]
-        let key = keyText.flatMap { IdempotencyKey($0) }
-        if keyText != nil, key == nil {
-            errors.append(.init("Idempotency-Key", "must be 1 to 255 visible ASCII characters"))
-        }
+        let key = request.idempotencyKey(isRequired: false, errors: &errors)
         guard let draft = OrderDraft(json, errors: &errors), errors.isEmpty else {
             throw HTTPProblem.invalid(errors)
         }
@@ -101,33 +91,22 @@ struct OrderRoutes: Sendable {
         try query.finish()
         let page = try await store.page(limit: limit, after: after, userID: userID, isFailing: isFailing)
         let entries = hasJourneys ? try await journeys.entries(of: page.orders.map(\.order.id)) : [:]
-        var writer = JSONWriter()
-        writer.object { writer in
-            writer.member(
-                "orders",
-                array: { writer in
-                    for listed in page.orders {
-                        writer.object { writer in
-                            writer.members(of: listed)
-                            if hasJourneys { writer.member(journey: entries[listed.order.id] ?? []) }
-                        }
-                    }
-                }
-            )
+        return Response.json { writer in
+            writer.member("orders", objects: page.orders) { writer, listed in
+                writer.members(of: listed)
+                if hasJourneys { writer.member(journey: entries[listed.order.id] ?? []) }
+            }
             writer.member(next: page.next)
         }
-        return .json(writer.bytes)
     }
 
     private func show(_ context: ServiceRequestContext) async throws -> Response {
         let listed = try await order(context)
         let journey = try await journeys.entries(of: listed.order.id)
-        var writer = JSONWriter()
-        writer.object { writer in
+        return Response.json { writer in
             writer.members(of: listed)
             writer.member(journey: journey)
         }
-        return .json(writer.bytes)
     }
 
     private func follow(_ request: Request, _ context: ServiceRequestContext) async throws -> Response {
@@ -147,15 +126,8 @@ struct OrderRoutes: Sendable {
 extension JSONWriter {
     /// Omits the email address and the telephone number, which clients that list orders do not need.
     fileprivate mutating func members(of order: Order) {
-        let payload = order.payload
-        member("id", payload.id)
-        member("user_id", payload.userID)
-        member("product_id", payload.productID)
-        member("quantity", payload.quantity)
-        member("price", payload.price)
-        member("total", payload.total)
-        member("currency", payload.currency)
-        member("created_at", payload.createdAt)
+        member("id", order.id)
+        order.payload.writeDetails(to: &self)
     }
 
     fileprivate mutating func member(journey: [JourneyEntry]) {

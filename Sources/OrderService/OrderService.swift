@@ -207,18 +207,7 @@ struct OrderServiceSettings: Sendable {
         host = reader.text("http.host", default: "127.0.0.1", "address to accept orders on")
         port = reader.integer("http.port", in: 0...65_535, default: 8_001, "its port; 0 uses a free port and logs it")
         keys = APIKeys(reading: &reader, host: host)
-        rate = reader.value(
-            "http.rate",
-            default: nil,
-            shownAs: "unlimited",
-            "requests per second for each client"
-        ) { text throws(InvalidValue) in
-            if text == "unlimited" { return nil }
-            guard let rate = Double(text), (0.1...100_000).contains(rate) else {
-                throw InvalidValue("must be a number from 0.1 to 100000, or unlimited")
-            }
-            return rate
-        }
+        rate = reader.rate("http.rate", upTo: 100_000, "requests per second for each client")
         let connections = reader.integer(
             "http.connections",
             in: 1...100_000,

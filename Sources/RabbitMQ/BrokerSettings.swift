@@ -93,7 +93,7 @@ public struct Backoff: Hashable, Sendable {
     /// The delay after `attempt` failures in a row, from one half of the full delay to all of it.
     ///
     /// `jitter` is a random number from 0 to 1, so that the clients of a broker do not all reconnect at the same time.
-    public func delay(attempt: Int, jitter: Double) -> Duration {
+    public func delay(attempt: Int, jitter: Double = .random(in: 0..<1)) -> Duration {
         let doublings = min(max(attempt - 1, 0), 30)
         let full = min(base * (1 << doublings), limit)
         return full * (0.5 + 0.5 * min(max(jitter, 0), 1))

@@ -216,7 +216,7 @@ public struct URLLogin: Sendable {
     }
 
     /// The percent-decoded bytes; `nil` if a `%` is not followed by two hexadecimal digits.
-    private static func bytes(_ text: Substring) -> [UInt8]? {
+    package static func bytes(_ text: Substring) -> [UInt8]? {
         var bytes: [UInt8] = []
         var rest = text.utf8[...]
         while let byte = rest.popFirst() {

@@ -93,7 +93,7 @@ public struct Delivery: Hashable, Sendable {
     /// The routing key with which it was published.
     public let routingKey: String
     /// The properties.
-    public let properties: MessageProperties
+    public package(set) var properties: MessageProperties
     /// The body.
     public let body: [UInt8]
 

@@ -269,31 +269,15 @@ final class OnceReply<Value: Sendable>: Sendable {
 }
 
 /// The time at which a wait ends, on a clock that changes of the system time do not affect.
-struct Deadline: Hashable, Comparable, Sendable {
-    private let instant: ContinuousClock.Instant
+typealias Deadline = ContinuousClock.Instant
 
-    static var now: Deadline { Deadline(instant: .now) }
-
-    static func after(_ timeout: Duration) -> Deadline {
-        Deadline(instant: .now.advanced(by: timeout))
-    }
-
-    func advanced(by duration: Duration) -> Deadline {
-        Deadline(instant: instant.advanced(by: duration))
-    }
+extension Deadline {
+    static func after(_ timeout: Duration) -> Deadline { .now + timeout }
 
     /// Negative after the deadline.
-    func remaining(at now: Deadline) -> Duration {
-        now.instant.duration(to: instant)
-    }
+    func remaining(at now: Deadline) -> Duration { self - now }
 
-    func isPast(at now: Deadline) -> Bool {
-        instant <= now.instant
-    }
-
-    static func < (earlier: Deadline, later: Deadline) -> Bool {
-        earlier.instant < later.instant
-    }
+    func isPast(at now: Deadline) -> Bool { self <= now }
 }
 
 extension Duration {

@@ -216,14 +216,8 @@ package final class OTLPTracer: Tracer, Service {
     }
 
     private func exportAll() async {
-        while !Task.isCancelled, case let batch = takeBatch(), !batch.isEmpty { await export(batch) }
-    }
-
-    private func takeBatch() -> [RecordedSpan] {
-        queue.withLock { queue in
-            let batch = Array(queue.prefix(Self.batchSize))
-            queue.removeFirst(batch.count)
-            return batch
+        while !Task.isCancelled, case let batch = queue.withLock({ $0.takeFirst(Self.batchSize) }), !batch.isEmpty {
+            await export(batch)
         }
     }
 
@@ -281,32 +275,15 @@ package final class OTLPTracer: Tracer, Service {
     }
 
     private func json(_ spans: [RecordedSpan]) -> [UInt8] {
-        var json = JSONWriter()
-        json.object { json in
-            json.member(
-                "resourceSpans",
-                array: { json in
-                    json.object { json in
-                        json.member(
-                            "resource",
-                            object: { json in
-                                json.member(attributes: ["service.name": .string(settings.serviceName)])
-                            }
-                        )
-                        json.member(
-                            "scopeSpans",
-                            array: { json in
-                                json.object { json in
-                                    json.member("scope", object: { $0.member("name", "order-events") })
-                                    json.member("spans", array: { json in for span in spans { span.write(to: &json) } })
-                                }
-                            }
-                        )
-                    }
+        JSONWriter.object { json in
+            json.member("resourceSpans", objects: [settings.serviceName]) { json, service in
+                json.member("resource", object: { $0.member(attributes: ["service.name": .string(service)]) })
+                json.member("scopeSpans", objects: ["order-events"]) { json, scope in
+                    json.member("scope", object: { $0.member("name", scope) })
+                    json.member("spans", array: { json in for span in spans { span.write(to: &json) } })
                 }
-            )
+            }
         }
-        return json.bytes
     }
 }
 
@@ -323,10 +300,6 @@ private struct RecordedSpan: Sendable {
     var events: [SpanEvent] = []
     var links: [TraceContext] = []
 
-    init(name: String, kind: SpanKind, start: UInt64, parent: String?) {
-        (self.name, self.kind, self.start, self.parent) = (name, kind, start, parent)
-    }
-
     /// OTLP in JSON has lowerCamelCase names, hexadecimal ids, 64-bit numbers as strings, and numbers for enumerations.
     func write(to json: inout JSONWriter) {
         guard let context else { return }
@@ -340,29 +313,15 @@ private struct RecordedSpan: Sendable {
             json.member("startTimeUnixNano", "\(start)")
             json.member("endTimeUnixNano", "\(end)")
             json.member(attributes: attributes)
-            json.member(
-                "events",
-                array: { json in
-                    for event in events {
-                        json.object { json in
-                            json.member("timeUnixNano", "\(event.nanosecondsSinceEpoch)")
-                            json.member("name", event.name)
-                            json.member(attributes: event.attributes)
-                        }
-                    }
-                }
-            )
-            json.member(
-                "links",
-                array: { json in
-                    for link in links {
-                        json.object { json in
-                            json.member("traceId", link.traceID)
-                            json.member("spanId", link.spanID)
-                        }
-                    }
-                }
-            )
+            json.member("events", objects: events) { json, event in
+                json.member("timeUnixNano", "\(event.nanosecondsSinceEpoch)")
+                json.member("name", event.name)
+                json.member(attributes: event.attributes)
+            }
+            json.member("links", objects: links) { json, link in
+                json.member("traceId", link.traceID)
+                json.member("spanId", link.spanID)
+            }
             if let status {
                 json.member(
                     "status",

@@ -12,15 +12,7 @@ struct PermissionRig {
     static let services = workers + [Topology.orderServiceName]
 
     /// A service that the shipped definitions do not contain. Its permissions come from ``ServiceTopology``.
-    static let loyalty: BrokerUser = {
-        let permissions = ServiceTopology("loyalty").permissions()
-        return BrokerUser(
-            "loyalty",
-            configure: permissions.configure,
-            write: permissions.write,
-            read: permissions.read
-        )
-    }()
+    static let loyalty = "loyalty"
 
     let broker: TestBroker
     private let http = HTTPClient(connections: 2)

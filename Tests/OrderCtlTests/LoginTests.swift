@@ -80,8 +80,8 @@ struct LoginTests {
     @Test("each user gets the hash of its own password, and a further service the permissions of a worker")
     func rendered() throws {
         var definitions = try BrokerDefinitions(inFolder: folder)
-        definitions.add(BrokerUser(worker: "loyalty"))
-        definitions.add(BrokerUser(worker: "inventory"))
+        definitions.add(worker: "loyalty")
+        definitions.add(worker: "inventory")
         let logins = BrokerLogins(for: definitions.users)
         let text = definitions.rendered(with: logins)
         let read = try JSONDecoder().decode(Definitions.self, from: text)

@@ -201,7 +201,7 @@ struct PlanTests {
         #expect(delays.prefix(4) == [.milliseconds(500), .seconds(1), .seconds(2), .seconds(4)])
         #expect(delays.last == .seconds(30))
         #expect(delay.next(after: .seconds(31), jitter: 1) == .milliseconds(500))
-        #expect(delay.next(after: .seconds(31), jitter: 0.5) == .milliseconds(250))
+        #expect(delay.next(after: .seconds(31), jitter: 0) == .milliseconds(250))
     }
 
     @Test("processes of a killed up are ended, and no others")

@@ -45,7 +45,7 @@ package struct TestBroker: Sendable {
         configuration: FilePath = PackageLayout.configuration.appending("rabbitmq"),
         ports: NodePorts? = nil,
         logins: BrokerLogins? = nil,
-        additionalUsers: [BrokerUser] = []
+        additionalUsers: [String] = []
     ) async throws -> TestBroker {
         let directory = directory ?? temporaryPath("order-events-node")
         await ProcessJanitor.shared.removeAtEnd(directory)
@@ -55,7 +55,7 @@ package struct TestBroker: Sendable {
             ports: try ports ?? .free(),
             logins: try logins
                 ?? BrokerLogins(
-                    for: BrokerDefinitions(inFolder: configuration).users + additionalUsers.map(\.name)
+                    for: BrokerDefinitions(inFolder: configuration).users + additionalUsers
                 ),
             additionalUsers: additionalUsers
         )
@@ -223,7 +223,7 @@ private func temporaryPath(_ name: String) -> FilePath {
 package struct BrokerTrait: SuiteTrait, TestTrait, TestScoping {
     fileprivate enum Kind {
         case shared
-        case own([BrokerUser])
+        case own([String])
         case none
     }
 
@@ -271,7 +271,7 @@ extension Trait where Self == BrokerTrait {
     package static var privateBroker: BrokerTrait { BrokerTrait(kind: .own([])) }
 
     /// The same, with users in addition to those of `definitions.json`.
-    package static func privateBroker(additionalUsers: [BrokerUser]) -> BrokerTrait {
+    package static func privateBroker(additionalUsers: [String]) -> BrokerTrait {
         BrokerTrait(kind: .own(additionalUsers))
     }
 

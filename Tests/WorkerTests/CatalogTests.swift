@@ -1,3 +1,4 @@
+import FoundationEssentials
 import ServiceKit
 import TestSupport
 import Testing
@@ -6,13 +7,21 @@ import Testing
 
 @Suite("The catalog")
 struct CatalogTests {
+    private let directory: TemporaryDirectory
+    private var path: String { directory.text(of: "c.csv") }
+
+    init() throws {
+        directory = try TemporaryDirectory("catalog")
+    }
+
+    private func load(_ text: String) throws -> [CatalogProduct] {
+        try text.write(toFile: path, atomically: false, encoding: .utf8)
+        return try Catalog.load(path)
+    }
+
     private func problems(_ text: String) -> [String] {
-        do throws(SettingsError) {
-            _ = try Catalog.parse(text, path: "c.csv")
-            return []
-        } catch {
-            return error.problems
-        }
+        let error = #expect(throws: SettingsError.self) { try load(text) }
+        return error?.problems.map { $0.replacing(path, with: "c.csv") } ?? []
     }
 
     @Test("quotes, commas, byte order mark, CRLF and blank lines are supported")
@@ -20,7 +29,7 @@ struct CatalogTests {
         let text =
             "\u{FEFF}product_id,name,stock\r\n1,Laptop,50\r\n\r\n2,\"Cable, \"\"fast\"\"\",0\n3,Café ☕️,7"
         #expect(
-            try Catalog.parse(text, path: "c.csv") == [
+            try load(text) == [
                 CatalogProduct(id: 1, name: "Laptop", stock: 50),
                 CatalogProduct(id: 2, name: "Cable, \"fast\"", stock: 0),
                 CatalogProduct(id: 3, name: "Café ☕️", stock: 7),

@@ -194,7 +194,7 @@ struct CustomerDirectoryTests {
             ("1,A,private@x@y,,email,en", "email must be"), ("1,A,\"a@b, c@d\",,email,en", "email must be"),
             ("1,A,,private,sms,en", "phone must be"), ("1,A,,,fax,en", "channel must be email or sms"),
             ("1,A,,,email,fr", "language has no templates; available: de, en"),
-            ("1,A,,,email,en\n1,B,,,sms,de", "user_id 1 is already on an earlier line"),
+            ("1,A,,,email,en\n1,B,,,sms,de", "user_id 1 is already on line 2"),
             ("1,\"A,,,email,en", "a quote"),
         ]
     )

@@ -17,17 +17,13 @@ struct DashboardActions: Sendable {
         // No one has added this product.
         let product: Int64 = example == "failing" ? .random(in: 1_000_000...9_999_999) : 1
         let body = Array(#"{"user_id":123,"product_id":\#(product),"quantity":1,"price":999.99}"#.utf8)
-        func place() async throws -> String? {
-            let response = try await client.post(body, "/orders")
-            guard response.status == 201 else { throw ServiceClient.error(response, from: Topology.orderServiceName) }
-            return (try? JSONValue(response.body))?.object?["order"]?.object?["id"]?.string
-        }
         guard example == "many" else {
-            return .redirect(from: request, to: "?order=\(try await place() ?? "")")
+            let id = try await client.placeOrder(body).object?["id"]?.string
+            return .redirect(from: request, to: "?order=\(id ?? "")")
         }
         try await withThrowingTaskGroup(of: Void.self) { group in
             for _ in 0..<8 {
-                group.addTask { for _ in 0..<25 { _ = try await place() } }
+                group.addTask { for _ in 0..<25 { _ = try await client.placeOrder(body) } }
             }
             try await group.waitForAll()
         }
@@ -43,14 +39,10 @@ struct DashboardActions: Sendable {
             var back: String
         }
         let form = try await request.form(Form.self)
-        var json = JSONWriter()
-        json.object { json in
-            json.member("add", form.count)
-            json.member("name", form.name.isEmpty ? nil : form.name)
-        }
         let client = ServiceClient(try await pages.location())
-        let response = try await client.post(json.bytes, "/stock/\(form.product)", to: "inventory")
-        guard (200..<300).contains(response.status) else { throw ServiceClient.error(response, from: "inventory") }
+        guard try await client.addStock(form.count, of: form.product, name: form.name.isEmpty ? nil : form.name) else {
+            throw CommandError.negativeResult("Product \(form.product) does not exist. Enter a name to create it.")
+        }
         return .redirect(from: request, to: String(form.back.drop { $0 == "/" }))
     }
 
@@ -157,13 +149,7 @@ struct DeadLetterRepair: Sendable {
             }
             let id = UUIDv7(derivedFrom: key, for: "edited \(Hex.text(Digest.sha256(body)))").description
             try await BrokerSession.withPublisher(location.broker) { publisher in
-                let outcome = await publisher.publish(
-                    queue.editedCopy(of: letter, id: id, body: body),
-                    within: .seconds(30)
-                )
-                guard outcome.isConfirmed else {
-                    throw CommandError.unavailable("RabbitMQ did not confirm the message (\(outcome)); try again.")
-                }
+                try await publish(queue.editedCopy(of: letter, id: id, body: body), through: publisher)
             }
             try await store.record(user, "replayed \(key) to \(service) with an edited body, as \(id)")
             // The original is not kept, because restoring and replaying it would apply the order twice.
@@ -181,13 +167,16 @@ struct DeadLetterRepair: Sendable {
             for message in discarded {
                 // The default exchange, because a service in another language may have no exchange for failures.
                 let queue = ServiceTopology(message.service).deadLetters
-                let copy = message.message.message(exchange: "", routingKey: queue)
-                let outcome = await publisher.publish(copy, within: .seconds(30))
-                guard outcome.isConfirmed else {
-                    throw CommandError.unavailable("RabbitMQ did not confirm the message (\(outcome)); try again.")
-                }
-                try await store.forget([message], restoredBy: user)
+                try await publish(message.message.message(exchange: "", routingKey: queue), through: publisher)
+                try await store.forget(message, restoredBy: user)
             }
+        }
+    }
+
+    private func publish(_ message: OutgoingMessage, through publisher: Publisher) async throws {
+        let outcome = await publisher.publish(message, within: .seconds(30))
+        guard outcome.isConfirmed else {
+            throw CommandError.unavailable("RabbitMQ did not confirm the message (\(outcome)); try again.")
         }
     }
 }

@@ -35,9 +35,8 @@ struct DashboardAccess: Sendable {
 
     /// The token in the address, the cookie, and the API key of a script.
     private func secrets(of request: Request) -> [String] {
-        let bearer = request.headers[.authorization].flatMap { $0.hasPrefix("Bearer ") ? String($0.dropFirst(7)) : nil }
         let token = request.uri.queryParameters["token"].map { String($0) }
-        return [token, request.cookies[cookie]?.value, bearer].compactMap { $0 }
+        return [token, request.cookies[cookie]?.value, request.bearerToken].compactMap { $0 }
     }
 
     /// A cookie that only this site can use, and no script can read.
@@ -102,7 +101,7 @@ private struct AccessMiddleware: RouterMiddleware {
         }
         guard let user = access.user(of: request) else { return .page(pages.login(at: path), .unauthorized) }
         if request.method == .post {
-            let isScript = request.headers[.authorization]?.hasPrefix("Bearer ") == true
+            let isScript = request.bearerToken != nil
             guard isScript || DashboardAccess.isSameOrigin(request) else {
                 throw HTTPProblem(
                     .forbidden,

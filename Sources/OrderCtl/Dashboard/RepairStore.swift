@@ -173,7 +173,7 @@ struct RepairStore: Sendable {
         }
     }
 
-    func markDone(_ numbers: [Int], of replay: Replay, note: String) async throws {
+    func recordProgress(of replay: Replay, done numbers: [Int] = [], note: String) async throws {
         try await database.write { tx in
             for number in numbers {
                 try tx.enqueue(
@@ -181,20 +181,12 @@ struct RepairStore: Sendable {
                     [.text(replay.id), .integer(Int64(number))]
                 )
             }
-            try Self.setNote(note, of: replay, in: tx)
+            // If the replay has ended, its note contains the reason and must remain.
+            try tx.execute(
+                "UPDATE replays SET note = $2 WHERE id = $1 AND state IN ('running', 'foreground')",
+                [.text(replay.id), .text(note)]
+            )
         }
-    }
-
-    func setNote(_ note: String, of replay: Replay) async throws {
-        try await database.write { try Self.setNote(note, of: replay, in: $0) }
-    }
-
-    /// Does nothing if the replay has ended, so that the reason remains.
-    private static func setNote(_ note: String, of replay: Replay, in tx: Transaction) throws {
-        try tx.execute(
-            "UPDATE replays SET note = $2 WHERE id = $1 AND state IN ('running', 'foreground')",
-            [.text(replay.id), .text(note)]
-        )
     }
 
     func end(_ id: String, _ state: Replay.State, note: String) async throws {
@@ -258,12 +250,10 @@ struct RepairStore: Sendable {
         }
     }
 
-    func forget(_ discarded: [Discarded], restoredBy user: String) async throws {
+    func forget(_ message: Discarded, restoredBy user: String) async throws {
         try await database.write { tx in
-            for message in discarded {
-                try tx.execute("DELETE FROM discarded_messages WHERE id = $1", [.text(message.id)])
-                try Self.record(user, "restored a dead letter of \(message.service)", in: tx)
-            }
+            try tx.execute("DELETE FROM discarded_messages WHERE id = $1", [.text(message.id)])
+            try Self.record(user, "restored a dead letter of \(message.service)", in: tx)
         }
     }
 

@@ -35,8 +35,7 @@ struct ReplayEngine: Sendable {
                     try? await store.end(replay.id, .stopped, note: "stopped: \(error.detail)")
                 } catch {
                     // The broker or a service is unavailable. The same replay continues later.
-                    let reason = (error as? CommandError)?.message ?? "\(error)"
-                    try? await store.setNote("waiting: \(reason)", of: replay)
+                    try? await store.recordProgress(of: replay, note: "waiting: \(error)")
                 }
             }
             try? await Task.sleep(for: .seconds(1))
@@ -47,11 +46,10 @@ struct ReplayEngine: Sendable {
     func replay(
         _ letters: [DeadLetter],
         of service: String,
-        cause: String,
         rate: Int,
         by user: String
     ) async throws -> RepairStore.Replay {
-        let replay = RepairStore.Replay(service, cause: cause, rate: rate, by: user, state: .foreground)
+        let replay = RepairStore.Replay(service, cause: "selected messages", rate: rate, by: user, state: .foreground)
         let messages = letters.map(RepairStore.ReplayMessage.init)
         try await store.add(replay, messages)
         try await perform(replay, messages)
@@ -133,7 +131,7 @@ struct ReplayEngine: Sendable {
                     }
                     done += part.map(\.number)
                     let progress = "step \(step): \((done.last ?? 0) + 1) of \(messages.count)"
-                    try await store.markDone(part.map(\.number), of: replay, note: progress)
+                    try await store.recordProgress(of: replay, done: part.map(\.number), note: progress)
                     deadline += .seconds(1) * part.count / replay.rate
                     try await Task.sleep(until: deadline)
                 }

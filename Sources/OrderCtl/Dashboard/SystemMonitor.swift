@@ -101,7 +101,7 @@ actor SystemMonitor {
         do {
             location = try await locate()
         } catch {
-            new.problem = (error as? CommandError)?.message ?? "\(error)"
+            new.problem = "\(error)"
             return new
         }
         new.location = location

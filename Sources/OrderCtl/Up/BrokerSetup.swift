@@ -28,7 +28,7 @@ struct BrokerSetup: Sendable {
                 return try await declare()
             } catch {
                 try Task.checkCancellation()
-                let problem = Self.text(error)
+                let problem = "\(error)"
                 if node == nil, (error as? RabbitMQError)?.advice == .giveUp {
                     // The login may not declare everything. Each program declares what it needs.
                     return printer.print("Exchanges and queues were not declared: \(problem)")
@@ -85,7 +85,7 @@ struct BrokerSetup: Sendable {
                 }
                 (isDeclared, reported) = (true, nil)
             } catch {
-                let problem = Self.text(error)
+                let problem = "\(error)"
                 if problem != reported {
                     printer.print("Restoring the broker's users and permissions failed; retrying: \(problem)")
                 }
@@ -129,10 +129,6 @@ struct BrokerSetup: Sendable {
         )
     }
 
-    private static func text(_ error: any Error) -> String {
-        (error as? CommandError)?.message ?? "\(error)"
-    }
-
     /// The users and permissions in a broker's definitions.
     private struct Logins: Decodable {
         struct User: Decodable, Hashable {
@@ -140,15 +136,7 @@ struct BrokerSetup: Sendable {
             var password_hash: String
         }
 
-        struct Permission: Decodable, Hashable {
-            var user: String
-            var vhost: String
-            var configure: String
-            var write: String
-            var read: String
-        }
-
         var users: Set<User>
-        var permissions: Set<Permission>
+        var permissions: Set<BrokerFacts.Permissions>
     }
 }

@@ -2,6 +2,7 @@ import BrokerNode
 import Curl
 import FoundationEssentials
 import Glibc
+import RabbitMQ
 import ServiceKit
 import SystemPackage
 import UnixSignals
@@ -229,7 +230,7 @@ actor Supervisor {
         guard isAnnounced else { return }
         do {
             // The directory may have been deleted.
-            try UpDirectory.create(plan.directory)
+            try PrivateFile.createDirectory(plan.directory)
             try file.save(in: plan.directory, prometheusPort: node?.settings.ports.prometheus)
             if isFileOutdated { printer.print("\(UpFile.path(in: plan.directory)) is up to date again.") }
             isFileOutdated = false
@@ -266,10 +267,9 @@ struct RestartDelay {
     static let healthyDuration = Duration.seconds(30)
     private var failures = 0
 
-    /// The jitter is a factor from 0.5 to 1, so that processes that ended together do not start together.
-    mutating func next(after run: Duration, jitter: Double = .random(in: 0.5...1)) -> Duration {
+    mutating func next(after run: Duration, jitter: Double = .random(in: 0..<1)) -> Duration {
         failures = run >= Self.healthyDuration ? 1 : failures + 1
-        return min(.seconds(30), .milliseconds(500) * (1 << min(failures - 1, 10))) * jitter
+        return Backoff(base: .milliseconds(500), limit: .seconds(30)).delay(attempt: failures, jitter: jitter)
     }
 }
 

@@ -44,7 +44,7 @@ struct UpCommand: AsyncParsableCommand {
         let current = FilePath(FileManager.default.currentDirectoryPath)
         let directory = current.pushing(UpDirectory.choose(directory, environment: environment))
         do {
-            try UpDirectory.create(directory)
+            try PrivateFile.createDirectory(directory)
         } catch {
             throw CommandError.settings("cannot create \(directory); choose another --directory.")
         }

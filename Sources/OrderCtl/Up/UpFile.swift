@@ -112,15 +112,6 @@ enum UpDirectory {
         flag != nil || environment["UP_DIRECTORY"]?.isEmpty == false
     }
 
-    /// Creates the directory if it is missing, for this user only: it contains logins and customers' data.
-    static func create(_ directory: FilePath) throws {
-        try FileManager.default.createDirectory(
-            atPath: directory.string,
-            withIntermediateDirectories: true,
-            attributes: [.posixPermissions: 0o700]
-        )
-    }
-
     /// The file with the passwords of the private broker and the operator's API key.
     static func logins(in directory: FilePath) -> FilePath { directory.appending("logins.json") }
 

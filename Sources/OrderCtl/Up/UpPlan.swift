@@ -75,7 +75,7 @@ struct UpPlan: Sendable {
                     management: port(15_672, for: "the management UI")
                 ),
                 logins: logins,
-                additionalUsers: services.map(BrokerUser.init(worker:))
+                additionalUsers: services
             )
             node.marks = OrphanedProcesses.mark("rabbitmq", in: directory)
             self.node = node
@@ -308,15 +308,5 @@ struct ProgramFolder {
         throw .settings(
             "There is no Config directory here; run the command in the package, or set CONFIG_DIRECTORY."
         )
-    }
-}
-
-extension BrokerUser {
-    /// The user of a worker that `definitions.json` does not contain.
-    ///
-    /// A service that publishes events needs an entry in `Config/rabbitmq/definitions.json`.
-    init(worker service: String) {
-        let permissions = ServiceTopology(service).permissions()
-        self.init(service, configure: permissions.configure, write: permissions.write, read: permissions.read)
     }
 }

@@ -53,10 +53,7 @@ final class GroupCommit: Sendable {
 
     /// - Returns: Whether it was open.
     func close() -> Bool {
-        state.withLock { state in
-            defer { state.isClosed = true }
-            return !state.isClosed
-        }
+        state.withLock { !exchange(&$0.isClosed, with: true) }
     }
 
     /// Commits group after group until no write is left. Runs on the writer's thread.
@@ -73,9 +70,7 @@ final class GroupCommit: Sendable {
                 state.isRunning = false
                 return nil
             }
-            let group = Array(state.waiting.prefix(Self.groupLimit))
-            state.waiting.removeFirst(group.count)
-            return group
+            return state.waiting.takeFirst(Self.groupLimit)
         }
     }
 
@@ -165,7 +160,7 @@ final class GroupCommit: Sendable {
         } catch {
             // The lock timeout has expired. Writes that arrived in the meantime would wait just as long.
             session.rollback()
-            for write in group + takeAll() { write.reply(error) }
+            for write in group + state.withLock({ exchange(&$0.waiting, with: []) }) { write.reply(error) }
             return nil
         }
     }
@@ -191,15 +186,17 @@ final class GroupCommit: Sendable {
         commits.add(1, ordering: .relaxed)
         for index in group.indices { group[index].reply(failures[index]) }
     }
-
-    private func takeAll() -> [any PendingWork] {
-        state.withLock { state in
-            defer { state.waiting = [] }
-            return state.waiting
-        }
-    }
 }
 
 extension DatabaseError {
     static let rolledBack = DatabaseError(.unavailable, during: .statement, "the transaction was rolled back")
+}
+
+extension Array {
+    /// Removes up to `limit` elements from the beginning and returns them.
+    mutating func takeFirst(_ limit: Int) -> [Element] {
+        let batch = Array(prefix(limit))
+        removeFirst(batch.count)
+        return batch
+    }
 }

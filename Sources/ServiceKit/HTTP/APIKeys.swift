@@ -10,6 +10,14 @@ package struct APIKeys: Sendable {
         case readOrders = "orders:read"
         /// Includes the other scopes.
         case admin
+
+        package static let listRule = "must be among \(allCases.map(\.rawValue).joined(separator: ", ")), joined by +"
+
+        package static func list(_ text: Substring) -> Set<Scope>? {
+            let scopes = text.split(separator: "+", omittingEmptySubsequences: false)
+                .map { Scope(rawValue: String($0)) }
+            return scopes.contains(nil) ? nil : Set(scopes.compactMap { $0 })
+        }
     }
 
     package struct Key: Sendable {
@@ -17,6 +25,12 @@ package struct APIKeys: Sendable {
         package let name: String
         package let scopes: Set<Scope>
         let digest: [UInt8]
+
+        package static let nameRule = "must be 1 to 64 letters, digits, dots, hyphens or underscores"
+
+        package static func isValidName(_ name: Substring) -> Bool {
+            name.wholeMatch(of: /[A-Za-z0-9._-]{1,64}/) != nil
+        }
     }
 
     /// Whether requests need no key, except those for which ``requirement(of:route:)`` is strict.
@@ -42,13 +56,11 @@ package struct APIKeys: Sendable {
             "http.tls.certificate",
             because: "HTTPS is not supported. Remove this setting and run a reverse proxy that provides HTTPS"
         )
-        let keys: APIKeys? = settings.value(
+        let keys = settings.optional(
             "http.keys",
-            default: nil,
-            shownAs: "none",
             isSecret: true,
             "API keys: name/scopes/sha256, comma-separated, from `orderctl key`; open disables authentication"
-        ) { text throws(InvalidValue) in text == "none" ? nil : try APIKeys(text) }
+        ) { text throws(InvalidValue) in try APIKeys(text) }
         if keys == nil, let host, !Loopback.contains(host) {
             settings.refuse(
                 "http.keys",
@@ -76,26 +88,22 @@ package struct APIKeys: Sendable {
         }
     }
 
+    /// The entry of a key in `http.keys`.
+    package static func entry(name: String, scopes: String, key: String) -> String {
+        "\(name)/\(scopes)/\(Hex.text(Digest.sha256(Array(key.utf8))))"
+    }
+
     private static func key(_ entry: Substring, _ place: String) throws(InvalidValue) -> Key {
         let parts = entry.split(separator: "/", omittingEmptySubsequences: false)
         guard parts.count == 3 else {
             throw InvalidValue("\(place) must be name/scopes/sha256, or open")
         }
-        guard parts[0].wholeMatch(of: /[A-Za-z0-9._-]{1,64}/) != nil else {
-            throw InvalidValue(
-                "\(place): the name must be 1 to 64 letters, digits, dots, hyphens or underscores"
-            )
-        }
-        let scopes = parts[1].split(separator: "+", omittingEmptySubsequences: false)
-            .map { Scope(rawValue: String($0)) }
-        guard !scopes.contains(nil) else {
-            let known = Scope.allCases.map(\.rawValue).joined(separator: ", ")
-            throw InvalidValue("\(place): the scopes must be among \(known), joined by +")
-        }
+        guard Key.isValidName(parts[0]) else { throw InvalidValue("\(place): the name \(Key.nameRule)") }
+        guard let scopes = Scope.list(parts[1]) else { throw InvalidValue("\(place): the scopes \(Scope.listRule)") }
         guard let digest = Hex.bytes(parts[2]), digest.count == 32 else {
             throw InvalidValue("\(place): the digest must be SHA-256, 64 hexadecimal digits")
         }
-        return Key(name: String(parts[0]), scopes: Set(scopes.compactMap { $0 }), digest: digest)
+        return Key(name: String(parts[0]), scopes: scopes, digest: digest)
     }
 
     // MARK: - Requests
@@ -124,11 +132,7 @@ package struct APIKeys: Sendable {
 
     /// The key in the header `Authorization: Bearer <key>`, if it is one of these.
     func key(of request: Request) -> Key? {
-        let fields = request.headers[values: .authorization]
-        guard !keys.isEmpty, fields.count == 1, let field = fields.first, field.utf8.count <= 300,
-            field.prefix(7).lowercased() == "bearer "
-        else { return nil }
-        return key(String(field.dropFirst(7).drop { $0 == " " }))
+        request.bearerToken.flatMap { key($0) }
     }
 
     /// The key with this secret.

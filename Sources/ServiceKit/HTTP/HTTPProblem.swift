@@ -1,5 +1,5 @@
 package import Hummingbird
-import OrderEvents
+package import OrderEvents
 
 /// An error response: `application/problem+json` (RFC 9457). Throw it in any route.
 package struct HTTPProblem: Error, HTTPResponseError {
@@ -41,26 +41,17 @@ package struct HTTPProblem: Error, HTTPResponseError {
     }
 
     package var json: [UInt8] {
-        var writer = JSONWriter()
-        writer.object { writer in
+        JSONWriter.object { writer in
             writer.member("type", "about:blank")
             writer.member("title", status.reasonPhrase)
             writer.member("status", status.code)
             writer.member("detail", detail)
             guard !invalidFields.isEmpty else { return }
-            writer.member(
-                "errors",
-                array: { writer in
-                    for field in invalidFields {
-                        writer.object { writer in
-                            writer.member("field", field.name)
-                            writer.member("message", field.message)
-                        }
-                    }
-                }
-            )
+            writer.member("errors", objects: invalidFields) { writer, field in
+                writer.member("field", field.name)
+                writer.member("message", field.message)
+            }
         }
-        return writer.bytes
     }
 
     package func response(from request: Request, context: some RequestContext) -> Response {
@@ -91,6 +82,11 @@ extension HTTPProblem {
 }
 
 extension Response {
+    /// A response that is a JSON object.
+    package static func json(object members: (inout JSONWriter) -> Void) -> Response {
+        .json(JSONWriter.object(members))
+    }
+
     /// A response that is JSON.
     package static func json(_ bytes: [UInt8]) -> Response {
         Response(

@@ -40,6 +40,25 @@ extension Request {
         return bytes
     }
 
+    /// Reads the header `Idempotency-Key`, and adds an error if it is invalid.
+    package func idempotencyKey(isRequired: Bool, errors: inout [HTTPProblem.InvalidField]) -> IdempotencyKey? {
+        let text = headers[.idempotencyKey]
+        let key = text.flatMap { IdempotencyKey($0) }
+        if key == nil, isRequired || text != nil {
+            errors.append(.init("Idempotency-Key", "must be 1 to 255 visible ASCII characters"))
+        }
+        return key
+    }
+
+    /// The token in the header `Authorization: Bearer <token>`.
+    package var bearerToken: String? {
+        let fields = headers[values: .authorization]
+        guard fields.count == 1, let field = fields.first, field.utf8.count <= 300,
+            field.prefix(7).lowercased() == "bearer "
+        else { return nil }
+        return String(field.dropFirst(7).drop { $0 == " " })
+    }
+
     /// Whether a media type is JSON in UTF-8: `application/json`, `text/json` and everything that ends with `+json`
     /// (https://mimesniff.spec.whatwg.org/#json-mime-type). JSON defines no `charset`, but many clients send one.
     private static func isJSON(_ mediaType: String) -> Bool {

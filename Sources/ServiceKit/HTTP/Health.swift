@@ -70,8 +70,7 @@ package struct HealthReport: Sendable {
 
     /// `{"status":"ok","checks":{"broker":"ok"}}`; the value of a failing check is the reason.
     package var json: [UInt8] {
-        var writer = JSONWriter()
-        writer.object { writer in
+        JSONWriter.object { writer in
             writer.member("status", isHealthy ? "ok" : "unavailable")
             writer.member(
                 "checks",
@@ -85,6 +84,5 @@ package struct HealthReport: Sendable {
                 }
             )
         }
-        return writer.bytes
     }
 }

@@ -1,3 +1,5 @@
+import FoundationEssentials
+
 /// Reads comma-separated text as in RFC 4180: a field in quotes can contain commas, line breaks, and doubled quotes.
 package struct CSVReader {
     package struct Record: Hashable, Sendable {
@@ -62,5 +64,61 @@ package struct CSVReader {
             field.append(scalar)
         }
         throw Malformed(line: start, rule: "a quote is never closed")
+    }
+}
+
+extension CSVReader {
+    /// Reads a file with a header, whose first column is a unique, positive id.
+    ///
+    /// - Parameters:
+    ///   - key: The setting that names the file.
+    ///   - parse: Receives the id and all fields of a line.
+    /// - Throws: `SettingsError` with the first 20 invalid lines.
+    package static func table<Row>(
+        at path: String,
+        setting key: String,
+        columns: [String],
+        parse: (Int64, [String]) throws(InvalidValue) -> Row
+    ) throws(SettingsError) -> [Row] {
+        let records = try records(at: path, setting: key)
+        guard records.first?.fields == columns else {
+            throw SettingsError(problems: ["\(path) line 1: must be \(columns.joined(separator: ","))"])
+        }
+        var rows: [Row] = []
+        var lines: [Int64: Int] = [:]
+        var problems: [String] = []
+        for record in records.dropFirst() {
+            do throws(InvalidValue) {
+                guard record.fields.count == columns.count else {
+                    throw InvalidValue("must have \(columns.count) fields, has \(record.fields.count)")
+                }
+                guard let id = Int64(record.fields[0]), id >= 1 else {
+                    throw InvalidValue("\(columns[0]) must be a positive integer")
+                }
+                if let earlier = lines.updateValue(record.line, forKey: id) {
+                    throw InvalidValue("\(columns[0]) \(id) is already on line \(earlier)")
+                }
+                rows.append(try parse(id, record.fields))
+            } catch {
+                problems.append("\(path) line \(record.line): \(error.rule)")
+            }
+        }
+        if problems.count > 20 { problems = problems.prefix(20) + ["… and \(problems.count - 20) more"] }
+        guard problems.isEmpty else { throw SettingsError(problems: problems) }
+        return rows
+    }
+
+    private static func records(at path: String, setting key: String) throws(SettingsError) -> [Record] {
+        guard let data = FileManager.default.contents(atPath: path) else {
+            throw SettingsError(problems: ["\(key): \(path) cannot be read"])
+        }
+        guard data.count <= 64 << 20, let text = String(validating: data, as: UTF8.self) else {
+            throw SettingsError(problems: ["\(key): \(path) is not UTF-8, or is over 64 MiB"])
+        }
+        do throws(Malformed) {
+            return try records(in: text)
+        } catch {
+            throw SettingsError(problems: ["\(path) line \(error.line): \(error.rule)"])
+        }
     }
 }

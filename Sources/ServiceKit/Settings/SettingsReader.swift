@@ -123,6 +123,29 @@ public struct SettingsReader {
         }
     }
 
+    /// Reads a setting whose default is a word that means nil.
+    package mutating func optional<Value>(
+        _ key: String,
+        shownAs word: String = "none",
+        isSecret: Bool = false,
+        _ help: String,
+        parse: (String) throws(InvalidValue) -> Value
+    ) -> Value? {
+        value(key, default: nil, shownAs: word, isSecret: isSecret, help) { text throws(InvalidValue) in
+            text == word ? nil : try parse(text)
+        }
+    }
+
+    /// Reads a number per second, or nil for `unlimited`, the default.
+    package mutating func rate(_ key: String, upTo maximum: Int, _ help: String) -> Double? {
+        optional(key, shownAs: "unlimited", help) { text throws(InvalidValue) in
+            guard let rate = Double(text), (0.1...Double(maximum)).contains(rate) else {
+                throw InvalidValue("must be a number from 0.1 to \(maximum), or unlimited")
+            }
+            return rate
+        }
+    }
+
     /// Reads the path of a PEM file, or nil for the word that the help text shows as the default.
     package mutating func file(
         _ key: String,
@@ -130,8 +153,7 @@ public struct SettingsReader {
         isSecret: Bool = false,
         _ help: String
     ) -> String? {
-        value(key, default: nil, shownAs: word, isSecret: isSecret, help) { text throws(InvalidValue) in
-            if text == word { return nil }
+        optional(key, shownAs: word, isSecret: isSecret, help) { text throws(InvalidValue) in
             guard !text.contains("-----BEGIN") else {
                 throw InvalidValue("must be the path of a PEM file, not its content", showsText: false)
             }

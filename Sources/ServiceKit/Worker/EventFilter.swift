@@ -60,13 +60,11 @@ extension EventFilter {
     /// Reads `worker.filter`; nil if the worker handles all events.
     init?(reading settings: inout SettingsReader) {
         settings.ignore("worker.broker-filter", because: "worker.filter gives the same result")
-        let filter: EventFilter? = settings.value(
+        let filter: EventFilter? = settings.optional(
             "worker.filter",
-            default: nil,
             shownAs: "true",
             "expression that selects the events to handle, such as 'total >= 100'"
         ) { text throws(InvalidValue) in
-            guard text != "true" else { return nil }
             do throws(SyntaxError) {
                 return try EventFilter(text)
             } catch {

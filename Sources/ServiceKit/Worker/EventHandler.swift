@@ -23,23 +23,19 @@ public struct EventContext: Hashable, Sendable {
 /// Decodes events of one type and passes them to a function.
 package struct EventHandler: Sendable {
     let eventType: String
-    private let body: @Sendable (EventContext) async throws(UndecodableEvent) -> HandlerResult
+    let handle: @Sendable (EventContext) async throws(UndecodableEvent) -> HandlerResult
 
     package init<Event: EventPayload>(
         _ type: Event.Type,
         _ handle: @escaping @Sendable (Event, EventContext) async -> HandlerResult
     ) {
         eventType = type.eventType
-        body = { context throws(UndecodableEvent) in
+        self.handle = { context throws(UndecodableEvent) in
             let event = try Self.decode(type, context.envelope)
             CrashPoint.reached(.deliveryDecoded)
             CrashPoint.reached(.handlerCalled, with: context.eventID)
             return await handle(event, context)
         }
-    }
-
-    func handle(_ context: EventContext) async throws(UndecodableEvent) -> HandlerResult {
-        try await body(context)
     }
 
     private static func decode<Event: EventPayload>(

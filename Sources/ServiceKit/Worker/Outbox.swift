@@ -317,7 +317,7 @@ package final class Outbox: Service {
                 continue
             }
             attempt += 1
-            let delay = Self.backoff.delay(attempt: attempt, jitter: .random(in: 0..<1))
+            let delay = Self.backoff.delay(attempt: attempt)
             let hasWaited = (try? await cancelWhenGracefulShutdown { try await Task.sleep(for: delay) }) != nil
             if !hasWaited || isStopping {
                 _ = try? await nextBatch(removing: confirmed)

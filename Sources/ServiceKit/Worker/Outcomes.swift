@@ -65,54 +65,39 @@ package struct OutcomeBatch: EventPayload, Hashable {
     }
 
     package func json() -> [UInt8] {
-        var json = JSONWriter()
-        json.object { json in
+        JSONWriter.object { json in
             json.member("service", service)
-            json.member(
-                "outcomes",
-                array: { json in
-                    for outcome in outcomes {
-                        json.object { json in
-                            json.member("event_id", outcome.eventID)
-                            json.member("event_type", outcome.eventType)
-                            json.member("subject", outcome.subject)
-                            json.member("state", outcome.state.rawValue)
-                            json.member("attempt", outcome.attempt)
-                            json.member("at", outcome.at.milliseconds)
-                            json.member("next_at", outcome.nextAt?.milliseconds)
-                            json.member("detail", outcome.detail)
-                        }
-                    }
-                }
-            )
+            json.member("outcomes", objects: outcomes) { json, outcome in
+                json.member("event_id", outcome.eventID)
+                json.member("event_type", outcome.eventType)
+                json.member("subject", outcome.subject)
+                json.member("state", outcome.state.rawValue)
+                json.member("attempt", outcome.attempt)
+                json.member("at", outcome.at.milliseconds)
+                json.member("next_at", outcome.nextAt?.milliseconds)
+                json.member("detail", outcome.detail)
+            }
         }
-        return json.bytes
     }
 
     /// Reads a batch. Outcomes with an unknown state, from a newer program, are ignored.
     package init(json body: [UInt8], version: Int) throws {
-        guard case .object(let batch) = try JSONValue(body), case .string(let service) = batch["service"],
-            case .array(let outcomes) = batch["outcomes"]
-        else { throw UndecodableEvent("service or outcomes is missing") }
-        self.service = service
-        self.outcomes = try outcomes.compactMap { element in
-            guard case .object(let fields) = element, let eventID = fields["event_id"]?.string,
-                let eventType = fields["event_type"]?.string, let state = fields["state"]?.string,
-                let attempt = fields["attempt"]?.integer, let at = fields["at"]?.integer
-            else { throw UndecodableEvent("an outcome is incomplete") }
-            return Outcome.State(rawValue: state)
-                .map { state in
-                    Outcome(
-                        eventID: eventID,
-                        eventType: eventType,
-                        subject: fields["subject"]?.string,
-                        state: state,
-                        attempt: Int(attempt),
-                        at: Timestamp(milliseconds: at),
-                        nextAt: fields["next_at"]?.integer.map { Timestamp(milliseconds: $0) },
-                        detail: fields["detail"]?.string
-                    )
-                }
+        let batch = try JSONObject(body: body)
+        service = try batch.string("service")
+        guard let elements = batch["outcomes"]?.array else { throw UndecodableEvent("outcomes is not an array") }
+        outcomes = try elements.compactMap { element in
+            let fields = element.object ?? JSONObject()
+            guard let state = Outcome.State(rawValue: try fields.string("state")) else { return nil }
+            return Outcome(
+                eventID: try fields.string("event_id"),
+                eventType: try fields.string("event_type"),
+                subject: fields["subject"]?.string,
+                state: state,
+                attempt: Int(try fields.integer("attempt")),
+                at: Timestamp(milliseconds: try fields.integer("at")),
+                nextAt: fields["next_at"]?.integer.map { Timestamp(milliseconds: $0) },
+                detail: fields["detail"]?.string
+            )
         }
     }
 }
@@ -170,7 +155,7 @@ final class OutcomeReporter: Sendable {
     }
 
     private func publishAll() async {
-        while case let batch = takeBatch(), !batch.isEmpty {
+        while case let batch = buffer.withLock({ $0.takeFirst(Self.batchLimit) }), !batch.isEmpty {
             let message = StoredEvent(
                 id: UUIDv7.next().description,
                 type: OutcomeBatch.eventType,
@@ -192,18 +177,10 @@ final class OutcomeReporter: Sendable {
                 case .unroutable, .unsendable: break retrying
                 case .refused, .unknown, .notSent:
                     attempt += 1
-                    try? await Task.sleep(for: Backoff.publishing.delay(attempt: attempt, jitter: .random(in: 0..<1)))
+                    try? await Task.sleep(for: Backoff.publishing.delay(attempt: attempt))
                 }
             }
             (isPublished ? reported : dropped).increment(by: batch.count)
-        }
-    }
-
-    private func takeBatch() -> [Outcome] {
-        buffer.withLock { buffer in
-            let batch = Array(buffer.prefix(Self.batchLimit))
-            buffer.removeFirst(batch.count)
-            return batch
         }
     }
 }

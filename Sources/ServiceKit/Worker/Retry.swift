@@ -113,16 +113,9 @@ extension Delivery {
     /// retry schedule.
     func restartingRetries() -> Delivery {
         guard RetryHeaders.isCopiedDeadLetter(properties.headers) else { return self }
-        var properties = properties
-        RetryHeaders.removeAll(from: &properties.headers)
-        return Delivery(
-            tag: tag,
-            wasRedelivered: wasRedelivered,
-            exchange: exchange,
-            routingKey: routingKey,
-            properties: properties,
-            body: body
-        )
+        var delivery = self
+        RetryHeaders.removeAll(from: &delivery.properties.headers)
+        return delivery
     }
 
     /// A copy with the same body, id, properties and headers, except those that apply only to this delivery.

@@ -22,19 +22,21 @@ package struct ServiceTopology: Hashable, Sendable {
     package var failures: String { "\(name).failures" }
     package var deadLetters: String { "\(name).dead" }
 
+    /// The delivery limit of retry and dead-letter queues.
+    package static let unlimitedDeliveries: FieldValue = 2_000_000_000
+
     package static let deadKey = "dead"
     /// Routes a message back to the service's queue without a delay.
     package static let retryKey = "retry"
-    package static func retryKey(_ delay: Duration) -> String { "retry.\(delay.text)" }
+    package static func retryKey(_ delay: Duration?) -> String { delay.map { "retry.\($0.text)" } ?? retryKey }
     package func retryQueue(_ delay: Duration) -> String { "\(name).\(Self.retryKey(delay))" }
 
     /// Every argument is explicit, because defaults differ between RabbitMQ 3.10 and 4.
     package func topology(exchange: String = OrderEvents.exchange, retry: RetrySchedule) -> Topology {
         let delays = retry.queueDelays
-        let unlimited: FieldValue = 2_000_000_000
         let deadLetterQueue = QueueDeclaration(
             deadLetters,
-            arguments: ["x-queue-type": "quorum", "x-delivery-limit": unlimited]
+            arguments: ["x-queue-type": "quorum", "x-delivery-limit": Self.unlimitedDeliveries]
         )
         let serviceQueue = QueueDeclaration(
             queue,
@@ -57,7 +59,7 @@ package struct ServiceTopology: Hashable, Sendable {
                     "x-dead-letter-routing-key": .string(Self.retryKey),
                     "x-dead-letter-strategy": "at-least-once",
                     "x-overflow": "reject-publish",
-                    "x-delivery-limit": unlimited,
+                    "x-delivery-limit": Self.unlimitedDeliveries,
                 ]
             )
         }

@@ -253,20 +253,31 @@ package final class Worker: Service {
             await deadLetter(delivery, event, .exhausted, error)
             return
         }
+        guard await scheduleRetry(delivery, event, error, after: delay) else { return }
+        metrics.count(.retried)
+        var metadata = metadata(event.id, attempts, error)
+        metadata["delay"] = "\(delay.text)"
+        logger.warning("Event scheduled for retry", metadata: metadata)
+    }
+
+    /// Replaces the message with a copy that records the failed attempt; returns whether that succeeded.
+    private func scheduleRetry(
+        _ delivery: Delivery,
+        _ event: EventEnvelope,
+        _ error: String,
+        after delay: Duration?
+    ) async -> Bool {
         let now = Timestamp.now
         let copy = delivery.failedCopy(
             exchange: service.failures,
             routingKey: ServiceTopology.retryKey(delay),
-            attempts: attempts,
+            attempts: event.attempts + 1,
             error: error,
             at: now.text
         )
-        guard await replace(delivery, event, with: copy) else { return }
-        metrics.count(.retried)
-        report(event, .retrying, at: now, after: delay, detail: error)
-        var metadata = metadata(event.id, attempts, error)
-        metadata["delay"] = "\(delay.text)"
-        logger.warning("Event scheduled for retry", metadata: metadata)
+        guard await replace(delivery, event, with: copy) else { return false }
+        report(event, .retrying, at: now, after: delay ?? .zero, detail: error)
+        return true
     }
 
     /// Retries without counting the attempt. Without a retry queue, the copy goes to the end of the service's queue.
@@ -277,8 +288,7 @@ package final class Worker: Service {
         after requested: Duration
     ) async {
         let delay = settings.retry.delay(roundingUp: requested)
-        let key = delay.map { ServiceTopology.retryKey($0) } ?? ServiceTopology.retryKey
-        let copy = delivery.copy(exchange: service.failures, routingKey: key)
+        let copy = delivery.copy(exchange: service.failures, routingKey: ServiceTopology.retryKey(delay))
         guard await replace(delivery, event, with: copy) else { return }
         metrics.count(.postponed)
         report(event, .retrying, after: delay ?? .zero, detail: reason)
@@ -348,7 +358,7 @@ package final class Worker: Service {
             }
             attempt += 1
             copyFailures.failed(["key": "\(copy.routingKey)", "outcome": "\(outcome)"])
-            try? await Task.sleep(for: Backoff.publishing.delay(attempt: attempt, jitter: .random(in: 0..<1)))
+            try? await Task.sleep(for: Backoff.publishing.delay(attempt: attempt))
         }
         metrics.count(.requeued)
         return false
@@ -425,18 +435,10 @@ package final class Worker: Service {
             metrics.count(.crashLimitReached)
             return await deadLetter(delivery, event, .deliveryLimit, error)
         }
-        let now = Timestamp.now
-        var copy = delivery.failedCopy(
-            exchange: service.failures,
-            routingKey: delay.map { ServiceTopology.retryKey($0) } ?? ServiceTopology.retryKey,
-            attempts: attempts,
-            error: error,
-            at: now.text
-        )
-        copy.properties.headers[RetryHeaders.crashes] = .int64(Int64(crashes))
-        guard await replace(delivery, event, with: copy) else { return }
+        var delivery = delivery
+        delivery.properties.headers[RetryHeaders.crashes] = .int64(Int64(crashes))
+        guard await scheduleRetry(delivery, event, error, after: delay) else { return }
         metrics.count(.crashed)
-        report(event, .retrying, at: now, after: delay ?? .zero, detail: error)
         logger.warning(
             "Event crashed its worker and is scheduled for retry",
             metadata: metadata(event.id, attempts, error)

@@ -213,12 +213,10 @@ public final class WorkerSetup {
             let after = query.text("after") ?? ""
             try query.finish()
             let receipts = try await EventReceipts.receipts(after: after, limit: limit, in: database)
-            var json = JSONWriter()
-            json.object { json in
+            return Response.json { json in
                 json.member("receipts", array: { json in for receipt in receipts { receipt.write(to: &json) } })
                 json.member(next: receipts.count == limit ? receipts.last?.eventID : nil)
             }
-            return Response.json(json.bytes)
         }
     }
 }
