@@ -36,7 +36,10 @@ struct EventLog: Sendable {
         }
         if let after = query.after { add(query.newestFirst ? "id <" : "id >", .text(after)) }
         if let type = query.type { add("type =", .text(type)) }
-        if let subject = query.subject { add("subject =", .text(subject)) }
+        if let subject = query.subject {
+            arguments.append(.text(subject))
+            conditions.append("subject IN ($\(arguments.count), LOWER($\(arguments.count)))")
+        }
         if let since = query.since { add("events.at_ms >=", .integer(since.milliseconds)) }
         if let until = query.until { add("events.at_ms <=", .integer(until.milliseconds)) }
         let condition = conditions.isEmpty ? "" : "WHERE \(conditions.joined(separator: " AND "))"

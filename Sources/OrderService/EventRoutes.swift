@@ -37,7 +37,7 @@ struct EventRoutes: Sendable {
             // One more shows whether there is another page.
             limit: limit + 1,
             type: query.text("type"),
-            subject: query.text("subject").map { UUIDv7($0)?.description ?? $0 },
+            subject: query.text("subject"),
             since: query.value("since", "must be an RFC 3339 time") { Timestamp($0) },
             until: query.value("until", "must be an RFC 3339 time") { Timestamp($0) },
             newestFirst: query.value("sort", "must be asc or desc") { ["asc": false, "desc": true][$0] } ?? false

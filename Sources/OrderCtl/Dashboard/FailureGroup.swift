@@ -83,7 +83,6 @@ extension DeadLetter {
 
     /// The id of the order that the event concerns.
     var orderID: String? {
-        let subject = (try? EventEnvelope(message))?.subject ?? message.properties.correlationID
-        return subject.flatMap { UUIDv7($0) }?.description
+        message.properties.subject.flatMap { UUIDv7($0) }?.description
     }
 }

@@ -20,11 +20,11 @@ public struct EventEnvelope: Hashable, Sendable {
     public let body: [UInt8]
 
     /// The service that published it, for example `/order-service`.
-    public var source: String? { attribute("source") }
+    public var source: String? { properties.attribute("source") }
     /// The object that the event concerns, for example the order's id.
-    public var subject: String? { attribute("subject") ?? Self.checked(properties.correlationID) }
+    public var subject: String? { properties.subject }
     /// The time of the event in RFC 3339 format.
-    public var time: String? { attribute("time") }
+    public var time: String? { properties.attribute("time") }
     /// The W3C trace context.
     public var traceparent: String? { Self.checked(properties.headers["traceparent"]?.text) }
     /// Whether an operator replayed the event to this service only.
@@ -72,16 +72,22 @@ public struct EventEnvelope: Hashable, Sendable {
         return Int(number)
     }
 
-    private func attribute(_ name: String) -> String? {
-        let headers = properties.headers
-        return Self.checked(headers["cloudEvents_\(name)"]?.text) ?? Self.checked(headers["cloudEvents:\(name)"]?.text)
-    }
-
-    private static func checked(_ text: String?) -> String? {
+    fileprivate static func checked(_ text: String?) -> String? {
         nonEmpty(text).flatMap { $0.singleLine(limit: attributeLimit) == $0 ? $0 : nil }
     }
 
     private static func nonEmpty(_ text: String?) -> String? { text?.isEmpty == false ? text : nil }
+}
+
+extension MessageProperties {
+    /// The subject of the event, even if the message is invalid in other ways.
+    package var subject: String? { attribute("subject") ?? EventEnvelope.checked(correlationID) }
+
+    /// A CloudEvents attribute, with either of the two prefixes.
+    func attribute(_ name: String) -> String? {
+        EventEnvelope.checked(headers["cloudEvents_\(name)"]?.text)
+            ?? EventEnvelope.checked(headers["cloudEvents:\(name)"]?.text)
+    }
 }
 
 /// Headers of events besides those of CloudEvents.

@@ -589,7 +589,7 @@ private final class WorkerMetrics: Sendable {
     /// A replayed event counts as new.
     private static func time(of properties: MessageProperties) -> Int64 {
         guard properties.headers[EventHeaders.replayed] == nil,
-            let time = properties.headers["cloudEvents_time"]?.text.flatMap({ Timestamp($0) })
+            let time = properties.attribute("time").flatMap({ Timestamp($0) })
         else { return Timestamp.now.milliseconds }
         return time.milliseconds
     }
