@@ -156,7 +156,10 @@ struct GroupCommitTests {
         #expect(journal.entries.sorted() == Array(stride(from: 0, to: 100, by: 2)))
     }
 
-    @Test("after its timeout, a caller gets an unknown outcome; the write still commits, and its commit actions run")
+    @Test(
+        "after its timeout, a caller gets an unknown outcome; the write still commits, and its commit actions run",
+        .timeLimit(.minutes(1))
+    )
     func timeout() async throws {
         let rig = try DatabaseRig()
         let database = rig.database
