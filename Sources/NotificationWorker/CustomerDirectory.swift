@@ -35,10 +35,10 @@ struct CustomerDirectory: Sendable {
             self.init()
             return
         }
-        let rows = try CSVReader.table(at: file, setting: "customers.file", columns: Self.columns) {
-            id,
-            fields throws(InvalidValue) in (id, try Self.customer(fields, languages))
+        func row(_ id: Int64, _ fields: [String]) throws(InvalidValue) -> (Int64, Customer) {
+            (id, try Self.customer(fields, languages))
         }
+        let rows = try CSVReader.table(at: file, setting: "customers.file", columns: Self.columns, parse: row)
         self.init(Dictionary(uniqueKeysWithValues: rows))
     }
 

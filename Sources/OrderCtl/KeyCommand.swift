@@ -18,12 +18,13 @@ struct KeyCommand: ParsableCommand {
 
     func validate() throws {
         guard APIKeys.Key.isValidName(name[...]) else { throw ValidationError("--name \(APIKeys.Key.nameRule)") }
-        guard APIKeys.Scope.list(scopes[...]) != nil else {
+        guard APIKeys.Scope.parseList(scopes[...]) != nil else {
             throw ValidationError("--scopes \(APIKeys.Scope.listRule)")
         }
     }
 
     func run() throws {
+        // 43 letters and digits provide 256 bits.
         let key = BrokerLogins.secret(length: 43)
         let entry = APIKeys.entry(name: name, scopes: scopes, key: key)
         if json {

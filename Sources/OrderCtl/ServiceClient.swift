@@ -54,7 +54,6 @@ struct ServiceClient: Sendable {
         }
     }
 
-    /// Places an order and returns it.
     func placeOrder(_ body: [UInt8]) async throws(CommandError) -> JSONValue {
         let response = try await post(body, "/orders")
         guard response.status == 201, let order = (try? JSONValue(response.body))?.object?["order"] else {
@@ -78,7 +77,7 @@ struct ServiceClient: Sendable {
     /// is unknown or the service is unavailable. So the effect happens at most once.
     ///
     /// Call ``checkLiveness(of:)`` first, so that a command does not wait for a service that is not running.
-    func post(
+    private func post(
         _ body: [UInt8],
         _ path: String,
         to service: String = Topology.orderServiceName
@@ -201,5 +200,7 @@ extension String {
     }
 
     /// The text of a path segment; unchanged if it contains an invalid escape.
-    var percentDecoded: String { URLLogin.bytes(self[...]).map { String(decoding: $0, as: UTF8.self) } ?? self }
+    var percentDecoded: String {
+        URLLogin.percentDecoded(self[...]).map { String(decoding: $0, as: UTF8.self) } ?? self
+    }
 }

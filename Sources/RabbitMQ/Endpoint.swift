@@ -188,7 +188,7 @@ public struct URLLogin: Sendable {
         guard let at = rest.unicodeScalars.lastIndex(of: "@") else { return nil }
         let login = rest[..<at]
         var marks = delimiters.unicodeScalars.filter { login.unicodeScalars.contains($0) }
-        if Self.bytes(login) == nil { marks.append("%") }
+        if Self.percentDecoded(login) == nil { marks.append("%") }
         guard marks.isEmpty else {
             let names = marks.map(String.init).joined(separator: " and ")
             let codes = marks.map { "%" + String($0.value, radix: 16, uppercase: true) }
@@ -206,7 +206,7 @@ public struct URLLogin: Sendable {
     }
 
     fileprivate static func decoded(_ text: Substring, part: String) throws(EndpointError) -> String {
-        guard let bytes = bytes(text) else {
+        guard let bytes = percentDecoded(text) else {
             throw EndpointError(description: "percent-encode % in \(part) (%25)")
         }
         guard let decoded = String(validating: bytes, as: UTF8.self) else {
@@ -215,8 +215,8 @@ public struct URLLogin: Sendable {
         return decoded
     }
 
-    /// The percent-decoded bytes; `nil` if a `%` is not followed by two hexadecimal digits.
-    package static func bytes(_ text: Substring) -> [UInt8]? {
+    /// Returns `nil` if a `%` is not followed by two hexadecimal digits.
+    package static func percentDecoded(_ text: Substring) -> [UInt8]? {
         var bytes: [UInt8] = []
         var rest = text.utf8[...]
         while let byte = rest.popFirst() {

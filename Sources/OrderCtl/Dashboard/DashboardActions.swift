@@ -164,11 +164,11 @@ struct DeadLetterRepair: Sendable {
     /// Returns discarded messages to the dead letters of their services.
     func restore(_ discarded: [RepairStore.Discarded]) async throws {
         try await BrokerSession.withPublisher(location.broker) { publisher in
-            for message in discarded {
+            for entry in discarded {
                 // The default exchange, because a service in another language may have no exchange for failures.
-                let queue = ServiceTopology(message.service).deadLetters
-                try await publish(message.message.message(exchange: "", routingKey: queue), through: publisher)
-                try await store.forget(message, restoredBy: user)
+                let queue = ServiceTopology(entry.service).deadLetters
+                try await publish(entry.message.message(exchange: "", routingKey: queue), through: publisher)
+                try await store.forget(entry, restoredBy: user)
             }
         }
     }

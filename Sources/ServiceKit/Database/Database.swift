@@ -159,7 +159,7 @@ private final class PendingWrite<Value: Sendable>: PendingWork {
     }
 }
 
-/// A reply, whatever its result's type.
+/// Lets `Timeouts` store replies with different result types in one list.
 private protocol PendingReply: AnyObject, Sendable {
     var isSent: Bool { get }
     func fail(with error: DatabaseError)

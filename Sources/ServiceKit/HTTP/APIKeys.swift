@@ -13,7 +13,7 @@ package struct APIKeys: Sendable {
 
         package static let listRule = "must be among \(allCases.map(\.rawValue).joined(separator: ", ")), joined by +"
 
-        package static func list(_ text: Substring) -> Set<Scope>? {
+        package static func parseList(_ text: Substring) -> Set<Scope>? {
             let scopes = text.split(separator: "+", omittingEmptySubsequences: false)
                 .map { Scope(rawValue: String($0)) }
             return scopes.contains(nil) ? nil : Set(scopes.compactMap { $0 })
@@ -99,7 +99,9 @@ package struct APIKeys: Sendable {
             throw InvalidValue("\(place) must be name/scopes/sha256, or open")
         }
         guard Key.isValidName(parts[0]) else { throw InvalidValue("\(place): the name \(Key.nameRule)") }
-        guard let scopes = Scope.list(parts[1]) else { throw InvalidValue("\(place): the scopes \(Scope.listRule)") }
+        guard let scopes = Scope.parseList(parts[1]) else {
+            throw InvalidValue("\(place): the scopes \(Scope.listRule)")
+        }
         guard let digest = Hex.bytes(parts[2]), digest.count == 32 else {
             throw InvalidValue("\(place): the digest must be SHA-256, 64 hexadecimal digits")
         }

@@ -123,7 +123,7 @@ public struct SettingsReader {
         }
     }
 
-    /// Reads a setting whose default is a word that means nil.
+    /// Reads an optional setting. Returns nil if it is not set or if its value is `word`.
     package mutating func optional<Value>(
         _ key: String,
         shownAs word: String = "none",
