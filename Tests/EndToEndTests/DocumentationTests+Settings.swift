@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 extension DocumentationTests {
-    private static let settingsPage = "\(DocumentationPage.folder)/Settings.md"
+    private static let settingsPage = "\(DocumentationPage.folder)/Reference/Settings.md"
 
     private struct Setting: Hashable {
         var key: String
@@ -45,7 +45,7 @@ extension DocumentationTests {
     @Test("the mail settings shown send a mail, through STARTTLS and a login", .broker)
     func mail() async throws {
         let block = try #require(
-            DocumentationPage("\(DocumentationPage.folder)/Operation.md").blocks
+            DocumentationPage("\(DocumentationPage.folder)/Guides/Operation.md").blocks
                 .first { $0.text.hasPrefix("NOTIFICATION_TRANSPORT=") }
         )
         var settings: [String: String] = [:]

@@ -16,8 +16,8 @@ struct DocumentationTests {
         try await OrderSystem.run { system in
             try await PageWalk.run(
                 DocumentationPage(),
-                Self.page("Services"),
-                Self.page("Operation"),
+                Self.page("Guides/Services"),
+                Self.page("Guides/Operation"),
                 on: system
             )
         }
@@ -25,7 +25,7 @@ struct DocumentationTests {
 
     @Test("the experiments of the tour end as described", .brokerInstalled)
     func tour() async throws {
-        let page = try Self.page("Tour")
+        let page = try Self.page("Guides/Tour")
         let start = try #require(page.blocks.first?.text.wholeMatch(of: /([A-Z_]+)=(\S+) Config\/run (.+)/))
         let arguments = start.3.split(separator: " ").map(String.init)
         try await OrderSystem.run(arguments, environment: [String(start.1): String(start.2)]) { system in
@@ -43,18 +43,18 @@ struct DocumentationTests {
     func example() throws {
         let code = try #require(DocumentationPage().blocks.first { $0.language == "swift" }).text
         #expect(try code + "\n" == DocumentationPage.read("Sources/LoyaltyWorker/LoyaltyWorker.swift"))
-        let test = try #require(Self.page("Services").blocks.first { $0.text.contains("@Test") }).text
+        let test = try #require(Self.page("Guides/Services").blocks.first { $0.text.contains("@Test") }).text
         #expect(try test + "\n" == DocumentationPage.read("Tests/ServiceKitTestingTests/LoyaltyWorkerTests.swift"))
         let manifest = try DocumentationPage.read("Package.swift").split(separator: "\n")
             .map { line in String(line.trimmingPrefix { $0 == " " }) }
-        let lines = try Self.page("Services").quoted.filter { $0.contains("LoyaltyWorker\"") }
+        let lines = try Self.page("Guides/Services").quoted.filter { $0.contains("LoyaltyWorker\"") }
         #expect(lines.count == 2)
         for line in lines { #expect(manifest.contains(line), "Package.swift has no line \(line)") }
     }
 
     @Test("each guarantee names a file with tests")
     func guarantees() throws {
-        let rows = try Self.page("Guarantees").rows
+        let rows = try Self.page("Reference/Guarantees").rows
         #expect(rows.count >= 20)
         for row in rows {
             let file = try #require(row.firstMatch(of: /\| `([A-Za-z\/]+\.swift)` \|$/), "no tests in: \(row)")
@@ -99,7 +99,8 @@ struct DocumentationTests {
             help += finished.output.replacing(/\s+/, with: " ")
         }
         let quoted =
-            try ["Settings", "Services", "Operation", "Tour"].flatMap { try Self.page($0).quoted }
+            try ["Reference/Settings", "Guides/Services", "Guides/Operation", "Guides/Tour"]
+            .flatMap { try Self.page($0).quoted }
             + DocumentationPage().quoted
         for variable in Set(help.matches(of: /\(([A-Z]+(_[A-Z]+)+)[;)]/).map { String($0.1) }) {
             let key = variable.lowercased().replacing("_", with: ".")

@@ -14,7 +14,7 @@ struct OutsidePackageTests {
     func build() async throws {
         let directory = try TemporaryDirectory("outside")
         let package = directory.appending("rewards")
-        let page = try DocumentationPage("\(DocumentationPage.folder)/Services.md")
+        let page = try DocumentationPage("\(DocumentationPage.folder)/Guides/Services.md")
         let manifest = try #require(page.blocks.first { $0.text.contains("PackageDescription") }).text
             .replacing("../order-events", with: PackageLayout.root.string)
         let service = try #require(DocumentationPage().blocks.first { $0.language == "swift" }).text
