@@ -221,7 +221,6 @@ let package = Package(
         .executableTarget(
             name: "Examples",
             dependencies: ["OrderEvents", "ServiceKit", hummingbird, metrics],
-            path: "Tests/Examples",
             exclude: ["shipping.py"],
             swiftSettings: settings
         ),

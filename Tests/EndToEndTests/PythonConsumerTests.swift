@@ -53,7 +53,7 @@ struct PythonConsumerTests {
     private func start(in folder: TemporaryDirectory, _ system: OrderSystem) async throws -> ProgramUnderTest {
         try await ProgramUnderTest.start(
             Python.interpreter,
-            ["-u", "\(PackageLayout.root)/Tests/Examples/shipping.py"],
+            ["-u", "\(PackageLayout.root)/Sources/Examples/shipping.py"],
             environment: ["RABBITMQ_URL": try system.state().rabbitmq],
             in: folder.path
         )

@@ -1,7 +1,7 @@
 """A service in another language: it declares a queue, binds it to `orders.events`, and stores the id of each event together
 with its effect.
 
-    RABBITMQ_URL=$(orderctl broker url) python3 Tests/Examples/shipping.py
+    RABBITMQ_URL=$(orderctl broker url) python3 Sources/Examples/shipping.py
 
 It needs Debian's package python3-pika. `GET /asyncapi.yaml` of the order service describes all events and headers.
 """
