@@ -94,9 +94,17 @@ services:
   rabbitmq: &rabbitmq
     # RabbitMQ cannot skip a minor version, or return to an earlier one, with the same volume.
     image: rabbitmq:${RABBITMQ_VERSION:-4.3}-management
-    # RabbitMQ's production checklist recommends at least 50,000.
-    ulimits:
-      nofile: 65536
+    command:
+      - bash
+      - -c
+      - |
+        # RabbitMQ's production checklist recommends at least 50,000 open files. With `ulimits`, the container would not
+        # start on an engine that permits fewer.
+        ulimit -n 65536 2>/dev/null || ulimit -n hard
+        # At its first start, a further node waits for the node to join. Later, all nodes must start at the same time.
+        [ $$HOSTNAME = rabbitmq ] || [ -d /var/lib/rabbitmq/mnesia/rabbit@$$HOSTNAME ] ||
+          until (</dev/tcp/rabbitmq/5672) 2>/dev/null; do sleep 1; done
+        exec docker-entrypoint.sh rabbitmq-server
     # Quorum queues store the node's name.
     hostname: rabbitmq
     # Programs connect to any node of a cluster.
@@ -133,13 +141,6 @@ services:
     <<: *rabbitmq
     profiles: [cluster]
     hostname: rabbitmq-2
-    # The first start waits for the node to join. Later, all nodes must start at the same time.
-    command:
-      - bash
-      - -c
-      - |
-        [ -d /var/lib/rabbitmq/mnesia/rabbit@$$HOSTNAME ] || until (</dev/tcp/rabbitmq/5672) 2>/dev/null; do sleep 1; done
-        exec docker-entrypoint.sh rabbitmq-server
     ports: []
     depends_on:
       - rabbitmq

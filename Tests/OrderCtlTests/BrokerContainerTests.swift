@@ -8,7 +8,7 @@ struct BrokerContainerTests {
     func versionAndLimits() throws {
         let compose = try String(contentsOfFile: "\(PackageLayout.root)/compose.yaml", encoding: .utf8)
         #expect(compose.contains(/image: rabbitmq:\$\{RABBITMQ_VERSION:-\d+\.\d+\}-management/))
-        let files = try #require(compose.firstMatch(of: /nofile: (\d+)/))
+        let files = try #require(compose.firstMatch(of: /ulimit -n (\d+)/))
         #expect(Int(files.1) ?? 0 >= 50_000)
         let limits = try String(
             contentsOfFile: "\(PackageLayout.configuration)/rabbitmq/container.conf",
