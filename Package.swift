@@ -180,9 +180,11 @@ let package = Package(
             ]
         ),
         library("ServiceKitTesting", ["OrderEvents", "ServiceKit", hummingbird, logging, nioCore]),
-        library("Curl", in: "Support", ["CCurl"]),
+        library("Curl", ["CCurl"]),
+        library("SMTP", in: "Support", ["CCurl", "Curl"]),
+        library("DataFiles", in: "Support", ["OrderEvents", "ServiceKit"]),
         library("DefaultFiles", in: "Support", ["CDefaultFiles"]),
-        library("ProductCatalog", in: "Support", ["DefaultFiles", "ServiceKit"]),
+        library("ProductCatalog", in: "Support", ["DataFiles", "DefaultFiles", "OrderEvents", "ServiceKit"]),
         library("BrokerNode", in: "Tools", ["Curl", "DefaultFiles", "OrderEvents", "ServiceKit", subprocess, system]),
 
         program(
@@ -195,7 +197,10 @@ let package = Package(
         ),
         worker(
             "NotificationWorker",
-            ["CrashPoints", "Curl", "DefaultFiles", logging, lifecycle, metrics, mustache, system, tracing]
+            [
+                "CrashPoints", "Curl", "DataFiles", "DefaultFiles", "SMTP", logging, lifecycle, metrics, mustache,
+                system, tracing,
+            ]
         ),
         worker("InventoryWorker", ["CrashPoints", "ProductCatalog", "RabbitMQ", hummingbird, logging, metrics]),
         worker("AnalyticsWorker", ["CrashPoints", hummingbird, logging, metrics]),
@@ -226,7 +231,7 @@ let package = Package(
         ),
         fuzzers([
             "Curl", "NotificationWorker", "OrderCtl", "OrderEvents", "OrderService", "RabbitMQ", "ServiceKit",
-            system,
+            "DataFiles", "SMTP", system,
         ]),
         tests("RabbitMQTests", ["RabbitMQ", deque]),
         tests("OrderEventsTests", ["OrderEvents"]),
@@ -241,7 +246,7 @@ let package = Package(
             "ServiceKitTestingTests",
             ["LoyaltyWorker", "OrderEvents", "ServiceKit", "ServiceKitTesting", hummingbird, metrics]
         ),
-        tests("CurlTests", ["Curl"]),
+        tests("CurlTests", ["Curl", "SMTP"]),
         tests(
             "OrderServiceTests",
             [
@@ -253,8 +258,8 @@ let package = Package(
             "WorkerTests",
             [
                 "AnalyticsWorker", "Curl", "InventoryWorker", "LoyaltyWorker", "NotificationWorker", "OrderEvents",
-                "OrderService", "ProductCatalog", "RabbitMQ", "ServiceKit", "ServiceKitTesting", lifecycle, logging,
-                system,
+                "OrderService", "ProductCatalog", "RabbitMQ", "ServiceKit", "ServiceKitTesting", "SMTP", lifecycle,
+                logging, system,
             ]
         ),
         tests(
@@ -271,7 +276,7 @@ let package = Package(
         ),
         tests(
             "EndToEndTests",
-            ["BrokerNode", "Curl", "OrderEvents", "OrderPlan", "RabbitMQ", "ServiceKit", logging, system]
+            ["BrokerNode", "Curl", "OrderEvents", "OrderPlan", "RabbitMQ", "ServiceKit", "SMTP", logging, system]
         ),
         .testTarget(
             name: "CompatibilityTests",

@@ -1,6 +1,7 @@
-import Curl
+import DataFiles
 import FoundationEssentials
 import OrderEvents
+import SMTP
 import ServiceKit
 
 struct Customer: Equatable, Sendable {

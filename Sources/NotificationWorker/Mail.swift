@@ -1,6 +1,6 @@
-import Curl
 import FoundationEssentials
 import OrderEvents
+import SMTP
 import ServiceKit
 
 /// An email as RFC 5322 describes it, with CR LF at the end of each line.

@@ -1,6 +1,6 @@
-import Curl
 import FoundationEssentials
 import Logging
+import SMTP
 import ServiceKit
 
 /// The settings of this service.

@@ -3,6 +3,7 @@ import Dispatch
 import FoundationEssentials
 import Glibc
 import OrderEvents
+import SMTP
 import ServiceKit
 import SystemPackage
 

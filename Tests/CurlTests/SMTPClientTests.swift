@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Curl
+@testable import SMTP
 
 /// `NotificationSMTPTests` in EndToEndTests sends emails to a real server.
 @Suite("SMTP client")

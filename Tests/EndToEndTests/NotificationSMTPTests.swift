@@ -1,4 +1,4 @@
-import Curl
+import SMTP
 import TestSupport
 import Testing
 

@@ -1,7 +1,7 @@
-import Curl
 import Foundation
 import Logging
 import OrderEvents
+import SMTP
 import TestSupport
 import Testing
 

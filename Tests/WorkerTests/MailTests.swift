@@ -3,8 +3,8 @@ import OrderEvents
 import TestSupport
 import Testing
 
-@testable import Curl
 @testable import NotificationWorker
+@testable import SMTP
 @testable import ServiceKit
 
 private func message(

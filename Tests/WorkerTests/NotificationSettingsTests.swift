@@ -1,8 +1,8 @@
 import TestSupport
 import Testing
 
-@testable import Curl
 @testable import NotificationWorker
+@testable import SMTP
 @testable import ServiceKit
 
 @Suite("Settings of the notification worker")

@@ -1,8 +1,8 @@
 import FoundationEssentials
 import OrderEvents
 
-@testable import Curl
 @testable import NotificationWorker
+@testable import SMTP
 @testable import ServiceKit
 
 /// Text from customers and shops that becomes part of an email, a page, a webhook's JSON or a log line.

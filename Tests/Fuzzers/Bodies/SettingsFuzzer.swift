@@ -1,6 +1,7 @@
-import Curl
 import RabbitMQ
+import SMTP
 
+@testable import DataFiles
 @testable import ServiceKit
 
 /// Parses everything that settings are read from: durations, addresses, lists, command lines, CSV and YAML.

@@ -1,3 +1,4 @@
+@testable import DataFiles
 @testable import ServiceKit
 
 /// A catalog or customer file in any encoding.

@@ -1,7 +1,7 @@
 /// The columns that a program reads from a ``Table``.
 ///
 /// Each column has a list of names. If a file has several of them, the first in the list applies.
-package struct TableLayout: Sendable {
+public struct TableLayout: Sendable {
     /// The key column, then the others.
     let columns: [[String]]
     let numericKey: String
@@ -10,7 +10,7 @@ package struct TableLayout: Sendable {
     /// - Parameters:
     ///   - key: The names of the only required column, whose values are unique.
     ///   - numericKey: A further name of that column, under which digits are a number: `00123` is `123`.
-    package init(key: [String], numericKey: String, maxKeyLength: Int, columns: [[String]]) {
+    public init(key: [String], numericKey: String, maxKeyLength: Int, columns: [[String]]) {
         self.columns = [key + [numericKey]] + columns
         self.numericKey = numericKey
         self.maxKeyLength = maxKeyLength

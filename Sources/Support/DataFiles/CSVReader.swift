@@ -1,3 +1,5 @@
+import ServiceKit
+
 /// Reads records as in RFC 4180: a field in quotes can contain separators, line breaks, and doubled quotes.
 ///
 /// Unlike in the RFC, spaces around a value are removed, and a quote inside an unquoted field is text: `Monitor 27"`.

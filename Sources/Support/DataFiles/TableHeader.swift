@@ -1,3 +1,5 @@
+import ServiceKit
+
 /// The row of a ``Table`` that names its columns.
 struct TableHeader {
     private static let maxLine: Int = 50

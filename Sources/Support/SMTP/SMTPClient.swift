@@ -1,19 +1,20 @@
 import CCurl
+import Curl
 
 /// Sends emails to one server, and keeps connections open for later ones.
 ///
 /// Sending blocks threads of the client, not those of Swift concurrency. In a cancelled task, no transfer starts. A
 /// transfer that has started ends with the server's reply or at the email's timeout.
-package final class SMTPClient: Sendable {
+public final class SMTPClient: Sendable {
     private let pool: ConnectionPool<SMTPConnection>
 
     /// Sends at most `connections` emails at the same time; others wait.
-    package init(_ server: SMTPServer, connections: Int = 4) {
+    public init(_ server: SMTPServer, connections: Int = 4) {
         pool = ConnectionPool((0..<connections).map { SMTPConnection(server, "smtp-client-\($0)") })
     }
 
     /// Returns when the server has accepted the email.
-    package func send(_ mail: SMTPMail) async throws(SMTPError) {
+    public func send(_ mail: SMTPMail) async throws(SMTPError) {
         let deadline = ContinuousClock.now.advanced(by: mail.timeout)
         try await pool.withConnection { connection async throws(SMTPError) in
             try await connection.send(mail, by: deadline)
@@ -21,18 +22,18 @@ package final class SMTPClient: Sendable {
     }
 }
 
-package struct SMTPMail: Sendable {
+public struct SMTPMail: Sendable {
     /// The address for bounces.
-    package var sender: MailAddress
-    package var recipient: MailAddress
+    public var sender: MailAddress
+    public var recipient: MailAddress
     /// Headers, an empty line and the body; every line ends with CR LF.
     ///
     /// libcurl sends the content as it is, except that it doubles a dot at the beginning of a line.
-    package var content: [UInt8]
+    public var content: [UInt8]
     /// Limits everything, including the wait for a free connection.
-    package var timeout: Duration
+    public var timeout: Duration
 
-    package init(
+    public init(
         from sender: MailAddress,
         to recipient: MailAddress,
         _ content: [UInt8],
@@ -46,8 +47,8 @@ package struct SMTPMail: Sendable {
 }
 
 /// The reason why an email was not accepted; it contains no address and no login.
-package struct SMTPError: Error, Equatable, CustomStringConvertible {
-    package enum Kind: Equatable, Sendable {
+public struct SMTPError: Error, Equatable, CustomStringConvertible {
+    public enum Kind: Equatable, Sendable {
         /// The server cannot send to this address, because it does not offer SMTPUTF8.
         case unsupportedAddress
         /// The server does not accept any email now: it is down, TLS or the login failed, it refuses the sender,
@@ -61,8 +62,8 @@ package struct SMTPError: Error, Equatable, CustomStringConvertible {
         case outcomeUnknown
     }
 
-    package let kind: Kind
-    package let description: String
+    public let kind: Kind
+    public let description: String
 
     fileprivate init(_ kind: Kind, _ description: String) {
         self.kind = kind
@@ -71,9 +72,9 @@ package struct SMTPError: Error, Equatable, CustomStringConvertible {
 }
 
 /// Address and login of a mail server, whose certificate is always verified.
-package struct SMTPServer: Sendable {
+public struct SMTPServer: Sendable {
     /// Whether a connection to `smtp://` is encrypted; one to `smtps://` always is.
-    package enum StartTLS: String, CaseIterable, Sendable {
+    public enum StartTLS: String, CaseIterable, Sendable {
         /// A server that does not offer STARTTLS receives no email.
         case required
         /// Encrypted if the server offers it. An attacker between client and server can prevent it.
@@ -81,23 +82,23 @@ package struct SMTPServer: Sendable {
         case none
     }
 
-    package let host: String
-    package let port: Int
+    public let host: String
+    public let port: Int
     /// `smtps://`: TLS from the first byte.
-    package let isSMTPS: Bool
+    public let isSMTPS: Bool
     /// The name in EHLO; `nil` uses the domain of the sender.
-    package let clientName: String?
-    package var startTLS = StartTLS.required
-    package var login: (user: String, password: String)?
+    public let clientName: String?
+    public var startTLS = StartTLS.required
+    public var login: (user: String, password: String)?
     /// PEM file of the authorities to trust; `nil` trusts those of the system.
-    package var authorities: String?
+    public var authorities: String?
     /// Limits the connection setup, including TLS and login.
-    package var connectTimeout = Duration.seconds(10)
+    public var connectTimeout = Duration.seconds(10)
 
     /// Reads `smtp://[user:password@]host[:port][/client name]` or `smtps://…`, with user and password percent-encoded.
     ///
     /// The default port is 587 for `smtp` and 465 for `smtps`.
-    package init?(url: String) {
+    public init?(url: String) {
         let pattern =
             #/
             (smtps?)://
@@ -135,18 +136,18 @@ package struct SMTPServer: Sendable {
     }
 
     /// Without the login.
-    package var url: String { "\(isSMTPS ? "smtps" : "smtp")://\(host):\(port)" }
+    public var url: String { "\(isSMTPS ? "smtps" : "smtp")://\(host):\(port)" }
 }
 
 /// An email address that is safe to use in an SMTP command and in a header.
-package struct MailAddress: Hashable, Sendable {
+public struct MailAddress: Hashable, Sendable {
     /// `local@domain`, with the domain in ASCII, as every mail server accepts it: `müller.de` is `xn--mller-kva.de`.
-    package let text: String
-    package let domain: String
+    public let text: String
+    public let domain: String
 
     /// Returns `nil` if the text contains characters that could change the meaning of a header or an SMTP command:
     /// spaces, commas, brackets, quotes, control characters, and characters that change the direction of the text.
-    package init?(_ text: String) {
+    public init?(_ text: String) {
         let parts = text.split(separator: "@", omittingEmptySubsequences: false)
         // Characters, as in an order. RFC 5321, section 4.5.3.1, guarantees only 254 bytes; the server decides on more.
         guard parts.count == 2, !parts[0].isEmpty, text.unicodeScalars.count <= 254,

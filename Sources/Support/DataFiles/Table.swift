@@ -1,21 +1,22 @@
 import OrderEvents
+public import ServiceKit
 
 /// The rows of a CSV file as people and spreadsheets save it, each with a unique key.
 ///
-/// ``TextFile`` decodes the file, `TableHeader` finds the separator and the columns, and `CSVReader` returns one row
+/// `TextFile` decodes the file, `TableHeader` finds the separator and the columns, and `CSVReader` returns one row
 /// at a time, so that only the text and the results are in memory.
-package struct Table<Value: Sendable>: Sendable {
+public struct Table<Value: Sendable>: Sendable {
     /// A row of the file, before it becomes a value.
-    package struct Row {
-        package fileprivate(set) var key: String = ""
+    public struct Row {
+        public fileprivate(set) var key: String = ""
         fileprivate let values: [String?]
         fileprivate var warnings: [String] = []
 
         /// The field in one of the layout's `columns`; nil if it is empty or the file does not have the column.
-        package subscript(column: Int) -> String? { values[column + 1] }
+        public subscript(column: Int) -> String? { values[column + 1] }
 
         /// Adds a warning. Rows with the same text are reported together, so it must not contain a value.
-        package mutating func warn(_ rule: String) {
+        public mutating func warn(_ rule: String) {
             warnings.append(rule)
         }
     }
@@ -32,25 +33,25 @@ package struct Table<Value: Sendable>: Sendable {
     private static var maxProblems: Int { 20 }
 
     /// In the order of the file.
-    package private(set) var values: [Value] = []
+    public private(set) var values: [Value] = []
     /// Each names the file and a line.
-    package private(set) var warnings: [String] = []
+    public private(set) var warnings: [String] = []
     private var index: [Key: (position: Int32, line: Int32)] = [:]
 
-    package init(_ rows: [String: Value]) {
+    public init(_ rows: [String: Value]) {
         for (key, value) in rows {
             index[Key(text: key)] = (Int32(values.count), 0)
             values.append(value)
         }
     }
 
-    package subscript(key: String) -> Value? { index[Key(text: key)].map { values[Int($0.position)] } }
+    public subscript(key: String) -> Value? { index[Key(text: key)].map { values[Int($0.position)] } }
 
     /// Reads a file of at most 256 MiB.
     ///
     /// - Parameter setting: The setting or flag that names the file.
     /// - Throws: `SettingsError` with the first 20 invalid lines.
-    package init(
+    public init(
         path: String,
         setting: String,
         layout: TableLayout,

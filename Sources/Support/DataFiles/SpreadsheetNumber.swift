@@ -1,12 +1,12 @@
 /// A whole number as spreadsheets write it: `50`, `50.0`, `50,00`, `5E+01`, `1 200` or `1,200.00`.
-package enum SpreadsheetNumber: Equatable, Sendable {
+public enum SpreadsheetNumber: Equatable, Sendable {
     case whole(Int64)
     /// `1,200` or `1.200`, which is 1200 in some countries and 1.2 in others.
     case ambiguous
     /// A fraction, a number that is too large, or other text.
     case other
 
-    package init(_ text: String) {
+    public init(_ text: String) {
         self = Int64(text).map(Self.whole) ?? (text.utf8.count <= 40 ? Self.formatted(text) : .other)
     }
 

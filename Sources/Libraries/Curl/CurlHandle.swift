@@ -1,4 +1,4 @@
-import CCurl
+package import CCurl
 import Dispatch
 import Synchronization
 
@@ -6,21 +6,35 @@ import Synchronization
 ///
 /// Not thread-safe. An actor with a ``ThreadExecutor`` owns it.
 @safe
-final class CurlHandle {
+package final class CurlHandle {
     /// The functions that libcurl calls during a transfer.
     ///
     /// Returning false ends the transfer.
-    struct Callbacks {
+    package struct Callbacks {
         /// Called when the connection is ready, before a request or an email is sent on it.
-        var willSend: () -> Bool = { true }
+        let willSend: () -> Bool
         /// Receives one line of an HTTP header or of an SMTP reply.
-        var receiveHeader: (String) -> Bool = { _ in true }
+        let receiveHeader: (String) -> Bool
         /// Receives a piece of the response's body.
-        var receiveBody: ([UInt8]) -> Bool = { _ in true }
+        let receiveBody: ([UInt8]) -> Bool
         /// Returns at most the given number of bytes to upload; none if the upload is complete.
-        var upload: (Int) -> ArraySlice<UInt8> = { _ in [] }
+        let upload: (Int) -> ArraySlice<UInt8>
         /// Called at least once per second.
-        var isCancelled: () -> Bool = { false }
+        let isCancelled: () -> Bool
+
+        package init(
+            willSend: @escaping () -> Bool,
+            receiveHeader: @escaping (String) -> Bool,
+            receiveBody: @escaping ([UInt8]) -> Bool = { _ in true },
+            upload: @escaping (Int) -> ArraySlice<UInt8> = { _ in [] },
+            isCancelled: @escaping () -> Bool = { false }
+        ) {
+            self.willSend = willSend
+            self.receiveHeader = receiveHeader
+            self.receiveBody = receiveBody
+            self.upload = upload
+            self.isCancelled = isCancelled
+        }
     }
 
     /// Nil if libcurl cannot allocate memory; it then refuses every transfer.
@@ -28,13 +42,15 @@ final class CurlHandle {
     private var lists = unsafe [UnsafeMutablePointer<curl_slist>?]()
     private var optionError = CURLE_OK
 
+    package init() {}
+
     deinit {
         freeLists()
         unsafe oe_curl_free(handle)
     }
 
     /// Resets all options, and keeps the connection open.
-    func reset() {
+    package func reset() {
         freeLists()
         optionError = CURLE_OK
         if unsafe handle != nil { unsafe curl_easy_reset(handle) }
@@ -42,26 +58,26 @@ final class CurlHandle {
         set(CURLOPT_NOSIGNAL, 1)
     }
 
-    func set(_ option: CURLoption, _ value: Int) {
+    package func set(_ option: CURLoption, _ value: Int) {
         check(unsafe oe_curl_set_number(handle, option, value))
     }
 
-    func set(_ option: CURLoption, _ value: String) {
+    package func set(_ option: CURLoption, _ value: String) {
         check(unsafe oe_curl_set_pointer(handle, option, value))
     }
 
-    func set(_ option: CURLoption, _ duration: Duration) {
+    package func set(_ option: CURLoption, _ duration: Duration) {
         set(option, max(1, Int((duration / .milliseconds(1)).rounded(.up))))
     }
 
-    func set(_ option: CURLoption, _ values: [String]) {
+    package func set(_ option: CURLoption, _ values: [String]) {
         let list = unsafe values.reduce(nil) { unsafe curl_slist_append($0, $1) }
         unsafe lists.append(list)
         check(unsafe oe_curl_set_pointer(handle, option, list))
     }
 
     /// Trusts only the authorities in a PEM file; `nil` trusts those of the system.
-    func trust(_ authorities: String?) {
+    package func trust(_ authorities: String?) {
         guard let authorities else { return }
         set(CURLOPT_CAINFO, authorities)
         // libcurl would also search the system's directory of certificates.
@@ -75,7 +91,7 @@ final class CurlHandle {
     }
 
     /// Runs the transfer and blocks until it has ended.
-    func perform(_ callbacks: Callbacks) -> CURLcode {
+    package func perform(_ callbacks: Callbacks) -> CURLcode {
         guard optionError == CURLE_OK else { return optionError }
         let context = CallbackContext(callbacks)
         return withExtendedLifetime(context) {
@@ -113,7 +129,7 @@ final class CurlHandle {
     }
 
     /// libcurl's text for an error, such as `Couldn't connect to server`.
-    static func message(_ code: CURLcode) -> String {
+    package static func message(_ code: CURLcode) -> String {
         unsafe curl_easy_strerror(code).map { unsafe String(cString: $0) } ?? "error \(code.rawValue)"
     }
 
@@ -140,33 +156,33 @@ private final class CallbackContext {
 }
 
 /// Runs an actor on a thread that may block.
-final class ThreadExecutor: SerialExecutor {
+package final class ThreadExecutor: SerialExecutor {
     private let queue: DispatchQueue
 
-    init(_ label: String) {
+    package init(_ label: String) {
         queue = DispatchQueue(label: label)
     }
 
-    func enqueue(_ job: consuming ExecutorJob) {
+    package func enqueue(_ job: consuming ExecutorJob) {
         let job = UnownedJob(job)
         queue.async { unsafe job.runSynchronously(on: self.asUnownedSerialExecutor()) }
     }
 }
 
 /// Distributes transfers over a fixed number of connections.
-final class ConnectionPool<Connection: Sendable>: Sendable {
+package final class ConnectionPool<Connection: Sendable>: Sendable {
     private let connections: [Connection]
     /// The number of running and waiting transfers of each connection.
     private let load: Mutex<[Int]>
 
-    init(_ connections: [Connection]) {
+    package init(_ connections: [Connection]) {
         precondition(!connections.isEmpty, "a client needs at least one connection")
         self.connections = connections
         load = Mutex(Array(repeating: 0, count: connections.count))
     }
 
     /// Calls the body with the connection that has the fewest transfers.
-    func withConnection<Result: Sendable, Failure: Error>(
+    package func withConnection<Result: Sendable, Failure: Error>(
         _ body: (Connection) async throws(Failure) -> Result
     ) async throws(Failure) -> Result {
         let index = load.withLock { load in
