@@ -66,10 +66,17 @@ func program(
     _ name: String,
     path: String? = nil,
     _ dependencies: [Target.Dependency],
+    packageAccess: Bool = true,
     settings: [SwiftSetting] = settings
 ) -> Target {
     guard fuzzerLibrary != nil else {
-        return .executableTarget(name: name, dependencies: dependencies, path: path, swiftSettings: settings)
+        return .executableTarget(
+            name: name,
+            dependencies: dependencies,
+            path: path,
+            packageAccess: packageAccess,
+            swiftSettings: settings
+        )
     }
     // The fuzzer links the programs and has a `main` of its own.
     let renamed = ["-Xfrontend", "-entry-point-function-name", "-Xfrontend", "\(name)_main"]
@@ -77,13 +84,14 @@ func program(
         name: name,
         dependencies: dependencies,
         path: path,
+        packageAccess: packageAccess,
         swiftSettings: settings + [.unsafeFlags(["-parse-as-library"] + renamed)]
     )
 }
 
-/// A worker needs the same libraries as a service in a package of its own.
+/// A worker has the same libraries as a service in a package of its own, and can use only their public API.
 func worker(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
-    program(name, ["OrderEvents", "ServiceKit"] + dependencies)
+    program(name, ["OrderEvents", "ServiceKit"] + dependencies, packageAccess: false)
 }
 
 func tests(_ name: String, _ dependencies: [Target.Dependency]) -> Target {
@@ -114,6 +122,7 @@ func fuzzers(_ dependencies: [Target.Dependency]) -> Target {
 
 let products: [Product] = [
     // For services in packages of their own.
+    .library(name: "Curl", targets: ["Curl"]),
     .library(name: "OrderEvents", targets: ["OrderEvents"]),
     .library(name: "RabbitMQ", targets: ["RabbitMQ"]),
     .library(name: "ServiceKit", targets: ["ServiceKit"]),
@@ -225,8 +234,9 @@ let package = Package(
         ),
         .executableTarget(
             name: "Examples",
-            dependencies: ["OrderEvents", "ServiceKit", hummingbird, metrics],
+            dependencies: ["Curl", "OrderEvents", "ServiceKit", hummingbird, metrics],
             exclude: ["shipping.py"],
+            packageAccess: false,
             swiftSettings: settings
         ),
         fuzzers([
@@ -244,7 +254,10 @@ let package = Package(
         ),
         tests(
             "ServiceKitTestingTests",
-            ["LoyaltyWorker", "OrderEvents", "ServiceKit", "ServiceKitTesting", hummingbird, metrics]
+            [
+                "Examples", "LoyaltyWorker", "OrderEvents", "ServiceKit", "ServiceKitTesting", hummingbird, metrics,
+                nioCore,
+            ]
         ),
         tests("CurlTests", ["Curl", "SMTP"]),
         tests(

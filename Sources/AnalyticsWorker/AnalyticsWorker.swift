@@ -20,9 +20,11 @@ enum AnalyticsWorker {
     }
 
     static func countOrders(_ worker: WorkerSetup) {
-        worker.expireOrders(in: DataRetention.Table("counted_orders", id: "order_id"))
-        worker.forgetCustomers = BulkStatement {
-            "DELETE FROM first_orders WHERE customer_id \($0.isListed) OR LOWER(customer_id) \($0.isListed)"
+        worker.expireOrders(in: "counted_orders", id: "order_id")
+        worker.onErasure { ids, tx in
+            try tx.execute(
+                sql: "DELETE FROM first_orders WHERE customer_id \(in: ids) OR LOWER(customer_id) \(in: ids)"
+            )
         }
         let counted = Counter(
             label: "analytics_events_total",
@@ -35,18 +37,34 @@ enum AnalyticsWorker {
         }
         worker.onBatch(Order.Rejected.self) { events, tx in
             try Totals.exclude(events.map(\.payload.order), as: .rejected, in: tx) { indices in
-                try EventReceipts.containCauses(of: indices.map { events[$0].context }, in: tx)
+                try causesHaveReceipts(of: indices.map { events[$0].context.eventID }, in: tx)
             }
             .map(result)
         }
         worker.onBatch(Order.Canceled.self) { events, tx in
             try Totals.exclude(events.map(\.payload.order), as: .canceled, in: tx) { indices in
                 let ids = indices.map { events[$0].payload.createdEventID }
-                let receipts = try EventReceipts.results(of: ids, in: tx)
+                let receipts = try EventReceipts(tx.query(sql: EventReceipts.select(ids)))
                 return ids.map { receipts[$0] != nil }
             }
             .map(result)
         }
+    }
+
+    /// For each `inventory.rejected`, whether its cause has a receipt. The id of such an event is derived from that of
+    /// its cause, and begins with the same time.
+    private static func causesHaveReceipts(of eventIDs: [String], in tx: Transaction) throws -> [Bool] {
+        let ids = eventIDs.map { UUIDv7($0) }
+        let times = Set(ids.compactMap { $0?.description.prefix("00000000-0000-".count) })
+        let candidates = try tx.query(
+            sql: """
+                SELECT event_id FROM (\(rows: times.map { ["\($0)7", "\($0)8"] })) AS ranges CROSS JOIN event_receipts
+                WHERE event_id >= column1 AND event_id < column2
+                """,
+            as: String.self
+        )
+        let effects = Set(candidates.map { UUIDv7(derivedFrom: $0, for: Order.Rejected.eventType) })
+        return ids.map { $0.map(effects.contains) ?? false }
     }
 
     private static func result(of count: Result<Category, ImplausibleOrder>) -> HandlerResult {

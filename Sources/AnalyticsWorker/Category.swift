@@ -1,7 +1,7 @@
 import ServiceKit
 
 /// Each order is counted in exactly one category: in a cohort, or outside the revenue.
-enum Category: String, Sendable {
+enum Category: String, SQLConvertible, Sendable {
     /// The customer's earliest order.
     case first
     case `repeat`

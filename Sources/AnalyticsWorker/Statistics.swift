@@ -10,7 +10,7 @@ struct StatisticsRoute: Sendable {
         router.get("/stats") { request, _ in
             var query = QueryReader(request)
             let top = query.integer("top", in: 1...1_000, default: 10)
-            let since = query.value("since", Timestamp.argumentRule) { Timestamp($0, before: .now) }
+            let since = query.time("since")
             try query.finish()
             let statistics = try await database.read {
                 try Statistics(since: since, top: Int64(top), now: .now, in: $0)
@@ -69,7 +69,8 @@ struct Statistics: Sendable {
                 return Figures(currency: currency, orders: sum(\.orders), units: sum(\.units), revenue: sum(\.revenue))
             }
         // The length sorts numbers in numerical order.
-        let best = "HAVING SUM(orders) > 0 ORDER BY units DESC, orders DESC, LENGTH(sku), sku, currency LIMIT \(top)"
+        let best: SQLStatement =
+            "HAVING SUM(orders) > 0 ORDER BY units DESC, orders DESC, LENGTH(sku), sku, currency LIMIT \(top)"
         products = try Self.rows("product", by: "sku", since: start, best, in: tx)
             .map { (try $0.text("sku"), try Figures($0)) }
         rejectionsSince = try tx.timeOfMigration("analytics-4")
@@ -82,21 +83,22 @@ struct Statistics: Sendable {
             .map { (try Category($0), try Figures($0)) }
     }
 
-    private static let sums = "SUM(orders) AS orders, SUM(units) AS units, SUM(revenue) AS revenue"
-    private static let cohortMinutes: String =
-        "order_minutes WHERE category NOT IN ('rejected', 'canceled') AND minute >= $1"
+    private static let sums: SQLStatement = "SUM(orders) AS orders, SUM(units) AS units, SUM(revenue) AS revenue"
 
     private static func rows(
         _ subject: String,
-        by column: String,
+        by column: SQLStatement,
         since start: Int64?,
-        _ clauses: String,
+        _ clauses: SQLStatement,
         in tx: Transaction
     ) throws -> [Row] {
-        let table = start == nil ? "\(subject)_totals" : "\(subject)_minutes WHERE minute >= $1"
+        let table: SQLStatement =
+            start == nil ? "\(unescaped: subject)_totals" : "\(unescaped: subject)_minutes WHERE minute >= \(start)"
         return try tx.query(
-            "SELECT \(column), currency, \(sums) FROM \(table) GROUP BY \(column), currency \(clauses)",
-            start.map { [.integer($0)] } ?? []
+            sql: """
+                SELECT \(sql: column), currency, \(sql: sums) FROM \(sql: table)
+                GROUP BY \(sql: column), currency \(sql: clauses)
+                """
         )
     }
 
@@ -105,10 +107,13 @@ struct Statistics: Sendable {
         now: Timestamp,
         in tx: Transaction
     ) throws -> (Int64, [(start: Timestamp, figures: Figures)]) {
-        func minute(_ order: String) throws -> Int64? {
-            let sql =
-                "SELECT minute FROM \(cohortMinutes) AND orders > 0 ORDER BY minute \(order) LIMIT 1"
-            return try tx.queryOne(sql, [.integer(start ?? 0)])?.integer("minute")
+        let minutes: SQLStatement =
+            "order_minutes WHERE category NOT IN ('rejected', 'canceled') AND minute >= \(start ?? 0)"
+        func minute(_ order: SQLStatement) throws -> Int64? {
+            try tx.queryOne(
+                sql: "SELECT minute FROM \(sql: minutes) AND orders > 0 ORDER BY minute \(sql: order) LIMIT 1",
+                as: Int64.self
+            )
         }
         let present = now.milliseconds / 60_000
         guard let oldest = try minute("ASC"), let newest = try minute("DESC") else {
@@ -116,11 +121,10 @@ struct Statistics: Sendable {
         }
         let length = intervalMinutes(from: start ?? oldest, to: start == nil ? newest : max(newest, present))
         let rows = try tx.query(
-            """
-            SELECT minute - minute % $2 AS start, currency, \(sums) FROM \(cohortMinutes)
-            GROUP BY start, currency HAVING SUM(orders) > 0 ORDER BY start, currency LIMIT 100000
-            """,
-            [.integer(start ?? 0), .integer(length)]
+            sql: """
+                SELECT minute - minute % \(length) AS start, currency, \(sql: sums) FROM \(sql: minutes)
+                GROUP BY start, currency HAVING SUM(orders) > 0 ORDER BY start, currency LIMIT 100000
+                """
         )
         return (length, try rows.map { (Timestamp(milliseconds: try $0.integer("start") * 60_000), try Figures($0)) })
     }

@@ -44,40 +44,27 @@ struct SumChanges {
     }
 
     func store(in tx: Transaction) throws {
-        for (changes, minutes, totals) in [
-            (categories, SQL.orderMinutes, SQL.orderTotals), (products, SQL.productMinutes, SQL.productTotals),
-        ] where !changes.isEmpty {
-            let rows = SQLValue.rows(Array(changes)) { row, change in
-                row.value(change.key.name.text)
-                row.value(change.key.currency)
-                row.value(change.key.minute)
-                for sum in [change.value.orders, change.value.units, change.value.revenue] {
-                    row.value(Int64(clamping: sum))
-                }
+        for (changes, subject, name) in [(categories, "order", "category"), (products, "product", "sku")] {
+            let rows: [[any SQLConvertible]] = changes.map { key, sums in
+                [
+                    key.name.text, key.currency, key.minute,
+                    Int64(clamping: sums.orders), Int64(clamping: sums.units), Int64(clamping: sums.revenue),
+                ]
             }
-            try tx.enqueue(minutes.sql(for: tx), [rows])
-            try tx.enqueue(totals.sql(for: tx), [rows])
-        }
-    }
-
-    private enum SQL {
-        static let orderMinutes: BulkStatement = add(to: "order_minutes", name: "category", byMinute: true)
-        static let orderTotals: BulkStatement = add(to: "order_totals", name: "category", byMinute: false)
-        static let productMinutes: BulkStatement = add(to: "product_minutes", name: "sku", byMinute: true)
-        static let productTotals: BulkStatement = add(to: "product_totals", name: "sku", byMinute: false)
-
-        private static func add(to table: String, name: String, byMinute: Bool) -> BulkStatement {
-            BulkStatement { input in
-                let columns = (byMinute ? "minute, " : "") + "\(name), currency"
-                let key = (byMinute ? "\(input.integer(2)), " : "") + "\(input.text(0)), \(input.text(1))"
-                return """
-                    INSERT INTO \(table) AS sums (\(columns), orders, units, revenue)
-                    SELECT \(key), SUM(\(input.integer(3))), SUM(\(input.integer(4))), SUM(\(input.integer(5)))
-                    FROM \(input.rows) GROUP BY \(key)
-                    ON CONFLICT (\(columns)) DO UPDATE SET orders = sums.orders + excluded.orders,
-                        units = sums.units + excluded.units, revenue = sums.revenue + excluded.revenue
-                    """
+            let source: SQLStatement = "\(rows: rows)"
+            func add(to table: String, columns: String, from key: SQLStatement) throws {
+                try tx.enqueue(
+                    sql: """
+                        INSERT INTO \(unescaped: table) AS sums (\(unescaped: columns), orders, units, revenue)
+                        SELECT \(sql: key), SUM(column4), SUM(column5), SUM(column6)
+                        FROM (\(sql: source)) AS changes GROUP BY \(sql: key)
+                        ON CONFLICT (\(unescaped: columns)) DO UPDATE SET orders = sums.orders + excluded.orders,
+                            units = sums.units + excluded.units, revenue = sums.revenue + excluded.revenue
+                        """
+                )
             }
+            try add(to: "\(subject)_minutes", columns: "minute, \(name), currency", from: "column3, column1, column2")
+            try add(to: "\(subject)_totals", columns: "\(name), currency", from: "column1, column2")
         }
     }
 }

@@ -29,7 +29,11 @@ struct Totals {
     /// Counts orders, and returns the current category of each.
     static func count(_ orders: [Order], in tx: Transaction) throws -> [Result<Category, ImplausibleOrder>] {
         let counted = orders.map { order in Result { () throws(ImplausibleOrder) in try CountedOrder(order) } }
-        let rows = try tx.lookUp((SQL.entries, orders.map(\.id)), (SQL.firstOrders, orders.compactMap(\.customerID)))
+        let customers = orders.compactMap(\.customerID)
+        let rows = try tx.query(together: [
+            selectEntries(orders.map(\.id)),
+            "SELECT customer_id, order_id, created_ms FROM first_orders WHERE customer_id \(in: customers)",
+        ])
         var totals = Totals()
         totals.firstOrders = try rows[1]
             .keyed(by: "customer_id") { (try $0.integer("created_ms"), try $0.text("order_id")) }
@@ -40,7 +44,8 @@ struct Totals {
                 else { return nil }
                 return (counted.createdAt.milliseconds, order.id) < first ? first.id : nil
             }
-        totals.entries = try (rows[0] + tx.lookUp((SQL.entries, displaced))[0]).keyed(by: "order_id", entry)
+        let others = try displaced.isEmpty ? [] : tx.query(sql: selectEntries(displaced))
+        totals.entries = try (rows[0] + others).keyed(by: "order_id", entry)
         let categories = zip(orders, counted).map { order, counted in counted.map { totals.count(order, $0) } }
         try totals.store(in: tx)
         return categories
@@ -58,9 +63,9 @@ struct Totals {
         haveReceipts: ([Int]) throws -> [Bool]
     ) throws -> [Result<Category, ImplausibleOrder>] {
         var totals = Totals()
-        totals.entries = try tx.lookUp((SQL.entries, orders.map(\.id)))[0].keyed(by: "order_id", entry)
+        totals.entries = try tx.query(sql: selectEntries(orders.map(\.id))).keyed(by: "order_id", entry)
         let unknown = orders.indices.filter { totals.entries[orders[$0].id]?.order == nil }
-        let withReceipt = Set(zip(unknown, try haveReceipts(unknown)).filter(\.1).map(\.0))
+        let withReceipt = Set(zip(unknown, try unknown.isEmpty ? [] : haveReceipts(unknown)).filter(\.1).map(\.0))
         let categories = orders.indices.map { index in
             Result { () throws(ImplausibleOrder) in
                 try totals.exclude(orders[index], as: category, hasReceipt: withReceipt.contains(index))
@@ -116,6 +121,10 @@ struct Totals {
         (entries[orderID], changedEntries[orderID]) = (entry, entry)
     }
 
+    private static func selectEntries(_ ids: [String]) -> SQLStatement {
+        "SELECT order_id, category, created_ms, currency, revenue, products FROM counted_orders WHERE order_id \(in: ids)"
+    }
+
     private static func entry(_ row: Row) throws -> Entry {
         let order = try row.integerIfPresent("created_ms")
             .map { milliseconds in
@@ -123,7 +132,7 @@ struct Totals {
                     createdAt: Timestamp(milliseconds: milliseconds),
                     currency: try row.text("currency"),
                     revenue: try row.integer("revenue"),
-                    products: try Order.Product.list(row.json("products"))
+                    products: try Order.Product.list(json: row.text("products"))
                 )
             }
         return Entry(category: try Category(row), order: order)
@@ -131,44 +140,23 @@ struct Totals {
 
     private func store(in tx: Transaction) throws {
         try sums.store(in: tx)
-        for (customer, first) in changedFirstOrders {
-            try tx.enqueueInsert(
-                SQL.storeFirstOrder,
-                [.text(customer.text), .text(first.id), .integer(first.createdAt)]
-            )
+        try tx.enqueue(
+            sql: """
+                INSERT INTO first_orders (customer_id, order_id, created_ms)
+                \(rows: changedFirstOrders.map { [$0.text, $1.id, $1.createdAt] })
+                ON CONFLICT (customer_id) DO UPDATE SET order_id = excluded.order_id, created_ms = excluded.created_ms
+                """
+        )
+        let rows: [[any SQLConvertible]] = changedEntries.map { id, entry in
+            let (order, products) = (entry.order, entry.order.map { Order.Product.json($0.products) })
+            return [id.text, entry.category, order?.createdAt, order?.currency, order?.revenue, products]
         }
-        for (orderID, entry) in changedEntries {
-            let order = entry.order
-            try tx.enqueueInsert(
-                SQL.storeEntry,
-                [
-                    .text(orderID.text), .text(entry.category.rawValue),
-                    .integer(ifPresent: order?.createdAt.milliseconds), .text(ifPresent: order?.currency),
-                    .integer(ifPresent: order?.revenue), order.map { .json(Order.Product.json($0.products)) } ?? .null,
-                ]
-            )
-        }
-    }
-
-    private enum SQL {
-        static let entries: BulkStatement = BulkStatement {
-            """
-            SELECT order_id, category, created_ms, currency, revenue, products FROM counted_orders
-            WHERE order_id \($0.isListed)
-            """
-        }
-        static let firstOrders: BulkStatement = BulkStatement {
-            "SELECT customer_id, order_id, created_ms FROM first_orders WHERE customer_id \($0.isListed)"
-        }
-        static let storeEntry: String = """
-            INSERT INTO counted_orders (order_id, category, created_ms, currency, revenue, products)
-            VALUES ($1, $2, $3, $4, $5, $6)
-            ON CONFLICT (order_id) DO UPDATE SET category = excluded.category, created_ms = excluded.created_ms,
-                currency = excluded.currency, revenue = excluded.revenue, products = excluded.products
-            """
-        static let storeFirstOrder: String = """
-            INSERT INTO first_orders (customer_id, order_id, created_ms) VALUES ($1, $2, $3)
-            ON CONFLICT (customer_id) DO UPDATE SET order_id = excluded.order_id, created_ms = excluded.created_ms
-            """
+        try tx.enqueue(
+            sql: """
+                INSERT INTO counted_orders (order_id, category, created_ms, currency, revenue, products) \(rows: rows)
+                ON CONFLICT (order_id) DO UPDATE SET category = excluded.category, created_ms = excluded.created_ms,
+                    currency = excluded.currency, revenue = excluded.revenue, products = excluded.products
+                """
+        )
     }
 }

@@ -18,7 +18,8 @@ enum Examples {
         case "cancellation": await cancellation.main()
         case "batch": await batch.main()
         case "routes": await routes.main()
-        default: print("Set EXAMPLE to retry, dead-letter, publish, two-events, filter, cancellation, batch or routes.")
+        case "billing": await billing.main()
+        default: print("Set EXAMPLE to the name of a file in Sources/Examples, such as retry or dead-letter.")
         }
     }
 }

@@ -28,10 +28,9 @@ struct Inventory: Sendable {
 
     func reserve(_ events: [BatchedEvent<Order.Created>], in tx: Transaction) throws -> [HandlerResult] {
         let products = events.map(\.payload.order.products)
-        let rows = try tx.lookUp(
-            (Reservation.select, events.map(\.payload.id)),
-            (Stock.select, products.joined().map(\.sku))
-        )
+        let rows = try tx.query(together: [
+            Reservation.select(events.map(\.payload.id)), Stock.select(products.joined().map(\.sku)),
+        ])
         var batch = try StockBatch(reservations: rows[0])
         try batch.addLevels(rows[1])
         let results = try zip(events, products).map { try reserve($1, for: $0, &batch) }
@@ -101,12 +100,11 @@ struct Inventory: Sendable {
     }
 
     func cancel(_ events: [BatchedEvent<Order.Canceled>], in tx: Transaction) throws -> [HandlerResult] {
-        let rows = try tx.lookUp(
-            (Reservation.select, events.map(\.payload.id)),
-            (EventReceipts.select, events.map(\.payload.createdEventID))
-        )
+        let rows = try tx.query(together: [
+            Reservation.select(events.map(\.payload.id)), EventReceipts.select(events.map(\.payload.createdEventID)),
+        ])
         var batch = try StockBatch(reservations: rows[0])
-        let receipts = try EventReceipts.results(in: rows[1])
+        let receipts = try EventReceipts(rows[1])
         func taken(by event: Order.Canceled) -> [Order.Product] {
             if let reservation = batch[reservationOf: event.id] { return reservation.products }
             // Releases without reservations stored only the receipt.
@@ -114,7 +112,7 @@ struct Inventory: Sendable {
             return []
         }
         let skus = events.flatMap { taken(by: $0.payload).map(\.sku) }
-        try batch.addLevels(tx.lookUp((Stock.select, skus))[0])
+        if !skus.isEmpty { try batch.addLevels(tx.query(sql: Stock.select(skus))) }
         let results = events.map { event in
             let products = taken(by: event.payload)
             return restock(products, for: event, &batch)

@@ -24,7 +24,7 @@ enum InventoryWorker {
     }
 
     static func handleOrders(_ worker: WorkerSetup) {
-        worker.expireOrders(in: DataRetention.Table("reservations", id: "order_id"))
+        worker.expireOrders(in: "reservations", id: "order_id")
         let inventory = Inventory(worker)
         // The result sets the status of the order.
         worker.onBatchReportingDurably(Order.Created.self, inventory.reserve)

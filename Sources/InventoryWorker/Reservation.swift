@@ -1,11 +1,15 @@
 import OrderEvents
+import RabbitMQ
 import ServiceKit
 
 /// What inventory has done with an order. Its events can arrive in any order, and an edited event has a new id, so the
 /// receipts of the events are not sufficient.
 struct Reservation: Sendable {
-    /// `reserved`, `rejected` or `canceled`.
-    let status: OrderStatus
+    enum Status: String, SQLConvertible {
+        case reserved, rejected, canceled
+    }
+
+    let status: Status
     /// The line for the order's journey.
     let detail: String
     /// What is currently taken out of the stock.
@@ -14,18 +18,18 @@ struct Reservation: Sendable {
     /// The result of the order's `order.created`.
     var result: HandlerResult { status == .rejected ? .rejected(detail) : .done(detail) }
 
-    static let select: BulkStatement = BulkStatement {
-        "SELECT order_id, status, detail, products FROM reservations WHERE order_id \($0.isListed)"
+    static func select(_ orderIDs: [String]) -> SQLStatement {
+        "SELECT order_id, status, detail, products FROM reservations WHERE order_id \(in: orderIDs)"
     }
 
-    func store(for orderID: String, in tx: Transaction) throws {
-        try tx.enqueueInsert(
-            """
-            INSERT INTO reservations (order_id, status, detail, products) VALUES ($1, $2, $3, $4)
-            ON CONFLICT (order_id) DO UPDATE SET
-                status = excluded.status, detail = excluded.detail, products = excluded.products
-            """,
-            [.text(orderID), .text(status.rawValue), .text(detail), .json(Order.Product.json(products))]
+    static func store(_ reservations: [ExactText: Reservation], in tx: Transaction) throws {
+        try tx.enqueue(
+            sql: """
+                INSERT INTO reservations (order_id, status, detail, products)
+                \(rows: reservations.map { [$0.text, $1.status, $1.detail, Order.Product.json($1.products)] })
+                ON CONFLICT (order_id) DO UPDATE SET
+                    status = excluded.status, detail = excluded.detail, products = excluded.products
+                """
         )
     }
 }
@@ -33,9 +37,17 @@ struct Reservation: Sendable {
 extension Reservation {
     init(_ row: Row) throws {
         self.init(
-            status: OrderStatus(rawValue: try row.text("status")) ?? .unknown,
+            status: try row.value("status", as: Status.self),
             detail: try row.text("detail"),
-            products: try Order.Product.list(row.json("products"))
+            products: try Order.Product.list(json: row.text("products"))
         )
+    }
+}
+
+extension EventContext {
+    /// The status that the order service has stored, on an `order.created` that is sent again after inventory has lost
+    /// data. Nil if inventory has to decide.
+    var storedDecision: Reservation.Status? {
+        envelope.properties.headers["order-status"]?.text.flatMap(Reservation.Status.init)
     }
 }

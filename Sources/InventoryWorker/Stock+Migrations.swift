@@ -65,7 +65,7 @@ extension Stock {
                 CREATE TABLE added_stock (idempotency_key TEXT PRIMARY KEY, request TEXT NOT NULL) WITHOUT ROWID;
                 """
         ),
-        DurableOutcomes.migration,
+        .durableOutcomes,
         // SKUs instead of numbers, and what each order has taken.
         Migration(
             "inventory-5",

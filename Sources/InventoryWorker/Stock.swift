@@ -31,24 +31,11 @@ enum Stock {
     /// Products per statement. PostgreSQL ends a transaction that sends nothing for 5 s.
     private static let batchSize: Int = 5_000
 
-    static let select: BulkStatement = BulkStatement {
-        "SELECT sku, name, stock FROM stock WHERE sku \($0.isListed)"
-    }
-    private static let upsert: BulkStatement = BulkStatement {
-        """
-        INSERT INTO stock (sku, name, stock) SELECT \($0.text(0)), \($0.text(1)), \($0.integer(2)) FROM \($0.rows)
-        ON CONFLICT (sku) DO UPDATE SET name = excluded.name, stock = excluded.stock
-        """
-    }
-    private static let insertDeliveries: BulkStatement = BulkStatement {
-        """
-        INSERT INTO deliveries (sku, quantity, delivered_at) SELECT \($0.text(0)), \($0.integer(1)), $2 FROM \($0.rows)
-        """
-    }
+    static func select(_ skus: [String]) -> SQLStatement { "SELECT sku, name, stock FROM stock WHERE sku \(in: skus)" }
 
     /// The level of each SKU, in the same order; nil if the product does not exist.
     static func levels(of skus: [String], in tx: Transaction) throws -> [Level?] {
-        let levels = try tx.lookUp((select, skus))[0].keyed(by: "sku", Level.init)
+        let levels = try tx.query(sql: select(skus)).keyed(by: "sku", Level.init)
         return skus.map { levels[$0] }
     }
 
@@ -57,17 +44,21 @@ enum Stock {
         guard let number = Int64(sku), try levels(of: [sku], in: tx)[0] == nil,
             let upgrade = try tx.timeOfMigration("inventory-5")
         else { return sku }
-        let sql = "SELECT sku FROM deliveries WHERE sku = $1 AND delivered_at < $2 LIMIT 1"
-        return try tx.queryOne(sql, [.text(String(number)), .text(upgrade.text)])?.text("sku") ?? sku
+        return try tx.queryOne(
+            sql: "SELECT sku FROM deliveries WHERE sku = \(String(number)) AND delivered_at < \(upgrade.text) LIMIT 1",
+            as: String.self
+        ) ?? sku
     }
 
     static func store(_ levels: [Level], in tx: Transaction) throws {
-        let rows = SQLValue.rows(levels) { row, level in
-            row.value(level.sku)
-            row.value(level.name)
-            row.value(level.stock)
-        }
-        try tx.enqueue(upsert.sql(for: tx), [rows])
+        try tx.enqueue(sql: upsert(levels))
+    }
+
+    private static func upsert(_ levels: [Level]) -> SQLStatement {
+        """
+        INSERT INTO stock (sku, name, stock) \(rows: levels.map { [$0.sku, $0.name, $0.stock] })
+        ON CONFLICT (sku) DO UPDATE SET name = excluded.name, stock = excluded.stock
+        """
     }
 
     /// Adds the products that the table does not have, and returns how many.
@@ -94,12 +85,10 @@ enum Stock {
     /// the stock are then the reserved units; `orderctl audit` compares them with the orders.
     static func apply(_ changes: [Change], in tx: Transaction) throws {
         for batch in batches(changes) {
-            try store(batch.map(\.new), in: tx)
-            let rows = SQLValue.rows(batch.filter { $0.difference != 0 }) { row, change in
-                row.value(change.new.sku)
-                row.value(change.difference)
-            }
-            try tx.execute(insertDeliveries.sql(for: tx), [rows, .text(Timestamp.now.text)])
+            try tx.execute(sql: upsert(batch.map(\.new)))
+            let (deliveries, now) = (batch.filter { $0.difference != 0 }, Timestamp.now.text)
+            let rows: SQLStatement = "\(rows: deliveries.map { [$0.new.sku, $0.difference, now] })"
+            try tx.execute(sql: "INSERT INTO deliveries (sku, quantity, delivered_at) \(sql: rows)")
         }
     }
 

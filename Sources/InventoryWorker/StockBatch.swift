@@ -43,7 +43,7 @@ struct StockBatch {
     }
 
     func store(in tx: Transaction) throws {
-        if !newLevels.isEmpty { try Stock.store(Array(newLevels.values), in: tx) }
-        for (orderID, reservation) in newReservations { try reservation.store(for: orderID.text, in: tx) }
+        try Stock.store(Array(newLevels.values), in: tx)
+        try Reservation.store(newReservations, in: tx)
     }
 }

@@ -1,7 +1,6 @@
 import Hummingbird
 import OrderEvents
 import ProductCatalog
-import RabbitMQ
 import ServiceKit
 
 /// The stock over HTTP, for `orderctl stock`. A request with a repeated `Idempotency-Key` changes nothing.
@@ -20,16 +19,16 @@ struct StockRoutes: Sendable {
             try await request.withJSONBody(limit: Self.maxImportBytes) { try await importProducts(request, body: $0) }
         }
         router.post("/stock/{sku}") { request, context in
-            let bytes = URLLogin.percentDecoded(try context.parameters.require("sku")[...])
-            let sku = bytes.flatMap { String(validating: $0, as: UTF8.self) }?.withoutOuterSpaces
-            guard let sku, sku.isSKU else { throw HTTPProblem.invalid([.init("sku", String.skuRule)]) }
+            guard let sku = (try? context.pathParameter("sku")).flatMap(Catalog.sku) else {
+                throw HTTPProblem.invalid("sku", Catalog.skuRule)
+            }
             return try await request.withJSONBody { try await change(sku, request, body: $0) }
         }
     }
 
     private func list(_ request: Request) async throws -> Response {
         var query = QueryReader(request, plusIsSpace: true)
-        let sku = query.text("sku")?.withoutOuterSpaces
+        let sku = query.text("sku").map { Catalog.sku($0) ?? $0 }
         try query.finish()
         let products = try await database.read(timeout: Self.timeout) { tx in
             try Product.all(sku: sku.map { try Stock.resolve($0, in: tx) }, in: tx)
@@ -46,10 +45,10 @@ struct StockRoutes: Sendable {
         let counted = reader.integer("set", in: 0...Self.maxCount)
         let name = reader.text("name", Catalog.nameRule, Catalog.isValidName)
         if delivered != nil, counted != nil { reader.reject("set", "cannot be combined with add") }
-        if delivered == nil, counted == nil, name == nil, reader.errors.isEmpty {
+        if delivered == nil, counted == nil, name == nil, !reader.hasErrors {
             reader.reject("add", "is missing; provide add, set or name")
         }
-        let key = try Self.key(of: request, errors: reader.errors)
+        let key = try reader.finish(requiringIdempotencyKeyOf: request)
         let description = "\(sku) \(counted.map { "=\($0)" } ?? "\(delivered ?? 0)") \(name ?? "")"
         let product: Product? = try await database.write(timeout: Self.timeout) { tx in
             let sku = try name == nil && counted == nil ? Stock.resolve(sku, in: tx) : sku
@@ -86,7 +85,7 @@ struct StockRoutes: Sendable {
             if case .bool(let flag) = $0 { flag } else { nil }
         }
         reader.rejectUnknownMembers()
-        let key = try Self.key(of: request, errors: reader.errors)
+        let key = try reader.finish(requiringIdempotencyKeyOf: request)
         let digest = Hex.text(Digest.sha256(body))
         let changes: [Stock.Change] =
             if isDryRun == true {
@@ -114,28 +113,14 @@ struct StockRoutes: Sendable {
         }
     }
 
-    /// Throws 422 if the key is invalid or the body has errors.
-    private static func key(of request: Request, errors: [HTTPProblem.InvalidField]) throws -> IdempotencyKey {
-        var errors = errors
-        guard let key = request.idempotencyKey(isRequired: true, errors: &errors), errors.isEmpty else {
-            throw HTTPProblem.invalid(errors)
-        }
-        return key
-    }
-
     /// Returns false if the request was applied before.
-    private static func record(_ key: IdempotencyKey, for request: String, in tx: Transaction) throws -> Bool {
-        if let earlier = try tx.queryOne(
-            "SELECT request FROM added_stock WHERE idempotency_key = $1",
-            [.text(key.text)]
-        ) {
-            if try earlier.text("request") == request { return false }
+    private static func record(_ key: String, for request: String, in tx: Transaction) throws -> Bool {
+        let select: SQLStatement = "SELECT request FROM added_stock WHERE idempotency_key = \(key)"
+        if let earlier = try tx.queryOne(sql: select, as: String.self) {
+            if earlier == request { return false }
             throw HTTPProblem(.unprocessableContent, "The Idempotency-Key was already used for a different request.")
         }
-        try tx.execute(
-            "INSERT INTO added_stock (idempotency_key, request) VALUES ($1, $2)",
-            [.text(key.text), .text(request)]
-        )
+        try tx.execute(sql: "INSERT INTO added_stock (idempotency_key, request) VALUES (\(key), \(request))")
         return true
     }
 }
@@ -146,17 +131,23 @@ private struct Product {
     let delivered: Int64
 
     static func all(sku: String?, in tx: Transaction) throws -> [Product] {
-        try tx.query(
-            """
-            SELECT sku, name, stock, (SELECT SUM(quantity) FROM deliveries WHERE deliveries.sku = stock.sku) AS delivered
-            FROM stock \(sku == nil ? "" : "WHERE sku = $1")
-            """,
-            sku.map { [.text($0)] } ?? []
-        )
-        .map { row in
-            let level = try Stock.Level(row)
-            return Product(level: level, id: level.sku.numericID, delivered: try row.integerIfPresent("delivered") ?? 0)
-        }
+        let condition: SQLStatement = sku == nil ? "" : "WHERE sku = \(sku)"
+        return
+            try tx.query(
+                sql: """
+                    SELECT sku, name, stock,
+                        (SELECT SUM(quantity) FROM deliveries WHERE deliveries.sku = stock.sku) AS delivered
+                    FROM stock \(sql: condition)
+                    """
+            )
+            .map { row in
+                let level = try Stock.Level(row)
+                return Product(
+                    level: level,
+                    id: level.sku.numericID,
+                    delivered: try row.integerIfPresent("delivered") ?? 0
+                )
+            }
     }
 
     /// Numbers come first, in numerical order.

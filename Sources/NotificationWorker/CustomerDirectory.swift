@@ -20,7 +20,6 @@ struct CustomerDirectory: Sendable {
     private static let layout: TableLayout = TableLayout(
         key: ["customer_id"],
         numericKey: "user_id",
-        maxKeyLength: String.maxIdentifierLength,
         columns: [
             ["name", "Customer Name", "Full Name", "ContactName"], ["email", "Email Address"],
             ["phone", "Phone Number", "Telephone"], ["channel"], ["language", "Locale"],
@@ -64,7 +63,7 @@ struct CustomerDirectory: Sendable {
 
     private static func customer(_ row: inout Table<Customer>.Row) throws(InvalidValue) -> Customer {
         var customer = Customer(name: row[0], email: row[1], phone: row[2], language: row[4])
-        if let name = customer.name, name.unicodeScalars.count > 200 || LogText.escaped(name) != name {
+        if let name = customer.name, name.unicodeScalars.count > 200 || name.singleLine() != name {
             throw InvalidValue("name must be one line of at most 200 characters")
         }
         // Existing files can have addresses that a transport accepts but an order does not, such as `ops@localhost`.

@@ -83,3 +83,27 @@ struct MessageComposer: Sendable {
         return lines.prefix(loggedLines).map(String.init) + (omitted > 0 ? ["… (+\(omitted))"] : [])
     }
 }
+
+extension MessageComposer {
+    /// Reads the templates and the customer directory.
+    init(_ settings: NotificationSettings, logger: Logger) throws {
+        let templates = try Templates(directory: settings.templates)
+        guard templates.supports(settings.language) else {
+            let known = templates.languages.sorted().joined(separator: ", ")
+            throw SettingsError(problems: ["notification.language: has no templates; available: \(known)"])
+        }
+        let customers = try CustomerDirectory(file: settings.customers, languages: templates.languages)
+        customers.warnings.forEach(logger.configurationWarning)
+        if settings.transport == .smtp, !settings.usesWebhook, customers.contains(.sms) {
+            logger.warning("Text messages are only logged, because notification.sms.transport is log")
+        }
+        self.init(
+            templates: templates,
+            customers: customers,
+            defaultLanguage: settings.language,
+            onlySMS: settings.onlySMS,
+            usesSMS: settings.usesWebhook,
+            needsHTML: settings.transport != .log
+        )
+    }
+}

@@ -55,6 +55,7 @@ struct NotificationClaims: Sendable {
     let database: Database
     private let requests: BatchedWrite<Request, ClaimResult>
     private let completions: BatchedWrite<Completion, Void>
+    private let releases: BatchedWrite<(claim: Claim, mayHaveBeenSent: Bool), Void>
 
     init(database: Database) {
         self.database = database
@@ -62,6 +63,9 @@ struct NotificationClaims: Sendable {
         completions = BatchedWrite(database, keys: \.claim.keys) { completions, tx in
             try Self.complete(completions, in: tx)
             return completions.map { _ in }
+        }
+        releases = BatchedWrite(database, keys: \.claim.keys) { releases, tx in
+            try releases.map { try Self.release($0.claim, mayHaveBeenSent: $0.mayHaveBeenSent, in: tx) }
         }
     }
 
@@ -81,26 +85,23 @@ struct NotificationClaims: Sendable {
     /// The requests concern different events and orders, so none depends on the writes for another.
     private static func claim(_ requests: [Request], in tx: Transaction) throws -> [ClaimResult] {
         let events = requests.flatMap { [$0.eventID, $0.rejectionID] }
-        let rows = try tx.lookUp(
-            (EventReceipts.select, events),
-            (SQL.claims, events),
-            (SQL.closings, requests.map(\.orderID)),
-            (SQL.claimsOfOrders, requests.filter(\.closesOrder).map(\.orderID)),
-            RetentionHorizon.lookup()
+        let closed = requests.filter(\.closesOrder).map(\.orderID)
+        let rows = try tx.query(
+            together: [EventReceipts.select(events), SQL.claims(events), SQL.closings(requests.map(\.orderID))]
+                + (closed.isEmpty ? [] : [SQL.claims(ofOrders: closed)])
         )
-        let horizon = try RetentionHorizon(rows: rows[4])
-        let receipts = try EventReceipts.results(in: rows[0])
+        let receipts = try EventReceipts(rows[0])
         let expiries = try rows[1].keyed(by: "event_id") { try $0.integer("expires_at") }
         let closings = try rows[2]
             .keyed(by: "order_id") { (try $0.text("event_id"), try $0.integer("may_have_sent") == 1) }
-        let sending = try rows[3].keyed(by: "order_id") { try $0.integer("expires_at") }
+        let sending = try (rows.dropFirst(3).first ?? []).keyed(by: "order_id") { try $0.integer("expires_at") }
         var superseded: [Completion] = []
-        let results: [ClaimResult] = try requests.map { request in
+        var (newClosings, newClaims): ([[any SQLConvertible]], [[any SQLConvertible]]) = ([], [])
+        let results: [ClaimResult] = requests.map { request in
             let (eventID, orderID, rejectionID) = (request.eventID, request.orderID, request.rejectionID)
-            if let result = receipts[eventID] { return .handled(result) }
-            if horizon.covers(eventID) { return .handled(EventReceipts.expired) }
+            if let result = receipts.settledResult(of: eventID) { return .handled(result) }
             if let remaining = remaining(expiries[eventID], at: request.now) { return .claimedElsewhere(remaining) }
-            let expiry = request.now + lifetime.milliseconds
+            let expiry = request.now + lifetime.components.seconds * 1_000
             let claim = Claim(eventID: eventID, orderID: orderID, expiresAt: expiry, isRepeat: expiries[eventID] != nil)
             // A rejection from before the table notification_closings existed has only a receipt or a claim.
             let wasRejected = receipts[rejectionID] != nil || expiries[rejectionID] != nil
@@ -113,12 +114,14 @@ struct NotificationClaims: Sendable {
                 return .superseded(result)
             }
             if request.closesOrder {
-                try tx.enqueueInsert(SQL.close, [.text(orderID), .text(eventID)])
+                newClosings.append([orderID, eventID])
                 if remaining(sending[orderID], at: request.now) != nil { return .claimedElsewhere(.seconds(1)) }
             }
-            try tx.enqueueInsert(SQL.claim, [.text(eventID), .integer(expiry), 1, .text(orderID)])
+            newClaims.append([eventID, expiry, 1, orderID])
             return .granted(claim)
         }
+        try tx.enqueue(sql: SQL.insertClosings(newClosings))
+        try tx.enqueue(sql: SQL.insertClaims(newClaims))
         if !superseded.isEmpty { try complete(superseded, in: tx) }
         return results
     }
@@ -146,54 +149,58 @@ struct NotificationClaims: Sendable {
     }
 
     private static func complete(_ completions: [Completion], in tx: Transaction) throws {
-        try tx.enqueue(SQL.deleteClaims.sql(for: tx), [.list(completions.map(\.claim.eventID))])
+        try tx.enqueue(sql: "DELETE FROM notification_claims WHERE event_id \(in: completions.map(\.claim.eventID))")
         // If a claim has expired, another instance may have replaced it with a receipt.
         for (claim, result) in completions { try EventReceipts.insert(claim.eventID, result, mayExist: true, in: tx) }
     }
 
     /// Permits the next attempt at once, and marks it as a repeat if the message may have been sent.
     func release(_ claim: Claim, mayHaveBeenSent: Bool) async throws {
-        let change =
+        try await releases.write((claim, mayHaveBeenSent))
+    }
+
+    private static func release(_ claim: Claim, mayHaveBeenSent: Bool, in tx: Transaction) throws {
+        let change: SQLStatement =
             mayHaveBeenSent || claim.isRepeat
             ? "UPDATE notification_claims SET expires_at = 0" : "DELETE FROM notification_claims"
-        try await database.write(lock: .keys(claim.keys)) { tx in
-            try tx.enqueue(
-                "\(change) WHERE event_id = $1 AND expires_at = $2",
-                [.text(claim.eventID), .integer(claim.expiresAt)]
-            )
-        }
+        try tx.enqueue(sql: "\(sql: change) WHERE event_id = \(claim.eventID) AND expires_at = \(claim.expiresAt)")
     }
 
     private enum SQL {
-        static let claims: BulkStatement = BulkStatement {
-            "SELECT event_id, expires_at FROM notification_claims WHERE event_id \($0.isListed)"
+        static func claims(_ eventIDs: [String]) -> SQLStatement {
+            "SELECT event_id, expires_at FROM notification_claims WHERE event_id \(in: eventIDs)"
         }
+
         /// The table has only the messages in progress, so it needs no index.
-        static let claimsOfOrders: BulkStatement = BulkStatement {
+        static func claims(ofOrders orderIDs: [String]) -> SQLStatement {
             """
             SELECT order_id, MAX(expires_at) AS expires_at FROM notification_claims
-            WHERE order_id \($0.isListed) GROUP BY order_id
+            WHERE order_id \(in: orderIDs) GROUP BY order_id
             """
         }
-        static let closings: BulkStatement = BulkStatement {
+
+        static func closings(_ orderIDs: [String]) -> SQLStatement {
             """
             SELECT order_id, event_id,
                 EXISTS (SELECT 1 FROM event_receipts WHERE event_id = closings.event_id)
                     OR EXISTS (SELECT 1 FROM notification_claims WHERE event_id = closings.event_id) AS may_have_sent
-            FROM notification_closings AS closings WHERE order_id \($0.isListed)
+            FROM notification_closings AS closings WHERE order_id \(in: orderIDs)
             """
         }
-        static let deleteClaims: BulkStatement = BulkStatement {
-            "DELETE FROM notification_claims WHERE event_id \($0.isListed)"
-        }
-        static let claim: String = """
-            INSERT INTO notification_claims (event_id, expires_at, attempts, order_id) VALUES ($1, $2, $3, $4)
+
+        static func insertClaims(_ rows: [[any SQLConvertible]]) -> SQLStatement {
+            """
+            INSERT INTO notification_claims (event_id, expires_at, attempts, order_id) \(rows: rows)
             ON CONFLICT (event_id) DO UPDATE SET
                 expires_at = excluded.expires_at, attempts = notification_claims.attempts + 1
             """
-        static let close: String = """
-            INSERT INTO notification_closings (order_id, event_id) VALUES ($1, $2)
+        }
+
+        static func insertClosings(_ rows: [[any SQLConvertible]]) -> SQLStatement {
+            """
+            INSERT INTO notification_closings (order_id, event_id) \(rows: rows)
             ON CONFLICT (order_id) DO UPDATE SET event_id = excluded.event_id
             """
+        }
     }
 }

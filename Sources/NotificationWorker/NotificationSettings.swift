@@ -1,5 +1,4 @@
 import FoundationEssentials
-import Logging
 import SMTP
 import ServiceKit
 
@@ -39,29 +38,14 @@ struct NotificationSettings: Sendable {
     var onlySMS: Bool { transport == .webhook || transport == .sms }
     var usesWebhook: Bool { onlySMS || smsTransport == .webhook }
 
+    /// With a claim of 60 s, a message must be sent within 45 s.
+    private static let timeouts: ClosedRange<Duration> = .milliseconds(100) ... .seconds(45)
+
     init(reading reader: inout SettingsReader) {
         transport = reader.choice("notification.transport", default: .log, "transport for emails")
-        smsTransport = reader.choice(
-            "notification.sms.transport",
-            default: .log,
-            "transport for text messages"
-        )
-        directory = reader.text(
-            "notification.directory",
-            default: ".run/mail",
-            "maildir for the file transport"
-        )
-        sender = reader.value(
-            "notification.from",
-            default: Mailbox("Orders <orders@localhost>"),
-            shownAs: "Orders <orders@localhost>",
-            "sender of the emails"
-        ) { text throws(InvalidValue) in
-            guard let sender = Mailbox(text) else {
-                throw InvalidValue("must be an address, or Name <address>")
-            }
-            return sender
-        }
+        smsTransport = reader.choice("notification.sms.transport", default: .log, "transport for text messages")
+        directory = reader.text("notification.directory", default: ".run/mail", "maildir for the file transport")
+        sender = Self.readSender(&reader)
         templates = reader.configurationPath(
             "notification.templates",
             default: Templates.defaultDirectory,
@@ -78,8 +62,44 @@ struct NotificationSettings: Sendable {
             default: CustomerDirectory.defaultFile,
             "customers: user_id,name,email,phone,channel,language"
         )
+        breaker = Self.readBreaker(&reader)
+
+        let timeouts = Self.timeouts
+        smtpTimeout = reader.duration("smtp.timeout", in: timeouts, default: .seconds(30), "timeout for one email")
+        smtpConnections = reader.integer("smtp.connections", in: 1...64, default: 4, "emails sent at the same time")
+        webhookTimeout = reader.duration(
+            "webhook.timeout",
+            in: timeouts,
+            default: .seconds(15),
+            "timeout for one request"
+        )
+        webhookConnections = reader.integer("webhook.connections", in: 1...64, default: 4, "concurrent requests")
+        smtpServer = Self.readServer(&reader)
+        if transport == .smtp, smtpServer == nil {
+            reader.refuse("smtp.url", because: "must be set for the transport smtp")
+        }
+
+        webhookURL = reader.url("webhook.url", "URL that receives the text messages")
+        webhookSecret = reader.optional("webhook.secret", isSecret: true, "HMAC key for the header X-Signature") { $0 }
+        for (key, value) in [("webhook.url", webhookURL), ("webhook.secret", webhookSecret)]
+        where usesWebhook && value == nil {
+            reader.refuse(key, because: "must be set for the transport webhook")
+        }
+    }
+
+    private static func readSender(_ reader: inout SettingsReader) -> Mailbox? {
+        let standard = "Orders <orders@localhost>"
+        return reader.value("notification.from", default: Mailbox(standard), shownAs: standard, "sender of the emails")
+        {
+            text throws(InvalidValue) in
+            guard let sender = Mailbox(text) else { throw InvalidValue("must be an address, or Name <address>") }
+            return sender
+        }
+    }
+
+    private static func readBreaker(_ reader: inout SettingsReader) -> BreakerPolicy {
         let policy = BreakerPolicy()
-        breaker = BreakerPolicy(
+        return BreakerPolicy(
             failures: reader.integer(
                 "breaker.failures",
                 in: 1...1_000,
@@ -99,61 +119,9 @@ struct NotificationSettings: Sendable {
                 "maximum pause"
             )
         )
-
-        // With a claim of 60 s, a message must be sent within 45 s.
-        let timeouts = Duration.milliseconds(100) ... .seconds(45)
-        smtpTimeout = reader.duration(
-            "smtp.timeout",
-            in: timeouts,
-            default: .seconds(30),
-            "timeout for one email"
-        )
-        smtpConnections = reader.integer(
-            "smtp.connections",
-            in: 1...64,
-            default: 4,
-            "emails sent at the same time"
-        )
-        webhookTimeout = reader.duration(
-            "webhook.timeout",
-            in: timeouts,
-            default: .seconds(15),
-            "timeout for one request"
-        )
-        webhookConnections = reader.integer(
-            "webhook.connections",
-            in: 1...64,
-            default: 4,
-            "concurrent requests"
-        )
-        smtpServer = Self.readServer(&reader, connectTimeouts: timeouts)
-        if transport == .smtp, smtpServer == nil {
-            reader.refuse("smtp.url", because: "must be set for the transport smtp")
-        }
-
-        webhookURL = reader.optional("webhook.url", isSecret: true, "URL that receives the text messages") {
-            text throws(InvalidValue) in
-            _ = try WebAddress(text)
-            guard text.utf8.allSatisfy({ (0x21...0x7E).contains($0) }) else {
-                throw InvalidValue("spaces and characters outside ASCII must be percent-encoded")
-            }
-            return text
-        }
-        webhookSecret = reader.optional("webhook.secret", isSecret: true, "HMAC key for the header X-Signature") {
-            $0
-        }
-        if usesWebhook {
-            for (key, value) in [("webhook.url", webhookURL), ("webhook.secret", webhookSecret)]
-            where value == nil {
-                reader.refuse(key, because: "must be set for the transport webhook")
-            }
-        }
     }
 
-    private static func readServer(
-        _ reader: inout SettingsReader,
-        connectTimeouts: ClosedRange<Duration>
-    ) -> SMTPServer? {
+    private static func readServer(_ reader: inout SettingsReader) -> SMTPServer? {
         var server = reader.optional(
             "smtp.url",
             isSecret: true,
@@ -179,7 +147,7 @@ struct NotificationSettings: Sendable {
         }
         let connectTimeout = reader.duration(
             "smtp.connect.timeout",
-            in: connectTimeouts,
+            in: timeouts,
             default: .seconds(10),
             "timeout for a connection, including TLS and login"
         )
@@ -207,67 +175,5 @@ struct NotificationSettings: Sendable {
             reader.refuse("smtp.tls", because: rule)
         }
         return server
-    }
-}
-
-extension MessageComposer {
-    /// Reads the templates and the customer directory.
-    init(_ settings: NotificationSettings, logger: Logger) throws {
-        let templates = try Templates(directory: settings.templates)
-        guard templates.supports(settings.language) else {
-            let known = templates.languages.sorted().joined(separator: ", ")
-            throw SettingsError(problems: ["notification.language: has no templates; available: \(known)"])
-        }
-        let customers = try CustomerDirectory(file: settings.customers, languages: templates.languages)
-        customers.warnings.forEach(logger.configurationWarning)
-        if settings.transport == .smtp, !settings.usesWebhook, customers.contains(.sms) {
-            logger.warning("Text messages are only logged, because notification.sms.transport is log")
-        }
-        self.init(
-            templates: templates,
-            customers: customers,
-            defaultLanguage: settings.language,
-            onlySMS: settings.onlySMS,
-            usesSMS: settings.usesWebhook,
-            needsHTML: settings.transport != .log
-        )
-    }
-}
-
-extension Outlets {
-    init(_ settings: NotificationSettings, logger: Logger, metrics: PrometheusRegistry) throws(StartError) {
-        func outlet(_ name: String, _ transport: any Transport) -> Outlet {
-            Outlet(
-                transport: transport,
-                breaker: CircuitBreaker(name, settings.breaker, logger: logger, metrics: metrics),
-                rate: settings.rate.map(SendRateLimiter.init(perSecond:))
-            )
-        }
-        let log = outlet("log", LogTransport())
-        var sms = log
-        if let url = settings.webhookURL, let secret = settings.webhookSecret, settings.usesWebhook {
-            let webhook = try WebhookTransport(
-                url: url,
-                secret: secret,
-                templates: settings.templates,
-                connections: settings.webhookConnections,
-                timeout: settings.webhookTimeout
-            )
-            sms = outlet("webhook", webhook)
-        }
-        guard let sender = settings.sender else {
-            throw StartError(.settings, "notification.from: must be set")
-        }
-        switch (settings.transport, settings.smtpServer) {
-        case (.file, _):
-            let file = try FileTransport(directory: settings.directory, sender: sender)
-            self.init(email: outlet("file", file), sms: sms)
-        case (.smtp, let server?):
-            let client = SMTPClient(server, connections: settings.smtpConnections)
-            let transport = SMTPTransport(client: client, sender: sender, timeout: settings.smtpTimeout)
-            self.init(email: outlet("smtp", transport), sms: sms)
-        case (.webhook, _), (.sms, _): self.init(email: sms, sms: sms)
-        case (.log, _), (.smtp, nil): self.init(email: log, sms: sms)
-        }
     }
 }

@@ -4,40 +4,39 @@ import ServiceKit
 @main
 enum NotificationWorker {
     static func main() async {
-        await WorkerProgram(
-            service: "notification",
-            summary: "sends emails and text messages about orders",
-            migrations: NotificationClaims.migrations,
-            settings: NotificationSettings.init(reading:)
-        ) { settings, worker in
-            let composer = try MessageComposer(settings, logger: worker.logger)
-            let outlets = try Outlets(settings, logger: worker.logger, metrics: worker.metrics)
-            worker.health.register("transport") { outlets.health }
-            let notifier = Notifier(
-                composer: composer,
-                outlets: outlets,
-                claims: NotificationClaims(database: worker.database),
-                databaseGuard: worker.databaseGuard,
-                logger: worker.logger,
-                metrics: worker.metrics
-            )
-            worker.expireOrders(
-                in: DataRetention.Table("notification_claims", id: "event_id"),
-                DataRetention.Table("notification_closings", id: "order_id")
-            )
-            worker.onExternal(Order.Created.self) { event, context in
-                await notifier.notify(about: .created(event), eventID: context.eventID)
-            }
-            worker.onExternal(Order.Rejected.self) { event, context in
-                await notifier.notify(about: .rejected(event), eventID: context.eventID)
-            }
-            worker.onExternal(Order.Canceled.self) { event, context in
-                await notifier.notify(about: .canceled(event), eventID: context.eventID)
-            }
-        }
-        .main(checkingFiles: { settings, logger in
+        await program.main(checkingFiles: { settings, logger in
             _ = try MessageComposer(settings, logger: logger)
             if settings.usesWebhook { _ = try WebhookBody(directory: settings.templates) }
         })
+    }
+
+    static let program = WorkerProgram(
+        service: "notification",
+        summary: "sends emails and text messages about orders",
+        migrations: NotificationClaims.migrations,
+        settings: NotificationSettings.init(reading:)
+    ) { settings, worker in
+        let composer = try MessageComposer(settings, logger: worker.logger)
+        let outlets = try Outlets(settings, worker: worker)
+        worker.health.register("transport") { outlets.health }
+        let notifier = Notifier(
+            composer: composer,
+            outlets: outlets,
+            claims: NotificationClaims(database: worker.database),
+            databaseGuard: worker.databaseGuard,
+            logger: worker.logger,
+            metrics: worker.metrics
+        )
+        worker.expireOrders(in: "notification_claims", id: "event_id")
+        worker.expireOrders(in: "notification_closings", id: "order_id")
+        worker.onExternal(Order.Created.self) { event, context in
+            await notifier.notify(about: .created(event), eventID: context.eventID)
+        }
+        worker.onExternal(Order.Rejected.self) { event, context in
+            await notifier.notify(about: .rejected(event), eventID: context.eventID)
+        }
+        worker.onExternal(Order.Canceled.self) { event, context in
+            await notifier.notify(about: .canceled(event), eventID: context.eventID)
+        }
     }
 }

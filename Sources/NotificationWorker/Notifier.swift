@@ -3,8 +3,6 @@ import Logging
 import Metrics
 import OrderEvents
 import ServiceKit
-import ServiceLifecycle
-import Synchronization
 import Tracing
 
 /// Sends the confirmation of an order, and at most one message about its rejection or cancellation.
@@ -160,7 +158,7 @@ struct Notifier: Sendable {
         // With the transport `log`, this line is the message, so it must be written before the receipt. After the
         // yield, one system call writes the lines of all events that have reached this point.
         await Task.yield()
-        LogOutput.standardOutput.flush()
+        Logger.flush()
 
         let result = HandlerResult.done(transport.successNote)
         do {
@@ -174,15 +172,16 @@ struct Notifier: Sendable {
     }
 
     private func deliver(_ message: Message, through transport: any Transport) async throws(TransportError) {
-        let result = await OTLPTracer.withSpan("send \(message.channel)", ofKind: .client) { span in
-            do throws(TransportError) {
-                return Result<Void, TransportError>.success(try await transport.send(message))
-            } catch {
-                span?.setStatus(SpanStatus(code: .error, message: error.reason))
-                return .failure(error)
-            }
+        // Only an event in a sampled trace has a context.
+        guard ServiceContext.current != nil else { return try await transport.send(message) }
+        let span = startSpan("send \(message.channel)", ofKind: .client)
+        defer { span.end() }
+        do {
+            try await transport.send(message)
+        } catch {
+            span.setStatus(SpanStatus(code: .error, message: error.reason))
+            throw error
         }
-        try result.get()
     }
 
     private func count(_ outcome: Outcome) {
@@ -206,56 +205,6 @@ extension TransportError {
         case .deferred: .serverWorks(.retry(reason))
         case .rejected: .serverWorks(.deadLetter(reason))
         case .invalidAddress: .inconclusive(.deadLetter(reason))
-        }
-    }
-}
-
-/// A transport with its circuit breaker and its rate limiter.
-struct Outlet: Sendable {
-    let transport: any Transport
-    let breaker: CircuitBreaker
-    let rate: SendRateLimiter?
-}
-
-/// The outlet of each channel; both may be the same.
-struct Outlets: Sendable {
-    let email: Outlet
-    let sms: Outlet
-
-    subscript(channel: Message.Channel) -> Outlet { channel == .email ? email : sms }
-
-    var health: HealthCheck {
-        let unavailable = Set([email, sms].map(\.breaker).filter { $0.outage != nil }.map(\.name)).sorted()
-        return unavailable.isEmpty
-            ? .ok : .failing("messages are waiting for unavailable transports: \(unavailable.joined(separator: ", "))")
-    }
-}
-
-/// Spaces messages evenly, so that a server receives no more than `notification.rate` per second.
-final class SendRateLimiter: Sendable {
-    private let interval: Duration
-    private let next = Mutex(ContinuousClock.now)
-
-    init(perSecond: Double) {
-        interval = .seconds(1) / perSecond
-    }
-
-    /// Waits until the next message may be sent; returns a result if the event should not wait for it.
-    func wait(until deadline: ContinuousClock.Instant) async -> HandlerResult? {
-        let now = ContinuousClock.now
-        let turn: ContinuousClock.Instant? = next.withLock { next in
-            let turn = max(next, now)
-            guard turn <= max(deadline, now) else { return nil }
-            next = turn.advanced(by: interval)
-            return turn
-        }
-        guard let turn else { return .postpone("notification.rate delays this message", after: .seconds(60)) }
-        guard turn > now else { return nil }
-        do {
-            try await cancelWhenGracefulShutdown { try await Task.sleep(until: turn, clock: .continuous) }
-            return nil
-        } catch {
-            return .release
         }
     }
 }

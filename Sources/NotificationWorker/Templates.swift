@@ -1,3 +1,4 @@
+import DataFiles
 import DefaultFiles
 import FoundationEssentials
 import Mustache
@@ -105,11 +106,7 @@ struct Templates: Sendable {
         if !FileManager.default.fileExists(atPath: path), let shipped = DefaultFiles.all["templates/\(file)"] {
             return String(decoding: shipped, as: UTF8.self).replacing("\r\n", with: "\n")
         }
-        do {
-            return try TextFile(path: path, maxMiB: 16).text.replacing("\r\n", with: "\n")
-        } catch {
-            throw StartError(.settings, "notification.templates: \(error.message(for: path))")
-        }
+        return try String(path: path, setting: "notification.templates").replacing("\r\n", with: "\n")
     }
 
     /// Compiles a template that inserts values as they are; the caller escapes them.

@@ -116,7 +116,7 @@ struct WebhookTransport: Transport {
             )
         }
         let body = template.json(message, to: phone)
-        let request = HTTPRequest(
+        let request = HTTPClient.Request(
             "POST",
             url,
             headers: [
@@ -128,7 +128,7 @@ struct WebhookTransport: Transport {
             // Only the status matters.
             responseLimit: .truncate(at: 64 << 10)
         )
-        let response: HTTPResponse
+        let response: HTTPClient.Response
         do throws(HTTPClientError) {
             response = try await client.send(request)
         } catch {

@@ -57,6 +57,8 @@ struct WebhookBody: Sendable {
 enum Escape {
     /// The text between the quotation marks of a JSON string.
     static func json(_ text: String) -> String {
-        String(decoding: JSONValue.string(text).bytes.dropFirst().dropLast(), as: UTF8.self)
+        var json = JSONWriter()
+        json.value(text)
+        return String(decoding: json.bytes.dropFirst().dropLast(), as: UTF8.self)
     }
 }

@@ -54,6 +54,22 @@ struct TestWorkerTests {
         #expect(error?.explanation == "two handlers are registered for order.created; combine them into one")
     }
 
+    @Test("a table that expires after a handler is registered, or a second durable handler, prevents the start")
+    func mistakes() async throws {
+        let late = notes { worker in
+            worker.on(Order.Created.self) { _, _ in .done }
+            worker.expireOrders(in: "notes", id: "text")
+        }
+        let twice = notes { worker in
+            worker.onBatchReportingDurably(Order.Created.self) { events, _ in events.map { _ in .done } }
+            worker.onBatchReportingDurably(Order.Canceled.self) { events, _ in events.map { _ in .done } }
+        }
+        for (program, text) in [(late, "expireOrders"), (twice, "only one handler")] {
+            let error = await #expect(throws: StartError.self) { try await TestWorker(program) }
+            #expect(error?.explanation.contains(text) == true)
+        }
+    }
+
     @Test("settings come from the test, and are checked")
     func settings() async throws {
         let program = WorkerProgram(service: "notes", summary: "") { reader in

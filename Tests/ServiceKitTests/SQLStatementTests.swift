@@ -73,6 +73,49 @@ struct SQLStatementTests {
         #expect(found == min(length, 2))
     }
 
+    @Test("one statement inserts any number of rows, with their types", arguments: [0, 1, 5_000])
+    func rows(count: Int) async throws {
+        defer { database.close() }
+        let (name, price) = ("O'Brien \"\\ 日本 $1", Money(minorUnits: .max))
+        let (inserted, found) = try await database.write { tx in
+            let rows: [[any SQLConvertible]] = (0..<count)
+                .map { [name, ($0 == 0 ? nil : $0) as Int?, price, Int?.none, "007"] }
+            let inserted = try tx.execute(sql: "INSERT INTO items (name, count, price, at, state) \(rows: rows)")
+            let select: SQLStatement = """
+                SELECT COUNT(*), COUNT(count) FROM \(unescaped: "items")
+                WHERE name = \(name) AND price = \(price) AND at IS NULL AND state = '007'
+                """
+            return (inserted, try tx.query(sql: select, as: (Int, Int).self)[0])
+        }
+        #expect(inserted == count && found == (count, max(count - 1, 0)))
+    }
+
+    @Test("rows that differ in length or type, or contain NUL, are refused")
+    func invalidRows() async throws {
+        defer { database.close() }
+        let kinds = try await database.write { tx in
+            let lists: [[[any SQLConvertible]]] = [[["a"], ["a", "b"]], [["a"], [1]], [[0.5]], [["a\0b"]]]
+            return lists.map { rows in
+                #expect(throws: DatabaseError.self) { try tx.execute(sql: "INSERT INTO items (name) \(rows: rows)") }?
+                    .kind
+            }
+        }
+        #expect(kinds == [.misuse, .misuse, .misuse, .constraint])
+    }
+
+    @Test("queries that run together each return their own rows")
+    func together() async throws {
+        defer { database.close() }
+        let results = try await database.write { tx in
+            try tx.enqueue(sql: "INSERT INTO items (name) \(rows: [["a"], ["b"]])")
+            return try tx.query(together: [
+                "SELECT name FROM items WHERE name = \("b")", "SELECT column1 AS name FROM (\(rows: [])) AS list",
+                "SELECT column1 AS name FROM (\(rows: [["c"]])) AS list",
+            ])
+        }
+        #expect(try results.map { try $0.map { try $0.text("name") } } == [["b"], [], ["c"]])
+    }
+
     @Test("a value in quotes is an error; an apostrophe in a comment or a constant is not")
     func quotes() async throws {
         defer { database.close() }

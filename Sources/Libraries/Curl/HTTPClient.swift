@@ -3,16 +3,22 @@ import Synchronization
 
 /// Sends HTTP requests, and keeps connections open for later ones.
 ///
+/// ```swift
+/// let response = try await client.send(HTTPClient.Request("POST", url, headers: [("Idempotency-Key", id)], body: json))
+/// ```
+///
 /// Requests block threads of the client, not those of Swift concurrency. In a cancelled task, no request starts. A
 /// request that has started ends with its response or at its timeout.
-package final class HTTPClient: Sendable {
+public final class HTTPClient: Sendable {
     private let pool: ConnectionPool<HTTPConnection>
     private let authorities: String?
 
+    /// Creates a client; it connects when it needs to. Use one for all requests to a server.
+    ///
     /// - Parameters:
-    ///   - connections: Maximum number of simultaneous requests; further ones wait.
+    ///   - connections: Maximum number of simultaneous requests, at least 1; further ones wait.
     ///   - authorities: PEM file of the authorities trusted for `https`; `nil` trusts those of the system.
-    package init(connections: Int = 8, authorities: String? = nil) {
+    public init(connections: Int = 8, authorities: String? = nil) {
         pool = ConnectionPool((0..<connections).map { HTTPConnection("http-client-\($0)") })
         self.authorities = authorities
     }
@@ -20,8 +26,10 @@ package final class HTTPClient: Sendable {
     /// Sends a request and returns the whole response, whatever its status.
     ///
     /// If an open connection turns out to be closed, the request is sent again on a new one, unless it is a `POST` or
-    /// `PATCH`: those fail with `outcomeUnknown`.
-    package func send(_ request: HTTPRequest) async throws(HTTPClientError) -> HTTPResponse {
+    /// `PATCH`: those fail with `outcomeUnknown`. Redirects are not followed.
+    ///
+    /// - Throws: An error whose `kind` shows whether the server may have processed the request.
+    public func send(_ request: Request) async throws(HTTPClientError) -> Response {
         let deadline = ContinuousClock.now.advanced(by: request.timeout)
         return try await pool.withConnection { [authorities] connection async throws(HTTPClientError) in
             try await connection.send(request, trusting: authorities, by: deadline)
@@ -29,81 +37,10 @@ package final class HTTPClient: Sendable {
     }
 }
 
-package struct HTTPRequest: Sendable {
-    package typealias Header = (name: String, value: String)
-
-    /// The largest response body that is accepted, in bytes; headers are limited to 256 KiB.
-    package enum ResponseLimit: Sendable {
-        /// A longer body is an error, `tooLarge`.
-        case refuse(above: Int)
-        /// The rest of a longer body is not read.
-        case truncate(at: Int)
-    }
-
-    package var method: String
-    package var url: String
-    package var headers: [Header]
-    package var body: [UInt8]?
-    /// User and password for basic authentication.
-    package var login: (user: String, password: String)?
-    /// Limits the whole request, including the wait for a free connection.
-    package var timeout: Duration
-    package var responseLimit: ResponseLimit
-
-    package init(
-        _ method: String,
-        _ url: String,
-        headers: [Header] = [],
-        body: [UInt8]? = nil,
-        login: (user: String, password: String)? = nil,
-        timeout: Duration = .seconds(10),
-        responseLimit: ResponseLimit = .refuse(above: 64 << 20)
-    ) {
-        self.method = method
-        self.url = url
-        self.headers = headers
-        self.body = body
-        self.login = login
-        self.timeout = timeout
-        self.responseLimit = responseLimit
-    }
-
-    /// Whether the host is this machine. Such requests ignore the proxy settings in the environment.
-    fileprivate var isLocal: Bool {
-        let authority = url.split(separator: "/", maxSplits: 2).dropFirst().first ?? ""
-        let host = authority.split(separator: "@").last ?? ""
-        return ["localhost", "127.0.0.1", "[::1]"].contains { host == $0 || host.hasPrefix($0 + ":") }
-    }
-
-    /// The URL without its login.
-    ///
-    /// A password may contain an unencoded `/`, so everything before the last `@` is removed.
-    fileprivate var urlWithoutLogin: String {
-        guard let at = url.unicodeScalars.lastIndex(of: "@") else { return url }
-        let scheme = url.firstRange(of: "://").map { url[..<$0.upperBound] } ?? ""
-        return String(scheme + url[url.unicodeScalars.index(after: at)...])
-    }
-}
-
-package struct HTTPResponse: Sendable {
-    package fileprivate(set) var status = 0
-    /// The headers in the order received.
-    package fileprivate(set) var headers: [HTTPRequest.Header] = []
-    package fileprivate(set) var body: [UInt8] = []
-    /// The header `Retry-After`, given as seconds or as a date, if it is in the future.
-    package fileprivate(set) var retryAfter: Duration?
-
-    /// The first header with this name, ignoring case.
-    package func header(_ name: String) -> String? {
-        headers.first { $0.name.lowercased() == name.lowercased() }?.value
-    }
-
-    package var text: String { String(decoding: body, as: UTF8.self) }
-}
-
 /// The reason why a request has no response.
-package struct HTTPClientError: Error, Equatable, CustomStringConvertible {
-    package enum Kind: Equatable, Sendable {
+public struct HTTPClientError: Error, Equatable, CustomStringConvertible {
+    /// What happened to the request.
+    public enum Kind: Equatable, Sendable {
         /// The URL or a header is invalid. Nothing was sent.
         case badRequest
         /// The connection failed. Nothing was sent.
@@ -116,11 +53,12 @@ package struct HTTPClientError: Error, Equatable, CustomStringConvertible {
         case tooLarge
     }
 
-    package let kind: Kind
+    /// Whether the server may have processed the request.
+    public let kind: Kind
     /// The reason, without the URL.
-    package let reason: String
+    public let reason: String
     /// Method, URL without the login, and reason.
-    package let description: String
+    public let description: String
 
     fileprivate init(_ kind: Kind, _ request: HTTPRequest, _ reason: String) {
         self.kind = kind

@@ -2,11 +2,11 @@ import COpenSSL
 import OrderEvents
 
 /// Message digests by OpenSSL.
-package enum Digest {
+public enum Digest {
     private static let missing = "OpenSSL does not provide SHA-256; check its configuration file"
 
     /// SHA-256, 32 bytes.
-    package static func sha256(_ bytes: [UInt8]) -> [UInt8] {
+    public static func sha256(_ bytes: [UInt8]) -> [UInt8] {
         var digest = [UInt8](repeating: 0, count: Int(SHA256_DIGEST_LENGTH))
         let hasResult = unsafe SHA256(bytes, bytes.count, &digest) != nil
         precondition(hasResult, missing)
@@ -14,7 +14,7 @@ package enum Digest {
     }
 
     /// HMAC-SHA-256, 32 bytes.
-    package static func hmacSHA256(_ bytes: [UInt8], key: [UInt8]) -> [UInt8] {
+    public static func hmacSHA256(_ bytes: [UInt8], key: [UInt8]) -> [UInt8] {
         var code = [UInt8](repeating: 0, count: Int(SHA256_DIGEST_LENGTH))
         let hasResult = unsafe HMAC(EVP_sha256(), key, Int32(key.count), bytes, bytes.count, &code, nil) != nil
         precondition(hasResult, missing)
@@ -22,15 +22,15 @@ package enum Digest {
     }
 
     /// Compares digests in constant time, so that the duration reveals nothing about a secret.
-    package static func isEqual(_ left: [UInt8], _ right: [UInt8]) -> Bool {
+    public static func isEqual(_ left: [UInt8], _ right: [UInt8]) -> Bool {
         unsafe left.count == right.count && CRYPTO_memcmp(left, right, left.count) == 0
     }
 }
 
 /// Bytes as hexadecimal text.
-package enum Hex {
+public enum Hex {
     /// Two digits per byte, in lower case.
-    package static func text(_ bytes: some Sequence<UInt8>) -> String {
+    public static func text(_ bytes: some Sequence<UInt8>) -> String {
         bytes.map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
     }
 

@@ -135,7 +135,7 @@ public struct Program<Settings: Sendable>: Sendable {
 
 extension Logger {
     /// Logs a problem with a setting or a file that does not prevent the start.
-    package func configurationWarning(_ problem: String) {
+    public func configurationWarning(_ problem: String) {
         warning("Configuration warning", metadata: ["setting": "\(problem)"])
     }
 }

@@ -13,7 +13,7 @@ import Glibc
 /// | `effect-committed` | as soon as it reaches the point |
 /// | `handler-called=<event id>` | as soon as it reaches the point with this event |
 /// | `@/tmp/points/` | when it reaches a point and the directory has a file with its name; the file is removed first |
-package enum CrashPoint: String, Sendable {
+public enum CrashPoint: String, Sendable {
     // The worker, from delivery to ack.
 
     /// A message was received.
@@ -73,7 +73,7 @@ package enum CrashPoint: String, Sendable {
     #endif
 
     /// Kills the program if `CRASH_AT` selects this point.
-    package static func reached(_ point: CrashPoint, with eventID: @autoclosure () -> String? = nil) {
+    public static func reached(_ point: CrashPoint, with eventID: @autoclosure () -> String? = nil) {
         #if CRASH_POINTS
         switch selection {
         case nil: return

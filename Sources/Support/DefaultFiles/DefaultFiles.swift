@@ -1,10 +1,10 @@
 import CDefaultFiles
-package import FoundationEssentials
+public import FoundationEssentials
 
 /// The files of `Config` as they were when the program was built. `CDefaultFiles/default_files.c` lists them.
-package enum DefaultFiles {
+public enum DefaultFiles {
     /// By the path below `Config`, such as `dashboard/layout.mustache`.
-    package static let all: [String: Data] = {
+    public static let all: [String: Data] = {
         var files: [String: Data] = [:]
         var index: UInt = 0
         while let file = unsafe oe_default_file_at(index)?.pointee {
@@ -18,12 +18,12 @@ package enum DefaultFiles {
     }()
 
     /// The names of the files in a folder such as `templates`, sorted.
-    package static func names(in folder: String) -> [String] {
+    public static func names(in folder: String) -> [String] {
         all.keys.filter { $0.hasPrefix("\(folder)/") }.map { String($0.dropFirst(folder.count + 1)) }.sorted()
     }
 
     /// Reads the file at `path` or, if there is none, returns the default with this name.
-    package static func read(_ name: String, overriddenBy path: String) throws -> Data {
+    public static func read(_ name: String, overriddenBy path: String) throws -> Data {
         do {
             return try Data(contentsOf: URL(filePath: path))
         } catch let error as CocoaError where error.code == .fileReadNoSuchFile {

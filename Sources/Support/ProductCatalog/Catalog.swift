@@ -1,15 +1,17 @@
 import DataFiles
 import DefaultFiles
 import FoundationEssentials
-package import ServiceKit
+import OrderEvents
+public import ServiceKit
 
 /// Reads a list of products, for the setting `catalog.file` and for `orderctl stock --import`.
-package enum Catalog {
+public enum Catalog {
     /// The default of `catalog.file`, and the only file that may be missing.
-    package static let defaultFile: String = "Config/catalog.csv"
+    public static let defaultFile: String = "Config/catalog.csv"
     /// The value of `catalog.file` that selects the built-in catalog.
-    package static let sampleName: String = "sample"
-    package static let nameRule: String = "must be one line of 1 to 200 bytes"
+    public static let sampleName: String = "sample"
+    public static let skuRule: String = .skuRule
+    public static let nameRule: String = "must be one line of 1 to 200 bytes"
 
     private static let totalLabels: Set<String> = ["total", "totals", "subtotal", "grand total", "sum"]
     private static let layout: TableLayout = TableLayout(
@@ -23,21 +25,26 @@ package enum Catalog {
     )
 
     /// Reads the setting `catalog.file`.
-    package static func file(reading reader: inout SettingsReader) -> String {
+    public static func file(reading reader: inout SettingsReader) -> String {
         reader.configurationPath("catalog.file", default: defaultFile, "the products to start with, or \(sampleName)")
     }
 
     /// The content of the built-in catalog; empty if the checkout had none.
-    package static var sampleText: [UInt8] { Array(DefaultFiles.all["catalog.csv"] ?? Data()) }
+    public static var sampleText: [UInt8] { Array(DefaultFiles.all["catalog.csv"] ?? Data()) }
 
-    package static func sample() throws(SettingsError) -> [CatalogProduct] {
+    public static func sample() throws(SettingsError) -> [CatalogProduct] {
         guard !sampleText.isEmpty, let file = try? TextFile(decoding: sampleText) else {
             throw SettingsError(problems: ["catalog.file: this program was built without a sample catalog"])
         }
         return try Table(file, path: sampleName, layout: layout, parse: product).values
     }
 
-    package static func isValidName(_ name: String) -> Bool {
+    /// The text without its outer spaces; nil if it breaks ``skuRule``.
+    public static func sku(_ text: String) -> String? {
+        text.withoutOuterSpaces.isSKU ? text.withoutOuterSpaces : nil
+    }
+
+    public static func isValidName(_ name: String) -> Bool {
         (1...200).contains(name.utf8.count) && name.utf8.allSatisfy { $0 >= 0x20 }
     }
 
@@ -46,7 +53,7 @@ package enum Catalog {
     /// - Parameters:
     ///   - setting: The setting or flag that names the file.
     ///   - warn: Receives each warning, for example about a column that is missing.
-    package static func load(
+    public static func load(
         _ path: String,
         setting: String = "catalog.file",
         warn: (String) -> Void = { _ in }

@@ -1,13 +1,16 @@
 extension Order {
     /// The lines of one SKU, added up.
-    package struct Product: Hashable, Sendable {
-        package let sku: String
-        package var quantity: Int
-        package var total: Money
+    public struct Product: Hashable, Sendable {
+        /// The product.
+        public let sku: String
+        /// The units of all its lines.
+        public var quantity: Int
+        /// The sum of the totals of its lines.
+        public var total: Money
     }
 
     /// One element per SKU, in the order of the lines.
-    package var products: [Product] {
+    public var products: [Product] {
         var products: [Product] = []
         var indices: [ExactText: Int] = [:]
         for item in items {
@@ -25,9 +28,9 @@ extension Order {
 
 extension Order.Product {
     /// Reads what ``json(_:)`` has written.
-    package static func list(_ json: JSONValue?) throws(UndecodableEvent) -> [Order.Product] {
-        try (json?.array ?? [])
-            .map { element throws(UndecodableEvent) in
+    public static func list(json: String) throws -> [Order.Product] {
+        try (JSONValue(Array(json.utf8)).array ?? [])
+            .map { element in
                 guard let values = element.array, values.count == 3, let sku = values[0].string,
                     let quantity = values[1].integer, let total = values[2].integer
                 else { throw UndecodableEvent("the stored products of the order are invalid") }
@@ -35,8 +38,8 @@ extension Order.Product {
             }
     }
 
-    /// The format in which inventory and analytics store products: `[[sku, quantity, total in hundredths], …]`.
-    package static func json(_ products: [Order.Product]) -> [UInt8] {
+    /// Products as text for a column: `[[sku, quantity, total in hundredths], …]`.
+    public static func json(_ products: [Order.Product]) -> String {
         var writer = JSONWriter()
         writer.array { writer in
             for product in products {
@@ -47,6 +50,6 @@ extension Order.Product {
                 }
             }
         }
-        return writer.bytes
+        return String(decoding: writer.bytes, as: UTF8.self)
     }
 }

@@ -56,7 +56,7 @@ public struct Order: Equatable, Sendable {
     /// Whether `orderctl erase` has removed the personal data. Do not contact the customer about such an order.
     public var isErased: Bool = false
     /// Whether it was placed with a top-level `product_id`. This affects only how it is written.
-    package var isShort: Bool = false
+    public package(set) var isShort: Bool = false
 
     /// Creates an order. Set the optional properties afterwards.
     public init(id: String, customerID: String?, items: [Item], total: Money, currency: String, createdAt: String) {
@@ -74,8 +74,10 @@ public struct Order: Equatable, Sendable {
 
 extension Order {
     package static let maxLines: Int = 2_000
-    package static let maxUnits: Int = 1_000_000
+    /// The most ``units`` that the order service accepts. Other publishers may exceed this limit.
+    public static let maxUnits: Int = 1_000_000
     /// The limit of each price, and of shipping, tax and discount.
     package static let maxAmount: Money = Money(minorUnits: 100_000_000_000)
-    package static let maxTotal: Money = Money(minorUnits: 1_000_000_000_000)
+    /// The largest ``total`` that the order service accepts.
+    public static let maxTotal: Money = Money(minorUnits: 1_000_000_000_000)
 }

@@ -1,11 +1,13 @@
 /// The rules for customers' email addresses and telephone numbers, in all programs.
-package enum Contact {
-    package static let emailRule: String = "must be an email address of at most 254 characters"
-    package static let phoneRule: String = "must be a telephone number of at most 32 characters"
+public enum Contact {
+    /// What ``isEmail(_:)`` requires, for error messages.
+    public static let emailRule: String = "must be an email address of at most 254 characters"
+    /// What ``isPhone(_:)`` requires, for error messages.
+    public static let phoneRule: String = "must be a telephone number of at most 32 characters"
 
     /// Rejects typing errors, and characters that could change the meaning of an email header. The address may still
     /// not exist.
-    package static func isEmail(_ text: String) -> Bool {
+    public static func isEmail(_ text: String) -> Bool {
         let parts = text.split(separator: "@", omittingEmptySubsequences: false)
         guard text.unicodeScalars.count <= 254, parts.count == 2, !parts[0].isEmpty else { return false }
         let labels = parts[1].split(separator: ".", omittingEmptySubsequences: false)
@@ -56,7 +58,7 @@ package enum Contact {
     }
 
     /// At least five digits with the usual separators. It may begin with `+` or `(+`.
-    package static func isPhone(_ text: String) -> Bool {
+    public static func isPhone(_ text: String) -> Bool {
         let rest = text.utf8.dropFirst(text.hasPrefix("+") ? 1 : text.hasPrefix("(+") ? 2 : 0)
         return text.utf8.count <= 32 && rest.allSatisfy("0123456789 -./()".utf8.contains)
             && text.unicodeScalars.count { ("0"..."9").contains($0) } >= 5

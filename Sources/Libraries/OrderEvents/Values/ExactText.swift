@@ -1,18 +1,23 @@
 /// A dictionary key that compares like text in SQL. `String` treats composed and decomposed characters as equal.
-package struct ExactText: Hashable, Sendable {
-    package let text: String
+public struct ExactText: Hashable, Sendable {
+    /// The text.
+    public let text: String
 
-    package init(_ text: String) {
+    /// Creates a key.
+    public init(_ text: String) {
         self.text = text
     }
 
-    package static func == (lhs: ExactText, rhs: ExactText) -> Bool { lhs.text.utf8.elementsEqual(rhs.text.utf8) }
+    /// Compares the bytes.
+    public static func == (lhs: ExactText, rhs: ExactText) -> Bool { lhs.text.utf8.elementsEqual(rhs.text.utf8) }
 
-    package func hash(into hasher: inout Hasher) { hasher.combine(text) }
+    /// Hashes the text.
+    public func hash(into hasher: inout Hasher) { hasher.combine(text) }
 }
 
 extension Dictionary where Key == ExactText {
-    package subscript(text: String) -> Value? {
+    /// The value for exactly this text.
+    public subscript(text: String) -> Value? {
         get { self[ExactText(text)] }
         set { self[ExactText(text)] = newValue }
     }

@@ -18,7 +18,7 @@ extension String {
     }
 
     /// The `product_id` of a SKU, or the `user_id` of a customer id: 123 for `123`, but nil for `00123`.
-    package var numericID: Int64? {
+    public var numericID: Int64? {
         Int64(self).flatMap { $0 > 0 && String($0) == self ? $0 : nil }
     }
 }

@@ -112,7 +112,7 @@ package struct DecimalNumber: Comparable, Sendable {
 
 extension String {
     /// Whether the text has the form of an ISO 4217 code: three capital letters.
-    package var isCurrencyCode: Bool {
+    public var isCurrencyCode: Bool {
         utf8.count == 3 && utf8.allSatisfy { (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains($0) }
     }
 }

@@ -4,7 +4,7 @@ import Synchronization
 ///
 /// One batch is written at a time. It contains the items that arrived during the previous one, so a single item does
 /// not wait. If the function throws, each half of the batch is written separately, until the error concerns one item.
-package final class BatchedWrite<Item: Sendable, Output: Sendable>: Sendable {
+public final class BatchedWrite<Item: Sendable, Output: Sendable>: Sendable {
     /// Rolls a batch of several items back. The suspects are then written one by one, after all others.
     struct Suspects: Error {
         let isSuspect: [Bool]
@@ -32,12 +32,14 @@ package final class BatchedWrite<Item: Sendable, Output: Sendable>: Sendable {
     private let body: @Sendable ([Item], Transaction) throws -> [Output]
     private let state: Mutex<State> = Mutex(State())
 
+    /// Describes the write. A batch has at most 256 items.
+    ///
     /// - Parameters:
-    ///   - size: The approximate number of bytes of an item.
+    ///   - size: The approximate number of bytes of an item; a batch ends after 1 MiB.
     ///   - keys: Locks only these keys instead of the whole service. No two items of a batch then share a key.
     ///   - body: Returns one output for each item, in the same order. The rules of `Database.write` apply, except that
     ///     the functions of `Transaction.onCommit` run on the database's thread.
-    package init(
+    public init(
         _ database: Database,
         size: @escaping @Sendable (Item) -> Int = { _ in 0 },
         keys: (@Sendable (Item) -> [String])? = nil,
@@ -49,8 +51,8 @@ package final class BatchedWrite<Item: Sendable, Output: Sendable>: Sendable {
         self.body = body
     }
 
-    /// Returns after the commit is on disk, and throws like `Database.write`.
-    package func write(_ item: Item, timeout: Duration? = nil) async throws -> Output {
+    /// Writes an item, and returns its output after the commit is on disk. Throws like `Database.write`.
+    public func write(_ item: Item, timeout: Duration? = nil) async throws -> Output {
         try await database.reply(within: timeout, or: .writeTimeout) { reply in
             let wasRunning: Bool? = state.withLock { state in
                 guard state.waiting.count < Self.waitingLimit else { return nil }

@@ -11,7 +11,7 @@ package struct DataRetention: Service {
     /// A table with a row per event or per order.
     package struct Table: Sendable {
         fileprivate let select: String
-        fileprivate let deletes: [BulkStatement]
+        fileprivate let deletes: [(table: String, column: String)]
 
         /// - Parameters:
         ///   - id: An indexed column that compares bytes; see `Migration.comparingBytes`.
@@ -23,8 +23,7 @@ package struct DataRetention: Service {
                 WHERE \(id) > $1 AND \(id) < $2 AND \(id) LIKE '________-____-7___-____-____________' AND \(condition)
                 ORDER BY \(id) LIMIT \(DataRetention.batchSize)
                 """
-            deletes = ([(name, id)] + dependents.map { ($0, "order_id") })
-                .map { table, column in BulkStatement { "DELETE FROM \(table) WHERE \(column) \($0.isListed)" } }
+            deletes = [(name, id)] + dependents.map { ($0, "order_id") }
         }
     }
 
@@ -91,7 +90,11 @@ package struct DataRetention: Service {
             if !ids.isEmpty {
                 try await database.write(timeout: Self.timeout) { transaction in
                     try RetentionHorizon.advance(.data, past: ids, in: transaction)
-                    for delete in table.deletes { try transaction.enqueue(delete.sql(for: transaction), [.list(ids)]) }
+                    for (name, column) in table.deletes {
+                        try transaction.enqueue(
+                            sql: "DELETE FROM \(unescaped: name) WHERE \(unescaped: column) \(in: ids)"
+                        )
+                    }
                 }
             }
             count += ids.count

@@ -28,7 +28,7 @@ public struct Migration: Sendable {
 extension Migration {
     /// Makes PostgreSQL compare the indexed text columns of tables as bytes, as SQLite does. Paging needs this order of
     /// the ids; in Danish, for example, `aa` follows `z`.
-    package static func comparingBytes(_ name: String, in tables: [String]) -> Migration {
+    public static func comparingBytes(_ name: String, in tables: [String]) -> Migration {
         Migration(name, sqlite: "", postgreSQL: byteOrder(of: tables))
     }
 

@@ -17,10 +17,6 @@ package struct RetentionHorizon: Sendable {
         sql: "CREATE TABLE retention_horizons (kind TEXT PRIMARY KEY, before_ms BIGINT NOT NULL) WITHOUT ROWID"
     )
 
-    private static let select: BulkStatement = BulkStatement {
-        "SELECT before_ms FROM retention_horizons WHERE kind \($0.isListed)"
-    }
-
     /// Nil if nothing was deleted.
     package let time: Timestamp?
 
@@ -28,17 +24,11 @@ package struct RetentionHorizon: Sendable {
         self.time = time
     }
 
-    /// For `Transaction.lookUp`, so that the horizon shares a round trip; ``init(rows:)`` reads the result.
-    package static func lookup(_ kind: Kind = .data) -> (statement: BulkStatement, keys: [String]) {
-        (select, [kind.rawValue])
-    }
-
-    package init(rows: [Row]) throws {
-        time = try rows.first.map { Timestamp(milliseconds: try $0.integer("before_ms")) }
-    }
-
     package init(_ kind: Kind = .data, in transaction: Transaction) throws {
-        try self.init(rows: transaction.lookUp(Self.lookup(kind))[0])
+        time = try transaction.queryOne(
+            sql: "SELECT before_ms FROM retention_horizons WHERE kind = \(kind.rawValue)",
+            as: Timestamp.self
+        )
     }
 
     /// Whether rows with this id may have been deleted. An id that is derived from one without a time has the time 0.

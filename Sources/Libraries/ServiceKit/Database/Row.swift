@@ -1,3 +1,5 @@
+public import OrderEvents
+
 /// One row of a result.
 ///
 /// The getters throw `DatabaseError` of the kind `misuse` if the column does not exist or has another type.
@@ -73,6 +75,11 @@ public struct Row: Hashable, Sendable {
         return (repeat try value(after: &index, as: each types))
     }
 
+    /// Parses a column that contains JSON; nil for null.
+    package func json(_ column: String) throws -> JSONValue? {
+        try textIfPresent(column).map { try JSONValue(Array($0.utf8)) }
+    }
+
     private func value<Value: SQLConvertible>(
         after index: inout Int,
         as type: Value.Type
@@ -84,5 +91,13 @@ public struct Row: Hashable, Sendable {
 
     private func mismatch(_ column: String, _ type: String) -> DatabaseError {
         DatabaseError(.misuse, during: .statement, "column \(column) is not \(type)")
+    }
+}
+
+extension [Row] {
+    /// Reads rows into a dictionary whose keys are the values of a text column. Of rows with the same key, the last
+    /// one stays.
+    public func keyed<Value>(by column: String, _ value: (Row) throws -> Value) throws -> [ExactText: Value] {
+        try reduce(into: [:]) { $0[try $1.text(column)] = try value($1) }
     }
 }

@@ -12,6 +12,7 @@ public struct SQLStatement: ExpressibleByStringInterpolation, Sendable {
         case value(SQLValue)
         case textList([String])
         case integerList([Int64])
+        case rows(Result<RowList, DatabaseError>)
     }
 
     /// Collects the parts of a literal.
@@ -39,6 +40,23 @@ public struct SQLStatement: ExpressibleByStringInterpolation, Sendable {
 
         /// Follows an integer column, and checks whether it is one of the values. There can be any number of them.
         public mutating func appendInterpolation(in values: [Int64]) { parts.append(.integerList(values)) }
+
+        /// Takes the place of `VALUES (…), (…)`, for any number of rows. Without rows, the statement does not run.
+        ///
+        /// ```swift
+        /// try tx.enqueue(sql: "INSERT INTO stock (sku, units) \(rows: products.map { [$0.sku, $0.quantity] })")
+        /// ```
+        ///
+        /// In a subquery, the columns are `column1`, `column2` and so on. To change existing rows, add `ON CONFLICT`
+        /// instead of a join: PostgreSQL would keep the plan that it made while the table was small.
+        ///
+        /// - Parameter rows: Rows of the same length. Each column has either text or integers, and may have nil.
+        public mutating func appendInterpolation(rows: [[any SQLConvertible]]) {
+            parts.append(.rows(Result { () throws(DatabaseError) in try RowList(rows) }))
+        }
+
+        /// Adds text as it is, such as the name of a table. It must never come from an event or a request.
+        public mutating func appendInterpolation(unescaped text: String) { appendLiteral(text) }
     }
 
     private let parts: [Part]
@@ -49,8 +67,8 @@ public struct SQLStatement: ExpressibleByStringInterpolation, Sendable {
     /// A statement with values.
     public init(stringInterpolation: StringInterpolation) { parts = stringInterpolation.parts }
 
-    /// The text with placeholders, and the arguments.
-    fileprivate func prepared(for transaction: Transaction) throws(DatabaseError) -> (String, [SQLValue]) {
+    /// The text with placeholders, and the arguments; nil if the statement has an empty list of rows.
+    fileprivate func prepared(for transaction: Transaction) throws(DatabaseError) -> (String, [SQLValue])? {
         var (sql, arguments): (String, [SQLValue]) = ("", [])
         var scanner = QuoteScanner()
         func bind(_ value: SQLValue) throws(DatabaseError) -> String {
@@ -74,10 +92,81 @@ public struct SQLStatement: ExpressibleByStringInterpolation, Sendable {
             case .value(let value): sql += try bind(value)
             case .textList(let values): sql += try isListed(bind(.list(values)), as: "text")
             case .integerList(let values): sql += try isListed(bind(.text("\(values)")), as: "bigint")
+            case .rows(let result):
+                let rows = try result.get()
+                guard !rows.isEmpty else { return nil }
+                sql += rows.select(from: try bind(rows.json), isPostgreSQL: transaction.isPostgreSQL)
             }
         }
         return (sql, arguments)
     }
+}
+
+/// Rows as one JSON array, so that one prepared statement handles any number of them.
+private struct RowList {
+    private enum Column {
+        case null, text, integer
+    }
+
+    let json: SQLValue
+    private let columns: [Column]
+
+    var isEmpty: Bool { columns.isEmpty }
+
+    init(_ rows: [[any SQLConvertible]]) throws(DatabaseError) {
+        var columns = [Column](repeating: .null, count: rows.first?.count ?? 0)
+        var (isUniform, hasNUL) = (rows.allSatisfy { $0.count == columns.count }, false)
+        var writer = JSONWriter()
+        writer.array { writer in
+            for row in rows where isUniform {
+                writer.array { writer in
+                    for (index, value) in row.enumerated() {
+                        switch (value.sqlValue, columns[index]) {
+                        case (.null, _): writer.value(JSONValue.null)
+                        case (.text(let text), .null), (.text(let text), .text):
+                            columns[index] = .text
+                            hasNUL = hasNUL || text.containsNUL
+                            writer.value(text)
+                        case (.integer(let integer), .null), (.integer(let integer), .integer):
+                            columns[index] = .integer
+                            writer.value(integer)
+                        default: isUniform = false
+                        }
+                    }
+                }
+            }
+        }
+        guard isUniform else {
+            throw DatabaseError(.misuse, during: .statement, "all rows need the same columns, of text or integers")
+        }
+        guard !hasNUL else { throw .textWithNUL }
+        self.columns = columns
+        json = .json(writer.bytes)
+    }
+
+    /// SQLite needs the `WHERE` before an `ON CONFLICT`.
+    func select(from argument: String, isPostgreSQL: Bool) -> String {
+        let values = columns.enumerated()
+            .map { index, column in
+                let value = isPostgreSQL ? "value ->> \(index)" : "json_extract(value, '$[\(index)]')"
+                let typed = column == .null ? "NULL" : column == .text ? value : "CAST(\(value) AS BIGINT)"
+                return "\(typed) AS column\(index + 1)"
+            }
+        let table = isPostgreSQL ? "json_array_elements(\(argument)::json)" : "json_each(\(argument))"
+        return "SELECT \(values.joined(separator: ", ")) FROM \(table) WHERE true"
+    }
+}
+
+extension SQLValue {
+    /// Texts as a JSON array.
+    package static func list(_ keys: [String]) throws(DatabaseError) -> SQLValue {
+        guard !keys.contains(where: \.containsNUL) else { throw .textWithNUL }
+        var writer = JSONWriter()
+        writer.array { writer in for key in keys { writer.value(key) } }
+        return .json(writer.bytes)
+    }
+
+    package static func json(_ bytes: [UInt8]) -> SQLValue { .text(String(decoding: bytes, as: UTF8.self)) }
 }
 
 /// Follows the string constants of a statement. An apostrophe in a comment does not begin one.
@@ -107,20 +196,30 @@ extension Transaction {
     /// - Returns: The number of rows that were inserted, updated or deleted.
     @discardableResult
     public func execute(sql: SQLStatement) throws(DatabaseError) -> Int {
-        let (text, arguments) = try sql.prepared(for: self)
+        guard let (text, arguments) = try sql.prepared(for: self) else { return 0 }
         return try execute(text, arguments)
     }
 
     /// Runs one statement without waiting for its result. Its error is thrown by a later statement, or by the commit.
     public func enqueue(sql: SQLStatement) throws(DatabaseError) {
-        let (text, arguments) = try sql.prepared(for: self)
+        guard let (text, arguments) = try sql.prepared(for: self) else { return }
         try enqueue(text, arguments)
     }
 
     /// Runs one statement, which may contain `RETURNING`, and returns all rows.
     public func query(sql: SQLStatement) throws(DatabaseError) -> [Row] {
-        let (text, arguments) = try sql.prepared(for: self)
+        guard let (text, arguments) = try sql.prepared(for: self) else { return [] }
         return try query(text, arguments)
+    }
+
+    /// Runs up to 50 statements, and returns the rows of each. On PostgreSQL, they share one round trip.
+    public func query(together statements: [SQLStatement]) throws(DatabaseError) -> [[Row]] {
+        guard statements.count <= 50 else {
+            throw DatabaseError(.misuse, during: .statement, "at most 50 queries can share a round trip")
+        }
+        let prepared = try statements.map { statement throws(DatabaseError) in try statement.prepared(for: self) }
+        var results = try query(all: prepared.compactMap(\.self))[...]
+        return prepared.map { $0 == nil ? [] : results.removeFirst() }
     }
 
     /// Runs one statement and returns each row as a value or a tuple, such as `Int.self` or `(String, Money?).self`.

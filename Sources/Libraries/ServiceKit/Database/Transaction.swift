@@ -1,5 +1,5 @@
 internal import Glibc
-package import OrderEvents
+public import OrderEvents
 
 /// Runs SQL statements in one transaction.
 ///
@@ -66,8 +66,8 @@ public struct Transaction {
             : "CAST((julianday('now') - 2440587.5) * 86400000 AS BIGINT)"
     }
 
-    /// The time at which a migration was applied.
-    package func timeOfMigration(_ name: String) throws(DatabaseError) -> Timestamp? {
+    /// The time at which a migration was applied; nil if it was not.
+    public func timeOfMigration(_ name: String) throws(DatabaseError) -> Timestamp? {
         // In JSON, PostgreSQL writes times as RFC 3339, whatever its settings.
         let time = isPostgreSQL ? "to_json(applied_at) #>> '{}'" : "applied_at"
         let row = try queryOne("SELECT \(time) AS applied FROM schema_migrations WHERE name = $1", [.text(name)])
@@ -107,10 +107,16 @@ extension SQLSession {
 
 /// Both engines receive text as a C string, which would end at the first NUL.
 func rejectNUL(in arguments: [SQLValue]) throws(DatabaseError) {
-    // `utf8.contains` took 1% of the order service's time in `Config/bench flow`.
-    for case .text(let text) in arguments where unsafe strlen(text) != text.utf8.count {
-        throw DatabaseError(.constraint, during: .statement, "text must not contain NUL")
-    }
+    for case .text(let text) in arguments where text.containsNUL { throw .textWithNUL }
+}
+
+extension String {
+    /// `utf8.contains` took 1% of the order service's time in `Config/bench flow`.
+    var containsNUL: Bool { unsafe strlen(self) != utf8.count }
+}
+
+extension DatabaseError {
+    static let textWithNUL: DatabaseError = DatabaseError(.constraint, during: .statement, "text must not contain NUL")
 }
 
 /// The placeholders for the arguments at these indices, such as `($1, $2)` for `0..<2`.

@@ -1,9 +1,10 @@
-package import OrderEvents
+public import Hummingbird
+public import OrderEvents
 
 /// Reads the members of a JSON object in a request and collects the errors, so that one response reports them together.
 ///
 /// A number counts by its value, as in JSON Schema: `2.0` and `2e0` are the integer 2; `"2"` is not.
-package struct FieldReader {
+public struct FieldReader {
     /// Limits the size of the response, and the time spent on suggestions.
     private static let maxErrors: Int = 100
 
@@ -16,8 +17,8 @@ package struct FieldReader {
         knownNames.reserveCapacity(16)
     }
 
-    /// Throws 400 if the body is not JSON, and 422 if it is not an object.
-    package init(requestBody: [UInt8]) throws(HTTPProblem) {
+    /// Parses a body. Throws 400 if the body is not JSON, and 422 if it is not an object.
+    public init(requestBody: [UInt8]) throws(HTTPProblem) {
         guard let object = try JSONValue(requestBody: requestBody).object else {
             throw .invalid([.init("body", "must be a JSON object")])
         }
@@ -27,7 +28,7 @@ package struct FieldReader {
     /// Reads a member. An optional member that is null or an empty string counts as missing.
     ///
     /// - Parameter convert: Returns nil if the value breaks the rule.
-    package mutating func value<Value>(
+    public mutating func value<Value>(
         _ name: String,
         isRequired: Bool = false,
         _ rule: @autoclosure () -> String,
@@ -52,13 +53,15 @@ package struct FieldReader {
         return nil
     }
 
-    package mutating func integer(_ name: String, isRequired: Bool = false, in range: ClosedRange<Int64>) -> Int64? {
+    /// Reads an integer.
+    public mutating func integer(_ name: String, isRequired: Bool = false, in range: ClosedRange<Int64>) -> Int64? {
         value(name, isRequired: isRequired, "must be an integer from \(range.lowerBound) to \(range.upperBound)") {
             $0.integer.flatMap { range.contains($0) ? $0 : nil }
         }
     }
 
-    package mutating func text(
+    /// Reads an optional string that follows a rule.
+    public mutating func text(
         _ name: String,
         _ rule: @autoclosure () -> String,
         _ isValid: (String) -> Bool
@@ -74,7 +77,7 @@ package struct FieldReader {
     }
 
     /// Reads one line of text, without its outer spaces, or an integer.
-    package mutating func identifier(_ name: String, isRequired: Bool = false, limit: Int) -> String? {
+    public mutating func identifier(_ name: String, isRequired: Bool = false, limit: Int) -> String? {
         value(name, isRequired: isRequired, "must be one line of 1 to \(limit) characters, or an integer") { value in
             let text = value.string?.withoutOuterSpaces ?? value.integer.map { String($0) }
             return text.flatMap { $0.isOneLine(limit: limit) ? $0 : nil }
@@ -82,7 +85,7 @@ package struct FieldReader {
     }
 
     /// Reads a required array of objects. Errors name the element, such as `items[3].price`.
-    package mutating func objects<Element>(
+    public mutating func objects<Element>(
         _ name: String,
         count: ClosedRange<Int>,
         _ read: (inout FieldReader) -> Element?
@@ -113,8 +116,10 @@ package struct FieldReader {
         return object.members.map(\.name).filter { !knownNames.contains($0) && seen.insert($0).inserted }
     }
 
+    /// Adds an error for each member that was not read.
+    ///
     /// - Parameter synonyms: Suggestions for names that are common elsewhere but not spelled similarly.
-    package mutating func rejectUnknownMembers(synonyms: [String: String] = [:]) {
+    public mutating func rejectUnknownMembers(synonyms: [String: String] = [:]) {
         for name in unknownNames.prefix(Self.maxErrors) {
             let name = name.singleLine(limit: 100)
             let suggestion = synonyms[name] ?? nearestName(to: name, among: knownNames)
@@ -122,13 +127,26 @@ package struct FieldReader {
         }
     }
 
-    package mutating func reject(_ name: String, _ message: String) {
+    /// Adds an error. The message follows the name, as in `must be positive`.
+    public mutating func reject(_ name: String, _ message: String) {
         if errors.count < Self.maxErrors { errors.append(HTTPProblem.InvalidField(name, message)) }
     }
 
+    /// Whether a member was invalid so far.
+    public var hasErrors: Bool { !errors.isEmpty }
+
     /// Throws 422 if there are errors.
-    package func finish() throws(HTTPProblem) {
+    public func finish() throws(HTTPProblem) {
         if !errors.isEmpty { throw .invalid(errors) }
+    }
+
+    /// Returns the request's header `Idempotency-Key`. Throws 422 if it is missing or invalid, or if there are errors.
+    public func finish(requiringIdempotencyKeyOf request: Request) throws(HTTPProblem) -> String {
+        var errors = errors
+        guard let key = request.idempotencyKey(isRequired: true, errors: &errors), errors.isEmpty else {
+            throw .invalid(errors)
+        }
+        return key.text
     }
 }
 

@@ -1,8 +1,10 @@
 /// Makes text safe for HTML, in elements and in quoted attributes.
-package enum HTMLText {
+public enum HTMLText {
+    /// The text with character references, and with spaces for control characters other than line feeds.
+    ///
     /// Replaces Unicode scalars, because a quotation mark and a combining accent are one `Character`, and the mark
     /// still ends an attribute.
-    package static func escaped(_ text: String) -> String {
+    public static func escaped(_ text: String) -> String {
         text.unicodeScalars.reduce(into: "") { result, scalar in
             switch scalar {
             case "<": result += "&lt;"

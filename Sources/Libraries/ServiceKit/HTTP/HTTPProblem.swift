@@ -1,5 +1,5 @@
 public import Hummingbird
-package import OrderEvents
+public import OrderEvents
 
 /// An error response: `application/problem+json` (RFC 9457). Throw it in any route.
 public struct HTTPProblem: Error, HTTPResponseError {
@@ -38,6 +38,9 @@ public struct HTTPProblem: Error, HTTPResponseError {
         problem.invalidFields = fields
         return problem
     }
+
+    /// 422 for one invalid field, header or parameter. The rule follows its name, as in `must be positive`.
+    public static func invalid(_ name: String, _ rule: String) -> HTTPProblem { .invalid([InvalidField(name, rule)]) }
 
     /// 503 with the number of seconds after which the client should try again.
     package static func unavailable(_ detail: String, retryAfter seconds: Int) -> HTTPProblem {
@@ -90,12 +93,12 @@ extension HTTPProblem {
 
 extension Response {
     /// A response that is a JSON object.
-    package static func json(object members: (inout JSONWriter) -> Void) -> Response {
+    public static func json(object members: (inout JSONWriter) -> Void) -> Response {
         .json(JSONWriter.object(members))
     }
 
     /// A response that is JSON.
-    package static func json(_ bytes: [UInt8]) -> Response {
+    public static func json(_ bytes: [UInt8]) -> Response {
         Response(
             status: .ok,
             headers: [.contentType: "application/json"],

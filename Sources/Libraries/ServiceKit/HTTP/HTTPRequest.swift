@@ -1,17 +1,17 @@
-package import Hummingbird
+public import Hummingbird
 package import OrderEvents
 
 extension Request {
-    /// The maximum size of a body.
-    package static let bodyLimit = 1 << 20
-
-    /// Reads a body whose `Content-Type` is JSON. It counts against ``BodyMemory`` until `respond` returns.
+    /// Reads a body whose `Content-Type` is JSON. It counts against the process's memory for bodies until `respond`
+    /// returns.
     ///
     /// - Parameters:
+    ///   - limit: The maximum size in bytes.
     ///   - isOptional: Whether an empty body needs no `Content-Type`.
     ///   - timeout: The maximum time until its last byte. If a client sends nothing, the server closes the connection.
-    package func withJSONBody(
-        limit: Int = bodyLimit,
+    /// - Throws: ``HTTPProblem`` if the body is too large, too slow or not labeled as JSON, or if that memory is used up.
+    public func withJSONBody(
+        limit: Int = 1 << 20,
         isOptional: Bool = false,
         timeout: Duration = .seconds(30),
         _ respond: ([UInt8]) async throws -> Response

@@ -1,18 +1,21 @@
-package import Hummingbird
+public import Hummingbird
 import HummingbirdCore
-package import OrderEvents
+public import OrderEvents
 
 /// Reads the query parameters of a request and collects all errors, so that one response reports them together.
-package struct QueryReader {
+public struct QueryReader {
     private let parameters: FlatDictionary<Substring, Substring>
     private var errors: [HTTPProblem.InvalidField] = []
 
+    /// Begins to read the query of a request.
+    ///
     /// - Parameter plusIsSpace: Whether `+` is a space, as most HTTP libraries write it. Times need the plus sign.
-    package init(_ request: Request, plusIsSpace: Bool = false) {
+    public init(_ request: Request, plusIsSpace: Bool = false) {
         parameters = (plusIsSpace ? URI(request.uri.string.replacing("+", with: "%20")) : request.uri).queryParameters
     }
 
-    package mutating func text(_ name: String) -> String? {
+    /// Reads text; nil if it is missing or empty.
+    public mutating func text(_ name: String) -> String? {
         value(name, "must not contain NUL") { $0.utf8.contains(0) ? nil : $0 }
     }
 
@@ -21,7 +24,7 @@ package struct QueryReader {
     /// - Parameters:
     ///   - rule: What the value must be, for the client.
     ///   - parse: Returns nil if the value is invalid.
-    package mutating func value<Value>(
+    public mutating func value<Value>(
         _ name: String,
         _ rule: String,
         parse: (String) -> Value?
@@ -32,7 +35,8 @@ package struct QueryReader {
         return nil
     }
 
-    package mutating func integer(
+    /// Reads an integer.
+    public mutating func integer(
         _ name: String,
         in range: ClosedRange<Int>,
         default defaultValue: Int
@@ -43,8 +47,13 @@ package struct QueryReader {
         } ?? defaultValue
     }
 
+    /// Reads a time in RFC 3339 format, or a duration before now such as `1h`.
+    public mutating func time(_ name: String) -> Timestamp? {
+        value(name, Timestamp.argumentRule) { Timestamp($0, before: .now) }
+    }
+
     /// Throws 422 if there are errors.
-    package func finish() throws(HTTPProblem) {
+    public func finish() throws(HTTPProblem) {
         if !errors.isEmpty { throw .invalid(errors) }
     }
 }

@@ -1,7 +1,7 @@
 package import Logging
 
 /// Delays a worker's events while its database is full, read-only, locked or damaged.
-package final class DatabaseGuard: Sendable {
+public final class DatabaseGuard: Sendable {
     private let breaker: CircuitBreaker
     private let outage: OutageLog
 
@@ -29,7 +29,7 @@ package final class DatabaseGuard: Sendable {
     /// - Parameter work: May run several times. If it throws a ``DatabaseError`` that is an outage, the event waits.
     ///   Other errors are handled as in ``HandlerResult/failure(_:)``.
     /// - Returns: The result of the work; `postpone` if the database stays unavailable, `release` if the program stops.
-    package func run(_ work: @Sendable () async throws -> HandlerResult) async -> HandlerResult {
+    public func run(_ work: @Sendable () async throws -> HandlerResult) async -> HandlerResult {
         await breaker.run { _ in
             do {
                 let result = try await work()

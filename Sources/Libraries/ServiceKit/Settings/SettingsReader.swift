@@ -162,7 +162,7 @@ public struct SettingsReader {
     }
 
     /// Reads an optional setting. Returns nil if it is not set or if its value is `word`.
-    package mutating func optional<Value>(
+    public mutating func optional<Value>(
         _ key: String,
         shownAs word: String = "none",
         isSecret: Bool = false,
@@ -174,8 +174,19 @@ public struct SettingsReader {
         }
     }
 
+    /// Reads an optional `http` or `https` URL. It counts as a secret, because it may contain a login or a token.
+    public mutating func url(_ key: String, _ help: String) -> String? {
+        optional(key, isSecret: true, help) { text throws(InvalidValue) in
+            _ = try WebAddress(text)
+            guard text.utf8.allSatisfy({ (0x21...0x7E).contains($0) }) else {
+                throw InvalidValue("spaces and characters outside ASCII must be percent-encoded")
+            }
+            return text
+        }
+    }
+
     /// Reads a number per second, or nil for `unlimited`, the default.
-    package mutating func rate(_ key: String, upTo maximum: Int, _ help: String) -> Double? {
+    public mutating func rate(_ key: String, upTo maximum: Int, _ help: String) -> Double? {
         optional(key, shownAs: "unlimited", help) { text throws(InvalidValue) in
             guard let rate = Double(text), (0.1...Double(maximum)).contains(rate) else {
                 throw InvalidValue("must be a number from 0.1 to \(maximum), or unlimited")
@@ -185,7 +196,7 @@ public struct SettingsReader {
     }
 
     /// Reads the path of a PEM file, or nil for the word that the help text shows as the default.
-    package mutating func file(
+    public mutating func file(
         _ key: String,
         shownAs word: String,
         isSecret: Bool = false,
@@ -206,13 +217,14 @@ public struct SettingsReader {
 
     /// Reads the path of a file or folder whose default is `Config/<name>`. If `config.directory` has one with that
     /// name, it is the default instead.
-    package mutating func configurationPath(_ key: String, default standard: String, _ help: String) -> String {
+    public mutating func configurationPath(_ key: String, default standard: String, _ help: String) -> String {
         let own: String = "\(sources.file.directory)/\(standard.trimmingPrefix("Config/"))"
         let path: String = FileManager.default.fileExists(atPath: own) ? own : standard
         return value(key, default: path, shownAs: standard, help, parse: Self.line)
     }
 
-    package static func line(_ text: String) throws(InvalidValue) -> String {
+    /// Accepts one line of text without control characters, for the parameter `parse`.
+    public static func line(_ text: String) throws(InvalidValue) -> String {
         guard LogText.escaped(text) == text else { throw InvalidValue("must be one line of visible text") }
         return text
     }

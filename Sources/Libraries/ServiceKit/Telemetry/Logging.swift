@@ -49,6 +49,12 @@ extension Logger {
             metadata: [Self.announcementKey: .stringConvertible(announcement)]
         )
     }
+
+    /// Blocks until the earlier lines of all loggers have left the process, so that a crash cannot lose them. It gives
+    /// up after a short time if the reader of standard output has stopped. Warnings and errors do this themselves.
+    public static func flush() {
+        LogOutput.standardOutput.flush()
+    }
 }
 
 /// Makes text from outside safe for a log line and a terminal.

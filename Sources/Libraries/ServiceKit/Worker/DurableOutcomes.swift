@@ -6,25 +6,8 @@ import Synchronization
 /// The handler's transaction stores the outcome. `OutcomeReporter` publishes it like any other, and the row is deleted
 /// after the broker's confirm. Any instance publishes a row again that still exists after 5 s.
 package final class DurableOutcomes: Sendable {
-    package static let migration: Migration = Migration(
-        "durable-outcomes-1",
-        sql: """
-            CREATE TABLE unconfirmed_outcomes (
-                event_id TEXT PRIMARY KEY,
-                subject TEXT,
-                state TEXT NOT NULL,
-                attempt BIGINT NOT NULL,
-                at_ms BIGINT NOT NULL,
-                detail TEXT
-            ) WITHOUT ROWID
-            """
-    )
-
     private static let overdueMilliseconds: Int64 = 5_000
     private static let timeout: Duration = .seconds(5)
-    private static let delete: BulkStatement = BulkStatement {
-        "DELETE FROM unconfirmed_outcomes WHERE event_id \($0.isListed)"
-    }
 
     let eventType: String
     private let database: Database
@@ -59,9 +42,8 @@ package final class DurableOutcomes: Sendable {
     func deleteConfirmed() async throws {
         let ids = confirmed.withLock { exchange(&$0, with: []) }
         guard !ids.isEmpty else { return }
-        let list = try SQLValue.list(ids)
         try await database.write(lock: .none, timeout: Self.timeout) {
-            try $0.enqueue(Self.delete.sql(for: $0), [list])
+            try $0.enqueue(sql: "DELETE FROM unconfirmed_outcomes WHERE event_id \(in: ids)")
         }
     }
 
@@ -88,4 +70,21 @@ package final class DurableOutcomes: Sendable {
             }
         }
     }
+}
+
+extension Migration {
+    /// The table that `WorkerSetup.onBatchReportingDurably(_:_:)` needs.
+    public static let durableOutcomes: Migration = Migration(
+        "durable-outcomes-1",
+        sql: """
+            CREATE TABLE unconfirmed_outcomes (
+                event_id TEXT PRIMARY KEY,
+                subject TEXT,
+                state TEXT NOT NULL,
+                attempt BIGINT NOT NULL,
+                at_ms BIGINT NOT NULL,
+                detail TEXT
+            ) WITHOUT ROWID
+            """
+    )
 }

@@ -6,7 +6,9 @@ package import OrderEvents
 ///
 /// A receipt is written in the transaction of the effect. If the event arrives again (after a crash, at another
 /// instance, or through a replay), the stored result is used and the handler does not run.
-package enum EventReceipts {
+///
+/// The worker does this for its handlers. Only a handler of `WorkerSetup.onExternal(_:_:)` must do it itself.
+public struct EventReceipts: Sendable {
     static let migrations = [
         Migration(
             "event-receipts-1",
@@ -36,15 +38,38 @@ package enum EventReceipts {
         RetentionHorizon.migration,
     ]
 
-    /// Finds the receipts of a list of events; ``results(in:)`` reads its rows.
-    package static let select: BulkStatement = BulkStatement {
-        "SELECT event_id, state, detail FROM event_receipts WHERE event_id \($0.isListed)"
+    private let results: [ExactText: HandlerResult]
+    private let horizon: RetentionHorizon
+
+    /// The query for the receipts of some events. It can share a round trip with others; ``init(_:)`` reads its rows.
+    public static func select(_ eventIDs: [String]) -> SQLStatement {
+        """
+        SELECT event_id, state, detail, NULL AS before_ms FROM event_receipts WHERE event_id \(in: eventIDs)
+        UNION ALL SELECT NULL, NULL, NULL, before_ms FROM retention_horizons WHERE kind = 'data'
+        """
     }
-    private static let selectRanges: BulkStatement = BulkStatement {
-        """
-        SELECT event_id FROM \($0.table) CROSS JOIN event_receipts
-        WHERE event_id >= \($0.text(0)) AND event_id < \($0.text(1))
-        """
+
+    /// Reads the rows of ``select(_:)``.
+    public init(_ rows: [Row]) throws {
+        var (results, time): ([ExactText: HandlerResult], Timestamp?) = ([:], nil)
+        for row in rows {
+            if let eventID = try row.textIfPresent("event_id") {
+                results[eventID] = try Self.result(in: row)
+            } else {
+                time = try row.value("before_ms", as: Timestamp.self)
+            }
+        }
+        self.results = results
+        horizon = RetentionHorizon(time)
+    }
+
+    /// The stored result of an event, `done` or `rejected`; nil if it has no receipt.
+    public subscript(eventID: String) -> HandlerResult? { results[eventID] }
+
+    /// The result of an event that must not be handled: the stored one, or a dead letter if `data.retention` may have
+    /// deleted its receipt. Nil for a new event.
+    public func settledResult(of eventID: String) -> HandlerResult? {
+        results[eventID] ?? (horizon.covers(eventID) ? Self.expired : nil)
     }
 
     /// One row of the table.
@@ -76,10 +101,9 @@ package enum EventReceipts {
         of events: [(id: String, order: String?)],
         in transaction: Transaction
     ) throws -> [ExactText: HandlerResult] {
-        let rows = try transaction.lookUp((select, events.map(\.id)), RetentionHorizon.lookup())
-        let horizon = try RetentionHorizon(rows: rows[1])
-        var results = try results(in: rows[0])
-        for (id, order) in events where horizon.covers(id) || order.map(horizon.covers) == true {
+        let receipts = try EventReceipts(transaction.query(sql: select(events.map(\.id))))
+        var results = receipts.results
+        for (id, order) in events where receipts.horizon.covers(id) || order.map(receipts.horizon.covers) == true {
             results[id] = results[id] ?? expired
         }
         return results
@@ -87,11 +111,8 @@ package enum EventReceipts {
 
     /// The results of those events that were applied before, by id.
     package static func results(of ids: [String], in transaction: Transaction) throws -> [ExactText: HandlerResult] {
-        try results(in: transaction.lookUp((select, ids))[0])
-    }
-
-    package static func results(in rows: [Row]) throws -> [ExactText: HandlerResult] {
-        try rows.keyed(by: "event_id", result(in:))
+        try transaction.query(sql: "SELECT event_id, state, detail FROM event_receipts WHERE event_id \(in: ids)")
+            .keyed(by: "event_id", result(in:))
     }
 
     private static func result(in row: Row) throws(DatabaseError) -> HandlerResult {
@@ -104,7 +125,7 @@ package enum EventReceipts {
     /// - Parameters:
     ///   - result: `done` or `rejected`.
     ///   - mayExist: Keeps an earlier receipt instead of failing.
-    package static func insert(
+    public static func insert(
         _ eventID: String,
         _ result: HandlerResult,
         mayExist: Bool = false,
@@ -118,19 +139,6 @@ package enum EventReceipts {
             mayExist ? sql + " ON CONFLICT DO NOTHING" : sql,
             [.text(eventID), .text(state.rawValue), .text(ifPresent: detail), .integer(Timestamp.now.milliseconds)]
         )
-    }
-
-    /// For each `inventory.rejected`, whether its cause has a receipt. The id of such an event is derived from
-    /// that of its cause, and has the same time.
-    package static func containCauses(of events: [EventContext], in transaction: Transaction) throws -> [Bool] {
-        guard let type = events.first?.eventType else { return [] }
-        let times = Set(events.compactMap { UUIDv7($0.eventID)?.timestamp.milliseconds })
-        let ranges = SQLValue.rows(Array(times)) { row, time in
-            for bound in [time, time + 1] { row.value(UUIDv7(firstAt: Timestamp(milliseconds: bound)).description) }
-        }
-        let rows = try transaction.query(selectRanges.sql(for: transaction), [ranges])
-        let effects = Set(try rows.map { UUIDv7(derivedFrom: try $0.text("event_id"), for: type) })
-        return events.map { UUIDv7($0.eventID).map(effects.contains) ?? false }
     }
 
     /// Receipts in the order of the event ids, for `GET /receipts`.

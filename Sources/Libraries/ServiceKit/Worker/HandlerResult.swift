@@ -53,7 +53,7 @@ public enum HandlerResult: Hashable, Sendable {
 
 extension String {
     /// One line of at most `limit` bytes, for headers, tables and logs: control characters become spaces.
-    package func singleLine(limit: Int = .max) -> String {
+    public func singleLine(limit: Int = .max) -> String {
         if utf8.count <= limit, utf8.allSatisfy({ (0x20..<0x7F).contains($0) }) { return self }
         var line = ""
         var size = 0

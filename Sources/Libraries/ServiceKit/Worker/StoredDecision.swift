@@ -13,11 +13,3 @@ extension OutgoingMessage {
         properties.headers[EventHeaders.decision] = .string(status.rawValue)
     }
 }
-
-extension EventContext {
-    /// `reserved`, `rejected` or `canceled`; nil if inventory has to decide.
-    package var storedDecision: OrderStatus? {
-        envelope.properties.headers[EventHeaders.decision]?.text
-            .flatMap { text in decisions.first { $0.rawValue == text } }
-    }
-}

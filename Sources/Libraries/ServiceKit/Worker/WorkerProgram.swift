@@ -1,5 +1,5 @@
 internal import Hummingbird
-package import Logging
+public import Logging
 package import RabbitMQ
 internal import ServiceLifecycle
 
@@ -54,7 +54,7 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
 
     /// Runs like ``main()``. With `--check-settings`, it also calls `check`, which reads the files that the settings
     /// name and changes nothing.
-    package func main(checkingFiles check: @escaping @Sendable (Settings, Logger) throws -> Void) async -> Never {
+    public func main(checkingFiles check: @escaping @Sendable (Settings, Logger) throws -> Void) async -> Never {
         var program = program
         program.checkFiles = { try check($0.own, $1) }
         await program.main()

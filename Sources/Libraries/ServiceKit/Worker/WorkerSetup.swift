@@ -12,15 +12,16 @@ public final class WorkerSetup {
         DataRetention.Table("event_receipts", id: "event_id"),
         DataRetention.Table("possible_poison_messages", id: "event_id"),
     ]
-    /// Deletes the rows about customers whose ids are email addresses, for `orderctl erase`.
-    package var forgetCustomers: BulkStatement?
+    private var erase: (@Sendable ([String], Transaction) throws -> Void)?
+    /// Calls that prevent the start.
+    private var mistakes: [String] = []
 
     /// The service's own database, with all migrations applied.
     public let database: Database
     /// The program's logger.
     public let logger: Logger
-    /// For effects outside `on(_:_:)` that use the database: waits while it is unavailable.
-    package let databaseGuard: DatabaseGuard
+    /// Lets a handler of ``onExternal(_:_:)`` wait while the database is unavailable, as other handlers do.
+    public let databaseGuard: DatabaseGuard
     /// The metrics behind `/metrics`.
     public let metrics: PrometheusRegistry
     /// The checks behind `/health/ready`.
@@ -107,11 +108,12 @@ public final class WorkerSetup {
     }
 
     /// Like `onBatch(_:_:)`, but `done` and `rejected` reach the order service even after a crash. A service can have
-    /// one such handler, and needs `DurableOutcomes.migration`.
-    package func onBatchReportingDurably<Event: EventPayload>(
+    /// one such handler, and needs `Migration.durableOutcomes`.
+    public func onBatchReportingDurably<Event: EventPayload>(
         _ type: Event.Type,
         _ handle: @escaping @Sendable ([BatchedEvent<Event>], Transaction) throws -> [HandlerResult]
     ) {
+        if durableOutcomes != nil { mistakes.append("only one handler can report durably") }
         durableOutcomes = DurableOutcomes(eventType: type.eventType, database: database)
         batchHandlerCount += 1
         handlers.append(transactional.batch(type, durableOutcomes: durableOutcomes, handle))
@@ -141,14 +143,21 @@ public final class WorkerSetup {
 
     /// Creates a circuit breaker for one server. While it is open, `/health/ready` fails.
     ///
-    /// - Parameter name: One word for the server, in the log, the health checks and the metric `circuit_breaker_open`.
-    public func circuitBreaker(_ name: String, policy: BreakerPolicy = BreakerPolicy()) -> CircuitBreaker {
+    /// - Parameters:
+    ///   - name: One word for the server, in the log, the health checks and the metric `circuit_breaker_open`.
+    ///   - addsHealthCheck: False if the service reports `CircuitBreaker.outage` in a check of its own, or not at all.
+    public func circuitBreaker(
+        _ name: String,
+        policy: BreakerPolicy = BreakerPolicy(),
+        addsHealthCheck: Bool = true
+    ) -> CircuitBreaker {
         let breaker = CircuitBreaker(name, policy, logger: logger, metrics: metrics)
-        health.register(name) { breaker.outage.map { .failing("events wait: \($0)") } ?? .ok }
+        if addsHealthCheck { health.register(name) { breaker.outage.map { .failing("events wait: \($0)") } ?? .ok } }
         return breaker
     }
 
-    /// Handles one type of event without a receipt or a timeout, for a handler that manages both itself.
+    /// Handles one type of event without a receipt or a timeout, for a handler that manages both itself; see
+    /// ``EventReceipts``.
     ///
     /// The event can arrive again after a crash, a lost connection or a replay. The handler must use `context.eventID`
     /// to recognize repeated deliveries.
@@ -161,17 +170,30 @@ public final class WorkerSetup {
 
     /// A second handler would never run, because an event has one receipt.
     func checkHandlers() throws(StartError) {
+        if let mistake = mistakes.first { throw StartError(.failure, mistake) }
         var types: Set<String> = []
         for type in handlers.map(\.eventType) where !types.insert(type).inserted {
             throw StartError(.failure, "two handlers are registered for \(type); combine them into one")
         }
     }
 
-    /// Lets `data.retention` delete from tables with a row per order. Events of an order that is older than the deleted
-    /// rows then become dead letters. Call it before the handlers are registered.
-    package func expireOrders(in tables: DataRetention.Table...) {
-        expiringTables += tables
+    /// Lets `data.retention` delete from a table with a row per order or event. Events of an order that is older than
+    /// the deleted rows then become dead letters. Call it before the handlers are registered.
+    ///
+    /// - Parameter id: The column with the id of the order or event. It needs an index, and
+    ///   `Migration.comparingBytes(_:in:)`.
+    public func expireOrders(in table: String, id: String) {
+        if !handlers.isEmpty { mistakes.append("call expireOrders before the handlers are registered") }
+        expiringTables.append(DataRetention.Table(table, id: id))
         transactional.hasRowsPerOrder = true
+    }
+
+    /// Sets the function that deletes the service's rows about customers whose ids are email addresses, for
+    /// `orderctl erase`. Other ids are not erased.
+    ///
+    /// - Parameter erase: Receives 1 to 1,000 ids. The rules of `Database.write` apply.
+    public func onErasure(_ erase: @escaping @Sendable (_ customerIDs: [String], Transaction) throws -> Void) {
+        self.erase = erase
     }
 
     /// `GET /retention` for `orderctl audit`, and the route for `orderctl erase`.
@@ -180,11 +202,9 @@ public final class WorkerSetup {
             let horizon = try await database.read(timeout: .seconds(10)) { try RetentionHorizon(in: $0) }
             return Response.json { $0.member("deleted_before", horizon.time) }
         }
-        let purge = PurgeRoute(database) { [database, forgetCustomers] ids in
-            guard let forgetCustomers, !ids.isEmpty else { return }
-            try await database.write(timeout: .seconds(30)) {
-                try $0.enqueue(forgetCustomers.sql(for: $0), [.list(ids)])
-            }
+        let purge = PurgeRoute(database) { [database, erase] ids in
+            guard let erase, !ids.isEmpty else { return }
+            try await database.write(timeout: .seconds(30)) { try erase(ids, $0) }
         }
         purge.add(to: routes)
     }

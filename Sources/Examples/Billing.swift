@@ -1,0 +1,54 @@
+import Curl
+import Hummingbird
+import Metrics
+import OrderEvents
+import ServiceKit
+
+struct OrderBilled: EventPayload, Codable, Equatable {
+    static let eventType = "billing.billed"
+
+    var orderID: String
+    var amount: Money
+    var currency: String
+}
+
+/// Sends the amount of each order to an accounting server.
+let billing = WorkerProgram(
+    service: "billing",
+    summary: "bills the orders",
+    migrations: [Migration("billing-1", sql: "CREATE TABLE bills (order_id TEXT PRIMARY KEY, amount BIGINT NOT NULL)")],
+    settings: { $0.url("accounting.url", "URL that receives the bills") ?? "http://127.0.0.1:9000/bills" }
+) { url, worker in
+    let (client, database) = (HTTPClient(), worker.database)
+    let billed = worker.metrics.counter("billing_orders_total", help: "Orders that were billed.")
+    let accounting = worker.circuitBreaker("accounting")
+
+    worker.onExternal(Order.Created.self, timeout: .seconds(15), breaker: accounting) { order, context in
+        let bill = OrderBilled(orderID: order.id, amount: order.total, currency: order.currency)
+        let headers = [("Content-Type", "application/json"), ("Idempotency-Key", context.eventID)]
+        do {
+            let response = try await client.send(.init("POST", url, headers: headers, body: bill.json()))
+            if response.status == 422 { return .deadLetter("accounting refused the bill") }
+            guard (200..<300).contains(response.status) else {
+                throw ServerUnavailable("accounting returned \(response.status)", retryAfter: response.retryAfter)
+            }
+        } catch let error as HTTPClientError {
+            throw ServerUnavailable(error.reason)
+        }
+        context.store { tx in
+            try tx.execute(sql: "INSERT INTO bills VALUES (\(bill.orderID), \(bill.amount))")
+            tx.onCommit { billed.increment() }
+        }
+        context.publish(bill)
+        return .done("Billed")
+    }
+
+    worker.routes.get("/bills/{order}") { _, context in
+        let id = try context.pathParameter("order")
+        let amount = try await database.read(timeout: .seconds(5)) { tx in
+            try tx.queryOne(sql: "SELECT amount FROM bills WHERE order_id = \(id)", as: Money.self)
+        }
+        guard let amount else { throw HTTPProblem(.notFound, "This order has no bill.") }
+        return JSONResponse(["amount": amount])
+    }
+}

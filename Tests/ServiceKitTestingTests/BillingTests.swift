@@ -1,0 +1,56 @@
+import Hummingbird
+import NIOCore
+import OrderEvents
+import ServiceKit
+import ServiceKitTesting
+import Testing
+
+@testable import Examples
+
+@Suite("The billing service of Services.md", .timeLimit(.minutes(1)))
+struct BillingTests {
+    /// Runs the service with an accounting server that always returns this status.
+    private func withWorker(status: HTTPResponse.Status, _ body: (TestWorker) async throws -> Void) async throws {
+        let router = Router()
+        router.post("/bills") { request, _ in request.headers[.contentType] == nil ? .badRequest : status }
+        let (ports, port) = AsyncStream.makeStream(of: Int?.self, bufferingPolicy: .bufferingNewest(1))
+        let server = Application(
+            router: router,
+            configuration: .init(address: .hostname("127.0.0.1", port: 0)),
+            onServerRunning: { port.yield($0.localAddress?.port) }
+        )
+        try await withThrowingTaskGroup { group in
+            group.addTask { try await server.run() }
+            defer { group.cancelAll() }
+            for await case let port? in ports {
+                let settings = ["accounting.url": "http://127.0.0.1:\(port)/bills"]
+                return try await body(TestWorker(billing, settings: settings))
+            }
+        }
+    }
+
+    @Test("an order is billed, stored, published and counted once")
+    func billed() async throws {
+        try await withWorker(status: .created) { worker throws in
+            let order = Order.Created.example(quantity: 2)
+            for _ in 0..<2 { #expect(try await worker.deliver(order, id: "event-1") == .done("Billed")) }
+            #expect(try await worker.published(OrderBilled.self).map(\.amount) == [order.total])
+            #expect(try await worker.request("/bills/\(order.id)").body == #"{"amount":39.98}"#)
+            #expect(try await worker.request("/metrics").body.contains("billing_orders_total 1"))
+        }
+    }
+
+    @Test(
+        "an order that the server does not accept has no bill",
+        arguments: [(422, .deadLetter("accounting refused the bill")), (503, .retry("accounting returned 503"))]
+            as [(Int, HandlerResult)]
+    )
+    func failure(status: Int, expected: HandlerResult) async throws {
+        try await withWorker(status: .init(code: status)) { worker throws in
+            let order = Order.Created.example()
+            #expect(try await worker.deliver(order) == expected)
+            #expect(try await worker.request("/bills/\(order.id)").status == 404)
+            #expect(try await worker.published(OrderBilled.self).isEmpty)
+        }
+    }
+}
