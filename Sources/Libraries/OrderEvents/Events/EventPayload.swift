@@ -8,6 +8,8 @@ public enum OrderEvents {
     public static let outcomesExchange = "orders.outcomes"
     /// The CloudEvents source of the order service.
     public static let source = "/order-service"
+    /// The events that workers publish and that the order service stores.
+    package static let typesFromWorkers: [String] = [Order.Rejected.eventType]
 }
 
 /// The body of one type of event.

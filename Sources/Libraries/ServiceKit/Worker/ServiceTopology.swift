@@ -121,13 +121,13 @@ extension Topology {
             + Topology(
                 exchanges: [ExchangeDeclaration(filter, kind: .headers)],
                 exchangeBindings: [ExchangeBinding(source: OrderEvents.exchange, destination: filter)],
-                bindings: [
+                bindings: OrderEvents.typesFromWorkers.map { type in
                     Binding(
                         exchange: filter,
                         queue: service.queue,
-                        arguments: ["x-match": "all", "cloudEvents_type": .string(InventoryRejected.eventType)]
+                        arguments: ["x-match": "all", "cloudEvents_type": .string(type)]
                     )
-                ]
+                }
             )
     }
 }
