@@ -16,7 +16,7 @@ struct OutsidePackageTests {
         let package = directory.appending("rewards")
         let page = try DocumentationPage("\(DocumentationPage.folder)/Guides/Services.md")
         let manifest = try #require(page.blocks.first { $0.text.contains("PackageDescription") }).text
-            .replacing("../order-events", with: PackageLayout.root.string)
+            .replacing(/url: "[^"]+", branch: "main"/, with: #"name: "order-events", path: "\#(PackageLayout.root)""#)
         let service = try #require(DocumentationPage().blocks.first { $0.language == "swift" }).text
         func write(_ text: String, _ path: String) throws {
             let file = package.pushing(FilePath(path))
@@ -28,6 +28,10 @@ struct OutsidePackageTests {
         }
         try write(manifest, "Package.swift")
         try write(service, "Sources/RewardsWorker/RewardsWorker.swift")
+        let billing = try #require(page.blocks.first { $0.text.contains("let billing") }).text + "\n"
+        #expect(try billing == DocumentationPage.read("Sources/Examples/Billing.swift"))
+        try write(billing, "Sources/RewardsWorker/Billing.swift")
+        try write("import ServiceKitTesting\n", "Tests/RewardsTests/RewardsTests.swift")
         // The same versions of all dependencies as in the tests, without asking for newer ones.
         try write(DocumentationPage.read("Package.resolved"), "Package.resolved")
         // Uses the modules that were built for the tests; `swift test` holds the lock of their folder.
