@@ -8,7 +8,7 @@ import Tracing
 /// Sends the confirmation of an order, and at most one message about its rejection or cancellation.
 ///
 /// ```text
-/// compose ▶ wait for the circuit breaker and the rate limit ▶ claim the event ▶ send ▶ announce ▶ write the receipt
+/// compose ▶ wait for the breaker, a connection and the rate limit ▶ claim ▶ send ▶ announce ▶ write the receipt
 /// ```
 ///
 /// A message is sent twice only if the program crashes, or its database fails, between the last steps, or if the server
@@ -66,9 +66,18 @@ struct Notifier: Sendable {
                 }
             }
             return try await outlet.breaker.run { deadline in
+                let isProbe = outlet.breaker.outage != nil
+                if let result = await outlet.connections?.acquire(until: deadline) { return .inconclusive(result) }
+                var connection = outlet.connections
+                defer { connection?.release() }
+                // If the breaker has opened during the wait, the event waits for the breaker.
+                if !isProbe, let outage = outlet.breaker.outage {
+                    return .serverFailed(.postpone(outage, after: .seconds(1)), reason: outage)
+                }
                 if let result = await outlet.rate?.wait(until: deadline) { return .inconclusive(result) }
                 switch try await claim(eventID, for: event) {
-                case .granted(let claim): return await send(message, claim, through: outlet.transport)
+                case .granted(let claim):
+                    return await send(message, claim, through: outlet.transport) { connection.take()?.release() }
                 case .refused(let result): return .inconclusive(result)
                 }
             }
@@ -135,7 +144,8 @@ struct Notifier: Sendable {
     private func send(
         _ message: Message,
         _ claim: NotificationClaims.Claim,
-        through transport: any Transport
+        through transport: any Transport,
+        onDelivery: () -> Void
     ) async -> CircuitBreaker.Attempt {
         if claim.isRepeat {
             count(.repeated)
@@ -152,6 +162,7 @@ struct Notifier: Sendable {
             // After the drain timeout, the message is sent after the next start.
             return Task.isCancelled ? .inconclusive(.release) : error.attempt
         }
+        onDelivery()
         CrashPoint.reached(.messageSent)
         count(.sent)
         logger.announce(message.announcement)

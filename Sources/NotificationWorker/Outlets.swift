@@ -3,11 +3,12 @@ import ServiceKit
 import ServiceLifecycle
 import Synchronization
 
-/// A transport with its circuit breaker and its rate limiter.
+/// A transport with its circuit breaker and its limits.
 struct Outlet: Sendable {
     let transport: any Transport
     let breaker: CircuitBreaker
     let rate: SendRateLimiter?
+    var connections: ConnectionLimit?
 }
 
 /// The outlet of each channel; both may be the same.
@@ -26,11 +27,12 @@ struct Outlets: Sendable {
 
 extension Outlets {
     init(_ settings: NotificationSettings, worker: WorkerSetup) throws(StartError) {
-        func outlet(_ name: String, _ transport: any Transport) -> Outlet {
+        func outlet(_ name: String, _ transport: any Transport, connections: Int? = nil) -> Outlet {
             Outlet(
                 transport: transport,
                 breaker: worker.circuitBreaker(name, policy: settings.breaker, addsHealthCheck: false),
-                rate: settings.rate.map(SendRateLimiter.init(perSecond:))
+                rate: settings.rate.map(SendRateLimiter.init(perSecond:)),
+                connections: connections.map(ConnectionLimit.init)
             )
         }
         let log = outlet("log", LogTransport())
@@ -43,7 +45,7 @@ extension Outlets {
                 connections: settings.webhookConnections,
                 timeout: settings.webhookTimeout
             )
-            sms = outlet("webhook", webhook)
+            sms = outlet("webhook", webhook, connections: settings.webhookConnections)
         }
         guard let sender = settings.sender else {
             throw StartError(.settings, "notification.from: must be set")
@@ -55,7 +57,7 @@ extension Outlets {
         case (.smtp, let server?):
             let client = SMTPClient(server, connections: settings.smtpConnections)
             let transport = SMTPTransport(client: client, sender: sender, timeout: settings.smtpTimeout)
-            self.init(email: outlet("smtp", transport), sms: sms)
+            self.init(email: outlet("smtp", transport, connections: settings.smtpConnections), sms: sms)
         case (.webhook, _), (.sms, _): self.init(email: sms, sms: sms)
         case (.log, _), (.smtp, nil): self.init(email: log, sms: sms)
         }

@@ -5,6 +5,7 @@ usage: smtp_server.py DIRECTORY [--port N] [--tls none|starttls|implicit] [--log
 DIRECTORY/control.json is read before each reply:
   {"mode": "accept" | "451" | "550" | "greet421" | "hang" | "keep" | "lose", "times": N}
 or {"MAIL": "550 5.7.1 Not your address"}, a reply to that command; likewise "RCPT" and "DATA".
+{"delay": 0.5} takes that many seconds for each email.
 `times` counts the refusals down to 0, then emails are accepted. `hang` stores no email and never replies, `keep` stores
 it and never replies, `lose` stores it and closes the connection without a reply.
 DIRECTORY/cert.pem and key.pem are the certificate and its key. DIRECTORY/log.jsonl has a line for each connection, login
@@ -83,6 +84,7 @@ class Handler:
         if wanted == "hang" and mode() == "hang":
             log("hanging")
             await asyncio.sleep(3600)
+        await asyncio.sleep(control().get("delay", 0))
         Handler.count += 1
         name = f"mail-{Handler.count}.eml"
         with open(path(name), "wb") as file:
