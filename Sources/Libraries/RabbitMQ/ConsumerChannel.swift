@@ -1,0 +1,254 @@
+internal import CrashPoints
+internal import DequeModule
+internal import Logging
+internal import Synchronization
+
+/// Receives the messages of one queue, sends the settlements, and checks regularly that the broker still delivers.
+struct ConsumerChannel: BrokerChannel {
+    enum Command: Sendable {
+        case settle(DeliveryTag, Settlement)
+        case cancel
+    }
+
+    struct Configuration: Sendable {
+        let queue: String
+        let prefetch: UInt16
+        /// They include the queue, because the reply contains the number of waiting messages.
+        let checks: [OutboundMethod]
+        let checkInterval: Duration
+        let logger: Logger
+        let buffer = DeliveryBuffer()
+        let epoch = ChannelEpoch()
+        let statistics = Statistics()
+    }
+
+    final class Statistics: Sendable {
+        let resubscriptions = Atomic(0)
+        let completedChecks = Atomic(0)
+    }
+
+    static let operation = RabbitMQError.Operation.consume
+    static let pausesWhileBlocked = false
+    private static let consumerTag = "worker"
+
+    // For each frame of acknowledgements, the broker delivers the same number of messages. If they were sent one by
+    // one, the messages would arrive one by one, and each commit would contain one event. A crash within this time
+    // causes duplicates.
+    private static let maxAcknowledgementDelay = Duration.milliseconds(5)
+    // The broker's channel passes only 32 commands at a time to a quorum queue and forgets the others if the connection
+    // closes. Finished messages would then be delivered again.
+    private static let closeDelay = Duration.milliseconds(200)
+    private static let cancelTimeout = Duration.seconds(2)
+
+    private let configuration: Configuration
+    /// The number of acknowledgements that are sent together, while the broker still delivers the rest of the prefetch.
+    private let batchSize: Int
+    private var unsettled: UnsettledDeliveries
+    /// Arrived in this turn.
+    private var arrived: Deque<Delivery> = []
+    private var isOpen = false
+    private var isCancelled = false
+    private var mustSendCancel = false
+    /// When to stop waiting for `basic.cancel-ok`.
+    private var cancelDeadline: Deadline?
+    /// The latest time at which to send the settlements.
+    private var flushDeadline: Deadline?
+    private var idleAt: Deadline?
+    private var hasManyArrivals = false
+    private var hasWrittenSettlements = false
+
+    private var nextCheck: Deadline?
+    private var isCheckPending = false
+    /// Successive checks that found messages in the queue although nothing was delivered.
+    private var suspiciousChecks = 0
+
+    init(_ configuration: Configuration) {
+        self.configuration = configuration
+        unsettled = UnsettledDeliveries(configuration.epoch)
+        batchSize = max(1, Int(configuration.prefetch) / 4)
+    }
+
+    var setup: [OutboundMethod] {
+        guard !isCancelled else { return [] }
+        return [
+            .basicQos(prefetch: configuration.prefetch),
+            .basicConsume(queue: configuration.queue, consumerTag: Self.consumerTag),
+        ]
+    }
+
+    mutating func opened() {
+        isOpen = true
+        mustSendCancel = isCancelled
+    }
+
+    mutating func closed(_ error: RabbitMQError) {
+        isOpen = false
+        arrived = []
+        cancelDeadline = nil
+        flushDeadline = nil
+        idleAt = nil
+        nextCheck = nil
+        isCheckPending = false
+        suspiciousChecks = 0
+        unsettled.startNewChannel()
+        configuration.buffer.discard()
+        if isCancelled || error.kind == .shutDown { configuration.buffer.finish() }
+    }
+
+    mutating func perform(_ command: Command, at now: Deadline) {
+        switch command {
+        case .settle(let tag, let settlement): settle(tag, settlement, at: now)
+        case .cancel:
+            guard !isCancelled else { return }
+            isCancelled = true
+            mustSendCancel = isOpen
+            if !isOpen { configuration.buffer.finish() }
+        }
+    }
+
+    private mutating func settle(_ tag: DeliveryTag, _ settlement: Settlement, at now: Deadline) {
+        let logger = configuration.logger
+        guard tag.epoch == configuration.epoch.current else {
+            return logger.debug("Ignoring a settlement for a closed channel; the message will be redelivered")
+        }
+        guard unsettled.settle(tag.number, settlement) else {
+            return logger.error("Delivery settled twice", metadata: ["queue": "\(configuration.queue)"])
+        }
+        idleAt = now.advanced(by: Self.closeDelay)
+        // Another consumer may be waiting for a rejected message.
+        let delay = settlement == .acknowledge ? Self.maxAcknowledgementDelay : .zero
+        flushDeadline = min(flushDeadline ?? now.advanced(by: delay), now.advanced(by: delay))
+    }
+
+    mutating func received(_ message: consuming InboundMessage) throws(RabbitMQError) {
+        guard case .delivery(let number, let isRedelivered) = message.kind else { return }
+        guard let tag = unsettled.add(number) else {
+            throw RabbitMQError(.malformed, during: .consume, "delivery tag \(number) is out of order")
+        }
+        arrived.append(Delivery(tag, isRedelivered: isRedelivered, message))
+        suspiciousChecks = 0
+        isCheckPending = false
+    }
+
+    mutating func received(_ method: InboundMethod) throws(RabbitMQError) {
+        switch method {
+        case .basicCancelOk: endReceiving()
+        case .basicCancel where isCancelled: endReceiving()
+        case .basicCancel:
+            // The method contains no reason. Since RabbitMQ 4.3, it is also the response to the consumer timeout.
+            let timeout = "a message was not acknowledged within the broker's consumer_timeout, or "
+            let reason =
+                (unsettled.isEmpty ? "" : timeout) + "the queue \(configuration.queue) was deleted or is not available"
+            throw RabbitMQError(.refused(.notFound), during: .consume, reason)
+        case .queueDeclareOk(configuration.queue, let ready, _): try checked(readyMessages: ready)
+        default: break
+        }
+    }
+
+    mutating func receivedAll() {
+        hasManyArrivals = arrived.count >= 4
+        if !arrived.isEmpty { configuration.buffer.append(&arrived) }
+    }
+
+    private mutating func endReceiving() {
+        cancelDeadline = nil
+        if !arrived.isEmpty { configuration.buffer.append(&arrived) }
+        configuration.buffer.finish()
+    }
+
+    mutating func write(to sink: inout some FrameSink & ~Copyable, at now: Deadline) throws(RabbitMQError) {
+        // If nothing else is in progress, the next message may depend on this acknowledgement.
+        if let flushDeadline,
+            flushDeadline.isPast(at: now) || isCancelled || unsettled.inProgress == 0
+                || unsettled.settledCount >= batchSize
+        {
+            for frame in unsettled.takeSettlements() { try sink.write(frame) }
+            self.flushDeadline = nil
+            hasWrittenSettlements = true
+        }
+        if idleAt?.isPast(at: now) == true { idleAt = nil }
+        if mustSendCancel {
+            mustSendCancel = false
+            try sink.write(.basicCancel(consumerTag: Self.consumerTag))
+            cancelDeadline = now.advanced(by: Self.cancelTimeout)
+        }
+        if cancelDeadline?.isPast(at: now) == true { endReceiving() }
+        if !isCancelled { try check(at: now, &sink) }
+    }
+
+    mutating func sent() {
+        if hasWrittenSettlements { CrashPoint.reached(.settlementWritten) }
+        hasWrittenSettlements = false
+    }
+
+    var nextDeadline: Deadline? {
+        [flushDeadline, idleAt, cancelDeadline, isCancelled ? nil : nextCheck].compactMap(\.self).min()
+    }
+
+    var isIdle: Bool { idleAt == nil }
+
+    // Waiting for more messages after a read that brought several reduced the processor time per message from 8.2 to
+    // 5.9 µs. Network cards moderate their interrupts in the same way.
+    mutating func takeReadPause() -> Int? {
+        defer { hasManyArrivals = false }
+        return hasManyArrivals ? batchSize : nil
+    }
+
+    /// The first acknowledgement sets the time for sending; later ones count only if they complete the batch.
+    var wakeThreshold: Int {
+        flushDeadline == nil ? 1 : min(batchSize - unsettled.settledCount, unsettled.inProgress)
+    }
+}
+
+// MARK: Checks
+
+extension ConsumerChannel {
+    /// Checks the topology, and the number of messages that wait in the queue.
+    ///
+    /// A missing exchange or queue closes the channel, and the next connection declares it.
+    private mutating func check(
+        at now: Deadline,
+        _ sink: inout some FrameSink & ~Copyable
+    ) throws(RabbitMQError) {
+        if let nextCheck, !nextCheck.isPast(at: now) { return }
+        let isFirst = nextCheck == nil
+        nextCheck = now.advanced(by: configuration.checkInterval)
+        guard !isFirst else { return }
+        if isCheckPending, unsettled.isEmpty {
+            throw resubscribe("no reply to the last check of the queue")
+        }
+        for method in configuration.checks { try sink.write(method) }
+        isCheckPending = true
+    }
+
+    /// If two checks in a row find messages in the queue although this consumer has nothing to do, the broker has lost
+    /// the consumer.
+    private mutating func checked(readyMessages: UInt32) throws(RabbitMQError) {
+        configuration.statistics.completedChecks.add(1, ordering: .relaxed)
+        // A delivery since the request proves that the consumer works.
+        guard isCheckPending else { return }
+        isCheckPending = false
+        suspiciousChecks = readyMessages > 0 && unsettled.isEmpty ? suspiciousChecks + 1 : 0
+        if suspiciousChecks == 2 {
+            throw resubscribe("messages are waiting, but the broker does not deliver them")
+        }
+    }
+
+    private func resubscribe(_ reason: String) -> RabbitMQError {
+        configuration.statistics.resubscriptions.add(1, ordering: .relaxed)
+        return RabbitMQError(.silent, during: .consume, reason)
+    }
+}
+
+extension Delivery {
+    init(_ tag: DeliveryTag, isRedelivered: Bool, _ message: InboundMessage) {
+        self.init(
+            tag: tag,
+            wasRedelivered: isRedelivered,
+            exchange: message.exchange,
+            routingKey: message.routingKey,
+            properties: message.properties,
+            body: message.body
+        )
+    }
+}
