@@ -1,14 +1,12 @@
 package import Hummingbird
 import HummingbirdCore
 package import Logging
-import Metrics
 import NIOCore
 import NIOHTTP1
 import NIOPosix
 import ServiceLifecycle
 import Synchronization
 import SystemPackage
-import Tracing
 
 /// The HTTP server of all programs: Hummingbird with the rules of ``HTTPComplianceHandler`` and one
 /// ``RequestMiddleware``.
@@ -163,141 +161,5 @@ private final class HTTPChannel: ServerChildChannel {
 
     @concurrent func handle(value: HTTP1Channel.Value, logger: Logger) async {
         await http1.handle(value: value, logger: logger)
-    }
-}
-
-extension Router where Context == ServiceRequestContext {
-    /// Creates a router whose routes require the keys.
-    ///
-    /// - Parameter rate: The maximum number of requests per second for each client; nil for no limit.
-    package convenience init(keys: APIKeys, rate: Double? = nil) {
-        self.init(context: ServiceRequestContext.self)
-        add(middleware: RequestMiddleware(keys: keys, rate: rate))
-    }
-}
-
-/// Everything that applies to all requests: API keys, the rate limit, metrics, and problem documents for errors.
-private struct RequestMiddleware: RouterMiddleware {
-    private let keys: APIKeys
-    private let limiter: SharedRateLimiter?
-    private let duration = Metrics.Timer(label: "http_request_seconds")
-    private let responses = (1...5)
-        .map { Counter(label: "http_responses_total", dimensions: [("class", "\($0)xx")]) }
-    private let unauthorized = Counter(label: "http_refused_total", dimensions: [("reason", "access")])
-    private let limited = Counter(label: "http_refused_total", dimensions: [("reason", "rate")])
-
-    init(keys: APIKeys, rate: Double?) {
-        self.keys = keys
-        limiter = rate.map { SharedRateLimiter(rate: $0) }
-    }
-
-    @concurrent func handle(
-        _ request: Request,
-        context: ServiceRequestContext,
-        next: @concurrent (Request, ServiceRequestContext) async throws -> Response
-    ) async throws -> Response {
-        let start = ContinuousClock.now
-        let route = context.endpointPath
-        do {
-            try authorize(request, route, context)
-            let response = try await respond(to: request, route, context, next)
-            record(response.status, route, start)
-            return response
-        } catch {
-            guard let problem = HTTPProblem(error) else { throw error }
-            if problem.status == .internalServerError {
-                context.logger.error("Request failed", metadata: ["error": "\(error)"])
-            }
-            record(problem.status, route, start)
-            throw problem
-        }
-    }
-
-    /// Handles a request in a span that continues the trace of the client.
-    private func respond(
-        to request: Request,
-        _ route: String?,
-        _ context: ServiceRequestContext,
-        _ next: @concurrent (Request, ServiceRequestContext) async throws -> Response
-    ) async throws -> Response {
-        guard OTLPTracer.isEnabled, let route, !Self.isProbe(route) else { return try await next(request, context) }
-        let caller = ServiceContext.following(request.headers[.traceParent])
-        return try await OTLPTracer.withSpan("\(request.method) \(route)", ofKind: .server, in: caller) { span in
-            span?.attributes = ["http.request.method": .string(request.method.rawValue), "http.route": .string(route)]
-            do {
-                let response = try await next(request, context)
-                span?.attributes["http.response.status_code"] = response.status.code
-                return response
-            } catch {
-                span?.attributes["http.response.status_code"] = HTTPProblem(error)?.status.code
-                throw error
-            }
-        }
-    }
-
-    private static func isProbe(_ route: String) -> Bool { route == "/metrics" || route.hasPrefix("/health/") }
-
-    private func authorize(
-        _ request: Request,
-        _ route: String?,
-        _ context: ServiceRequestContext
-    ) throws(HTTPProblem) {
-        guard let requirement = APIKeys.requirement(of: request.method, route: route) else { return }
-        let needsKey = !keys.isOpen || requirement.isStrict
-        guard needsKey || limiter != nil else { return }
-        let key = keys.key(of: request)
-        if let limiter {
-            // Clients without a valid key are identified by their address, so that guessing keys is limited, too.
-            let client = key.map { "key \($0.name)" } ?? context.channel?.remoteAddress?.ipAddress ?? ""
-            if let delay = limiter.delay(for: client) {
-                limited.increment()
-                let seconds = max(1, Int((delay / .seconds(1)).rounded(.up)))
-                throw HTTPProblem(
-                    .tooManyRequests,
-                    "Rate limit exceeded.",
-                    headers: [.retryAfter: "\(seconds)"]
-                )
-            }
-        }
-        guard needsKey else { return }
-        guard let key else {
-            unauthorized.increment()
-            throw HTTPProblem(
-                .unauthorized,
-                "This call requires an API key: Authorization: Bearer <key>.",
-                headers: [.wwwAuthenticate: "Bearer"]
-            )
-        }
-        guard key.scopes.contains(requirement.scope) || key.scopes.contains(.admin) else {
-            unauthorized.increment()
-            throw HTTPProblem(
-                .forbidden,
-                "This API key does not have the scope \(requirement.scope.rawValue)."
-            )
-        }
-    }
-
-    /// Probes and scrapes are not counted: a program that is not ready is not a failed request.
-    private func record(
-        _ status: HTTPResponse.Status,
-        _ route: String?,
-        _ start: ContinuousClock.Instant
-    ) {
-        if let route, Self.isProbe(route) { return }
-        responses[min(max(status.code / 100, 1), 5) - 1].increment()
-        duration.record(duration: .now - start)
-    }
-}
-
-/// A ``RateLimiter`` for all connections.
-private final class SharedRateLimiter: Sendable {
-    private let limiter: Mutex<RateLimiter<ContinuousClock.Instant>>
-
-    init(rate: Double) {
-        limiter = Mutex(RateLimiter(rate: rate))
-    }
-
-    func delay(for client: String) -> Duration? {
-        limiter.withLock { $0.delay(for: client, at: .now) }
     }
 }
