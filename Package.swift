@@ -66,10 +66,17 @@ func program(
     _ name: String,
     path: String? = nil,
     _ dependencies: [Target.Dependency],
+    exclude: [String] = [],
     settings: [SwiftSetting] = settings
 ) -> Target {
     guard fuzzerLibrary != nil else {
-        return .executableTarget(name: name, dependencies: dependencies, path: path, swiftSettings: settings)
+        return .executableTarget(
+            name: name,
+            dependencies: dependencies,
+            path: path,
+            exclude: exclude,
+            swiftSettings: settings
+        )
     }
     // The fuzzer links the programs and has a `main` of its own.
     let renamed = ["-Xfrontend", "-entry-point-function-name", "-Xfrontend", "\(name)_main"]
@@ -77,6 +84,7 @@ func program(
         name: name,
         dependencies: dependencies,
         path: path,
+        exclude: exclude,
         swiftSettings: settings + [.unsafeFlags(["-parse-as-library"] + renamed)]
     )
 }
@@ -188,9 +196,10 @@ let package = Package(
         program(
             "OrderService",
             [
-                "CrashPoints", "OrderEvents", "RabbitMQ", "ServiceKit", hummingbird, lifecycle, logging, metrics,
-                tracing,
+                "CrashPoints", "DefaultFiles", "OrderEvents", "RabbitMQ", "ServiceKit", hummingbird, lifecycle, logging,
+                metrics, tracing,
             ],
+            exclude: ["asyncapi.yaml", "openapi.yaml"],
             settings: settings + crashPoints
         ),
         worker(
@@ -245,8 +254,8 @@ let package = Package(
         tests(
             "OrderServiceTests",
             [
-                "Curl", "OrderEvents", "OrderService", "RabbitMQ", "ServiceKit", hummingbird, inMemoryLogging,
-                lifecycle, logging, yams,
+                "Curl", "DefaultFiles", "OrderEvents", "OrderService", "RabbitMQ", "ServiceKit", hummingbird,
+                inMemoryLogging, lifecycle, logging, yams,
             ]
         ),
         tests(

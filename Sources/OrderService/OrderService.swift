@@ -1,3 +1,4 @@
+import DefaultFiles
 import Hummingbird
 import Logging
 import Metrics
@@ -70,7 +71,7 @@ enum OrderService {
             EventRoutes(log: events).add(to: router)
             ErasureRoutes(database: database).add(to: router)
             RetentionRoute(database: database).add(to: router)
-            router.addDescriptions(keys: settings.keys, retry: settings.retry)
+            APIDescriptions.add(to: router, keys: settings.keys, retry: settings.retry)
             router.addOperatorRoutes(health: context.health, metrics: context.metrics)
             router.addAcceptingRoute(health: context.health, outbox: outbox)
             settings.keys.warnIfOpen(host: settings.host, logger)

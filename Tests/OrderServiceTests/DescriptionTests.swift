@@ -1,3 +1,4 @@
+import DefaultFiles
 import Hummingbird
 import OrderEvents
 import RabbitMQ
@@ -28,8 +29,8 @@ struct DescriptionTests {
 
     @Test("OpenAPI requires a key for the same calls as the service")
     func security() {
-        #expect(OpenAPI.document(isOpen: true).contains("\nsecurity:\n  - {}\n"))
-        let document = OpenAPI.document(isOpen: false)
+        #expect(APIDescriptions.openAPI(isOpen: true).contains("\nsecurity:\n  - {}\n"))
+        let document = APIDescriptions.openAPI(isOpen: false)
         #expect(document.contains("\nsecurity:\n  - key: []\n"))
         var path = ""
         for line in document.split(separator: "\n") {
@@ -50,7 +51,7 @@ struct DescriptionTests {
     )
     func phonePattern(phone: String) throws {
         let match = try #require(
-            OpenAPI.document(isOpen: true).firstMatch(of: /phone: .*pattern: '([^']+)'/)
+            APIDescriptions.openAPI(isOpen: true).firstMatch(of: /phone: .*pattern: '([^']+)'/)
         )
         let isMatch = try phone.wholeMatch(of: Regex(String(match.1))) != nil
         #expect(isMatch == (phone.isEmpty || Contact.isPhone(phone)))
@@ -59,7 +60,7 @@ struct DescriptionTests {
     @Test("AsyncAPI contains each exchange, queue and argument of the topology, and each field of the events")
     func topology() throws {
         let retry = try RetrySchedule(delays: [.seconds(1), .seconds(90), .seconds(1)])
-        let document = AsyncAPI.document(retry: retry)
+        let document = APIDescriptions.asyncAPI(retry: retry)
         let topology = ServiceTopology("{service}").topology(exchange: OrderEvents.exchange, retry: retry)
         for exchange in topology.exchanges { #expect(document.contains("name: '\(exchange.name)', type: ")) }
         for queue in topology.queues {

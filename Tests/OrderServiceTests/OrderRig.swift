@@ -1,3 +1,4 @@
+import DefaultFiles
 import Hummingbird
 import Logging
 import OrderEvents
@@ -63,7 +64,7 @@ struct OrderRig {
             EventRoutes(log: log).add(to: router)
             ErasureRoutes(database: database).add(to: router)
             RetentionRoute(database: database).add(to: router)
-            router.addDescriptions(keys: keys, retry: .standard)
+            APIDescriptions.add(to: router, keys: keys, retry: .standard)
             router.addOperatorRoutes(health: HealthRegistry(), metrics: PrometheusRegistry())
             router.addAcceptingRoute(health: HealthRegistry(), outbox: outbox)
             return router

@@ -1,3 +1,4 @@
+import DefaultFiles
 import Hummingbird
 import OrderEvents
 import ServiceKit
@@ -27,7 +28,7 @@ struct OrderSchemaDescriptionTests {
 
     @Test("the service accepts the examples and every described member, and its responses are described")
     func http() async throws {
-        let document = OpenAPI.document(isOpen: true)
+        let document = APIDescriptions.openAPI(isOpen: true)
         try expect([JSONValue(Array(Self.basket.utf8))], match: "Basket", in: document)
         let rig = try await OrderRig()
         var orders: [JSONValue?] = []
@@ -45,9 +46,34 @@ struct OrderSchemaDescriptionTests {
         #expect(document.contains("enum: [\(OrderStatus.allCases.map(\.rawValue).joined(separator: ", "))]"))
     }
 
+    @Test("OpenAPI and AsyncAPI state the limits of an order that the service applies")
+    func limits() throws {
+        let open = try #require(try compose(yaml: APIDescriptions.openAPI)?["components"]?["schemas"])
+        let events = try #require(try compose(yaml: APIDescriptions.asyncAPI)?["components"]?["schemas"])
+        let basket = try #require(open["Basket"]?["properties"])
+        #expect(basket["items"]?["maxItems"]?.int == Order.maxLines)
+        #expect(basket["total"]?["anyOf"]?.sequence?.first?["maximum"]?.string == Order.maxTotal.jsonText)
+        #expect(open["Amount"]?["anyOf"]?.sequence?.first?["maximum"]?.string == Order.maxAmount.jsonText)
+        #expect(open["NewItem"]?["properties"]?["quantity"]?["maximum"]?.int == Order.maxUnits)
+        #expect(open["Identifier"]?["maxLength"]?.int == String.maxIdentifierLength)
+        #expect(events["order.created.v2"]?["properties"]?["items"]?["maxItems"]?.int == Order.maxLines)
+        #expect(events["item"]?["properties"]?["quantity"]?["maximum"]?.int == Order.maxUnits)
+    }
+
+    @Test(
+        "the events that contain an order describe its members as order.created does",
+        arguments: ["inventory.rejected.v2", "order.canceled"]
+    )
+    func sharedMembers(event: String) throws {
+        let schemas = try #require(try compose(yaml: APIDescriptions.asyncAPI)?["components"]?["schemas"])
+        for (name, schema) in try #require(schemas["order.created.v2"]?["properties"]?.mapping) {
+            #expect(schemas[event]?["properties"]?[name] == schema)
+        }
+    }
+
     @Test("the events with items have the described members")
     func events() throws {
-        let document = AsyncAPI.document(retry: .standard)
+        let document = APIDescriptions.asyncAPI(retry: .standard)
         let order = try Order(JSONObject(body: Array((#"{"id":"","created_at":"","# + Self.basket.dropFirst()).utf8)))
         var guest = Order(id: "", customerID: nil, items: order.items, total: order.total, currency: "", createdAt: "")
         guest.isErased = true

@@ -11,4 +11,8 @@ typedef struct {
 // Returns NULL if the index is after the last file.
 const oe_default_file *_Nullable oe_default_file_at(unsigned long index);
 
+// The API descriptions of the order service. Each ends with a zero byte.
+const unsigned char *_Nonnull oe_openapi(void);
+const unsigned char *_Nonnull oe_asyncapi(void);
+
 #endif

@@ -1,0 +1,747 @@
+openapi: 3.1.0
+info:
+  title: Order service
+  version: 1.0.0
+  description: >-
+    Accepts orders, stores them and publishes an event for each. `201` means that the order and its event are on
+    disk. Errors are RFC 9457 problem documents. HEAD is supported wherever GET is, and OPTIONS everywhere. Ids
+    in requests may be in upper or lower case.
+servers:
+  - url: /
+security:
+  - key: []
+paths:
+  /orders:
+    post:
+      operationId: placeOrder
+      summary: Places an order.
+      parameters:
+        - name: Idempotency-Key
+          in: header
+          description: >-
+            A unique key that the client chooses for this order. A repeated request with the same key and the
+            same order gets the first response again and does not create a second order; with another order, it
+            gets 422. Only the values of the members matter, not the formatting of the JSON.
+          schema: { type: string, minLength: 1, maxLength: 255, pattern: '^[!-~]+$' }
+        - name: traceparent
+          in: header
+          description: W3C trace context, published with the event. Ignored if it is malformed.
+          schema: { type: string }
+      requestBody:
+        required: true
+        description: At most 1 MiB, nested at most 32 levels deep.
+        content:
+          application/json:
+            schema: { $ref: '#/components/schemas/NewOrder' }
+            examples:
+              short:
+                value: {"user_id": 123, "product_id": 1, "quantity": 2, "price": 999.99}
+              basket:
+                value: {"currency": "EUR", "items": [{"sku": "2", "quantity": 3, "price": "7.50"}], "shipping": 4}
+      responses:
+        '201':
+          description: The order and its event are on disk. Its status is `accepted`, also in a repeated response.
+          headers:
+            Location: { description: The path of the order., schema: { type: string } }
+            Idempotent-Replay:
+              description: Present if this repeats the first response.
+              schema: { const: 'true' }
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [status, order]
+                properties:
+                  status: { const: success }
+                  order: { $ref: '#/components/schemas/Order' }
+                  ignored:
+                    description: The members of a short order that had no effect, if there are any.
+                    type: array
+                    items: { type: string }
+        '400': { $ref: '#/components/responses/Problem' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Problem' }
+        '408': { $ref: '#/components/responses/Problem' }
+        '413': { $ref: '#/components/responses/Problem' }
+        '415': { $ref: '#/components/responses/Problem' }
+        '422': { $ref: '#/components/responses/Invalid' }
+        '429': { $ref: '#/components/responses/TryLater' }
+        '503': { $ref: '#/components/responses/TryLater' }
+    get:
+      operationId: listOrders
+      summary: Lists orders, newest first.
+      description: Filters match exactly and find orders of any age. In their values, `+` is a space.
+      parameters:
+        - name: limit
+          in: query
+          schema: { type: integer, minimum: 1, maximum: 500, default: 50 }
+        - name: after
+          in: query
+          description: Only orders older than this one; `next` of the previous page.
+          schema:
+            type: string
+            pattern: '^([0-9a-fA-F]{8}-[0-9a-fA-F]{4}-7[0-9a-fA-F]{3}-[89abAB][0-9a-fA-F]{3}-[0-9a-fA-F]{12})?$'
+        - { name: customer_id, in: query, schema: { type: string, pattern: '^[^\x00]*$' } }
+        - { name: reference, in: query, schema: { type: string, pattern: '^[^\x00]*$' } }
+        - name: user_id
+          in: query
+          description: Another name for a numeric `customer_id`.
+          schema: { type: integer, minimum: 1, maximum: 9223372036854775807 }
+        - name: status
+          in: query
+          description: With `failing`, only orders with an event that failed and has not been handled since.
+          schema: { enum: [accepted, reserved, rejected, canceled, unknown, failing] }
+        - name: journey
+          in: query
+          description: Whether each order contains its journey.
+          schema: { type: boolean, default: false }
+      responses:
+        '200':
+          description: A page of orders.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [orders, next]
+                properties:
+                  orders: { type: array, items: { $ref: '#/components/schemas/ListedOrder' } }
+                  next: { $ref: '#/components/schemas/Next' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Problem' }
+        '422': { $ref: '#/components/responses/Invalid' }
+        '429': { $ref: '#/components/responses/TryLater' }
+        '503': { $ref: '#/components/responses/TryLater' }
+  /orders/{id}:
+    get:
+      operationId: showOrder
+      summary: Shows an order, the state of its event, and its journey.
+      parameters:
+        - { name: id, in: path, required: true, schema: { type: string } }
+      responses:
+        '200':
+          description: The order.
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/ShownOrder' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Problem' }
+        '404': { $ref: '#/components/responses/Problem' }
+        '429': { $ref: '#/components/responses/TryLater' }
+        '503': { $ref: '#/components/responses/TryLater' }
+  /orders/{id}/cancel:
+    post:
+      operationId: cancelOrder
+      summary: Cancels an order.
+      description: >-
+        Stores the status and the event `order.canceled` together. Inventory then returns the stock that it took.
+        A repeated request gets 200 and changes nothing.
+      parameters:
+        - { name: id, in: path, required: true, schema: { type: string } }
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                reason: { type: [string, 'null'], maxLength: 500, pattern: '^[^\x00]*$' }
+      responses:
+        '200':
+          description: The canceled order.
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/ShownOrder' }
+        '400': { $ref: '#/components/responses/Problem' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Problem' }
+        '404': { $ref: '#/components/responses/Problem' }
+        '408': { $ref: '#/components/responses/Problem' }
+        '409': { $ref: '#/components/responses/Problem', description: The order was rejected. }
+        '413': { $ref: '#/components/responses/Problem' }
+        '415': { $ref: '#/components/responses/Problem' }
+        '422': { $ref: '#/components/responses/Invalid' }
+        '429': { $ref: '#/components/responses/TryLater' }
+        '503': { $ref: '#/components/responses/TryLater' }
+  /orders/{id}/events:
+    get:
+      operationId: followOrder
+      summary: Streams an order's journey.
+      description: >-
+        Server-Sent Events: first the known entries, then new ones, until the client disconnects. Each event is
+        named `journey`; its data is one JourneyEntry, and its id counts the changes to the journey. Without new
+        entries, there is a comment every 15 s. A client that does not read is disconnected. Streams use
+        at most half of `http.connections`.
+      parameters:
+        - { name: id, in: path, required: true, schema: { type: string } }
+        - name: Last-Event-ID
+          in: header
+          description: >-
+            The id of the last event that the client has; only later ones are sent. Ignored if it is not a
+            number.
+          schema: { type: string }
+      responses:
+        '200':
+          description: The stream.
+          content:
+            text/event-stream:
+              schema:
+                type: object
+                properties:
+                  data:
+                    type: string
+                    contentMediaType: application/json
+                    contentSchema: { $ref: '#/components/schemas/JourneyEntry' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Problem' }
+        '404': { $ref: '#/components/responses/Problem' }
+        '429': { $ref: '#/components/responses/TryLater' }
+        '503': { $ref: '#/components/responses/TryLater' }
+  /events:
+    get:
+      operationId: listEvents
+      security: [{ key: [] }]
+      summary: Lists the event log, oldest first. Always requires a key with the scope `admin`.
+      parameters:
+        - name: after
+          in: query
+          description: The id of an event; `next` of the previous page.
+          schema: { type: string }
+        - name: limit
+          in: query
+          schema: { type: integer, minimum: 1, maximum: 1000, default: 50 }
+        - { name: type, in: query, schema: { type: string, examples: [order.created] } }
+        - { name: subject, in: query, description: The id of an order., schema: { type: string } }
+        - { name: since, in: query, schema: { type: string, format: date-time } }
+        - { name: until, in: query, schema: { type: string, format: date-time } }
+        - name: sort
+          in: query
+          description: With `desc`, the newest events come first, and `after` continues with older ones.
+          schema: { enum: [asc, desc], default: asc }
+      responses:
+        '200':
+          description: A page of events.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [events, next]
+                properties:
+                  events: { type: array, items: { $ref: '#/components/schemas/Event' } }
+                  next: { $ref: '#/components/schemas/Next' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Problem' }
+        '422': { $ref: '#/components/responses/Invalid' }
+        '429': { $ref: '#/components/responses/TryLater' }
+        '503': { $ref: '#/components/responses/TryLater' }
+  /events/{id}:
+    get:
+      operationId: showEvent
+      security: [{ key: [] }]
+      summary: Shows one event. Always requires a key with the scope `admin`.
+      parameters:
+        - { name: id, in: path, required: true, schema: { type: string } }
+      responses:
+        '200':
+          description: The event.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Event' } } }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Problem' }
+        '404': { $ref: '#/components/responses/Problem' }
+        '429': { $ref: '#/components/responses/TryLater' }
+        '503': { $ref: '#/components/responses/TryLater' }
+  /replays/{service}:
+    parameters:
+      - { name: service, in: path, required: true, schema: { type: string } }
+    get:
+      operationId: showReplay
+      security: [{ key: [] }]
+      summary: Shows the state of an unfinished replay, as stored by `orderctl events replay`.
+      responses:
+        '200':
+          description: The state.
+          content: { application/json: { schema: { type: object } } }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Problem' }
+        '404': { $ref: '#/components/responses/Problem' }
+        '429': { $ref: '#/components/responses/TryLater' }
+        '503': { $ref: '#/components/responses/TryLater' }
+    put:
+      operationId: saveReplay
+      security: [{ key: [] }]
+      summary: Stores the state of a replay.
+      requestBody:
+        required: true
+        content: { application/json: { schema: { type: object } } }
+      responses:
+        '204': { description: The state is on disk. }
+        '400': { $ref: '#/components/responses/Problem' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Problem' }
+        '408': { $ref: '#/components/responses/Problem' }
+        '413': { $ref: '#/components/responses/Problem' }
+        '415': { $ref: '#/components/responses/Problem' }
+        '422': { $ref: '#/components/responses/Invalid' }
+        '429': { $ref: '#/components/responses/TryLater' }
+        '503': { $ref: '#/components/responses/TryLater' }
+    delete:
+      operationId: deleteReplay
+      security: [{ key: [] }]
+      summary: Deletes the state of a finished replay.
+      responses:
+        '204': { description: No state is stored. }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Problem' }
+        '429': { $ref: '#/components/responses/TryLater' }
+        '503': { $ref: '#/components/responses/TryLater' }
+  /erasures/search:
+    post:
+      operationId: searchPersonalData
+      security: [{ key: [] }]
+      summary: Searches a part of the database for the data of a person, and changes nothing.
+      description: Provide customer_id, email or both. Repeat the request with after until next is null.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                customer_id: { type: [string, integer, 'null'] }
+                email: { type: [string, 'null'], description: Compared without case. }
+                after: { type: [string, 'null'], description: The value of next. }
+      responses:
+        '200':
+          description: What this part contains.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [orders, mentions, emails, customer_ids, next]
+                properties:
+                  orders: { type: array, items: { type: string }, description: The ids of the person's orders. }
+                  mentions:
+                    type: array
+                    items: { type: string }
+                    description: The subjects of other data that an erasure changes.
+                  emails: { type: array, items: { type: string }, description: The addresses in these orders. }
+                  customer_ids:
+                    { type: array, items: { type: string }, description: Their customer ids that contain an address. }
+                  next: { type: [string, 'null'] }
+        '400': { $ref: '#/components/responses/Problem' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Problem' }
+        '408': { $ref: '#/components/responses/Problem' }
+        '413': { $ref: '#/components/responses/Problem' }
+        '415': { $ref: '#/components/responses/Problem' }
+        '422': { $ref: '#/components/responses/Invalid' }
+        '429': { $ref: '#/components/responses/TryLater' }
+        '503': { $ref: '#/components/responses/TryLater' }
+  /erasures:
+    post:
+      operationId: erasePersonalData
+      security: [{ key: [] }]
+      summary: Removes the data of a person from orders, their events and their journeys. It cannot be undone.
+      description: Use `orderctl erase`, which also reaches dead letters and the other services.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                customer_id: { type: [string, integer, 'null'] }
+                email: { type: [string, 'null'], description: Compared without case. }
+                subjects:
+                  type: array
+                  items: { type: string }
+                  maxItems: 100
+                  description: Orders and mentions from the search.
+      responses:
+        '200':
+          description: The changes are on disk.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [events]
+                properties:
+                  events: { type: integer, description: The number of changed events. }
+        '400': { $ref: '#/components/responses/Problem' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Problem' }
+        '408': { $ref: '#/components/responses/Problem' }
+        '413': { $ref: '#/components/responses/Problem' }
+        '415': { $ref: '#/components/responses/Problem' }
+        '422': { $ref: '#/components/responses/Invalid' }
+        '429': { $ref: '#/components/responses/TryLater' }
+        '503': { $ref: '#/components/responses/TryLater' }
+  /erasures/purge:
+    post:
+      operationId: purge
+      security: [{ key: [] }]
+      summary: Removes old versions of rows from the SQLite files, or from the statistics of PostgreSQL.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                customer_ids:
+                  { type: array, items: { type: string }, maxItems: 1000, description: Only workers use them. }
+      responses:
+        '200':
+          description: The result.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [complete]
+                properties:
+                  complete: { type: boolean, description: False if a SQLite file is too large to be rebuilt. }
+        '400': { $ref: '#/components/responses/Problem' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Problem' }
+        '408': { $ref: '#/components/responses/Problem' }
+        '413': { $ref: '#/components/responses/Problem' }
+        '415': { $ref: '#/components/responses/Problem' }
+        '422': { $ref: '#/components/responses/Invalid' }
+        '429': { $ref: '#/components/responses/TryLater' }
+        '503': { $ref: '#/components/responses/TryLater' }
+  /retention:
+    get:
+      operationId: showRetention
+      summary: Shows up to which time data was deleted. A member is missing if nothing was deleted.
+      responses:
+        '200':
+          description: The times.
+          content:
+            application/json:
+              schema:
+                type: object
+                properties:
+                  deleted_before: { type: string, format: date-time, description: Events or orders. }
+                  orders_deleted_before: { type: string, format: date-time }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Problem' }
+        '429': { $ref: '#/components/responses/TryLater' }
+        '503': { $ref: '#/components/responses/TryLater' }
+  /health/live:
+    get:
+      operationId: live
+      security: []
+      summary: Responds as long as the process runs.
+      responses:
+        '200': { $ref: '#/components/responses/Health' }
+  /health/ready:
+    get:
+      operationId: ready
+      security: []
+      summary: Checks the broker, the database and the outbox.
+      description: >-
+        503 means that an operator is needed. While only the broker is unavailable, orders are still accepted.
+      responses:
+        '200': { $ref: '#/components/responses/Health' }
+        '503': { $ref: '#/components/responses/Health' }
+  /health/accepting:
+    get:
+      operationId: accepting
+      security: []
+      summary: The probe for load balancers.
+      description: >-
+        200 while orders are accepted, even without the broker. 503 if the database is unavailable, the outbox is
+        full, or the service is stopping.
+      responses:
+        '200': { $ref: '#/components/responses/Health' }
+        '503': { $ref: '#/components/responses/Health' }
+  /metrics:
+    get:
+      operationId: metrics
+      summary: Returns the metrics as Prometheus text.
+      responses:
+        '200':
+          description: The metrics.
+          content: { text/plain: { schema: { type: string } } }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Problem' }
+        '429': { $ref: '#/components/responses/TryLater' }
+  /openapi.yaml:
+    get:
+      operationId: describe
+      security: []
+      summary: Returns this description.
+      responses:
+        '200':
+          description: OpenAPI 3.1.
+          content: { application/yaml: { schema: { type: object } } }
+  /asyncapi.yaml:
+    get:
+      operationId: describeMessages
+      security: []
+      summary: Describes the exchanges, queues, messages and headers.
+      responses:
+        '200':
+          description: AsyncAPI 3.0.
+          content: { application/yaml: { schema: { type: object } } }
+components:
+  securitySchemes:
+    key:
+      type: http
+      scheme: bearer
+      description: >-
+        A key from the setting `http.keys`. The scope `orders:write` allows a client to place and cancel
+        orders, `orders:read` to read them, and `admin` to do everything.
+  schemas:
+    ID:
+      type: string
+      description: A UUIDv7 in lower case.
+      pattern: '^[0-9a-f]{8}-[0-9a-f]{4}-7[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$'
+    Next:
+      description: >-
+        The value of `after` for the next page; null on the last page. A page ends after about 4 MiB, so one
+        with fewer than `limit` elements need not be the last.
+      oneOf: [{ $ref: '#/components/schemas/ID' }, { type: 'null' }]
+    Price:
+      type: number
+      description: Exact, with at most two decimals.
+    NewOrder:
+      description: >-
+        A request with a top-level `product_id` is a short order; any other is a basket. An optional member that
+        is null or an empty string counts as missing.
+      oneOf:
+        - $ref: '#/components/schemas/ShortOrder'
+        - $ref: '#/components/schemas/Basket'
+    ShortOrder:
+      description: An order with one line. Other members have no effect; the response lists them in `ignored`.
+      type: object
+      required: [user_id, product_id, quantity, price]
+      properties:
+        user_id: { type: integer, minimum: 1, maximum: 9223372036854775807 }
+        product_id: { type: integer, minimum: 1, maximum: 9223372036854775807 }
+        quantity: { type: integer, minimum: 1, maximum: 10000 }
+        price: { type: number, minimum: 0.01, maximum: 1000000.00, multipleOf: 0.01 }
+        currency:
+          description: An ISO 4217 code in upper or lower case. The default is the setting `order.currency`.
+          type: [string, 'null']
+          pattern: '^([A-Za-z]{3})?$'
+        email: { anyOf: [{ type: string, format: idn-email, maxLength: 254 }, { enum: [null, ''] }] }
+        phone: { type: [string, 'null'], pattern: '^((\(?\+)?([ ()./-]*[0-9]){5}[ ()./0-9-]*)?$', maxLength: 32 }
+    Basket:
+      description: '`name`, `email`, `phone` and `language` are used instead of those in the customer file.'
+      type: object
+      required: [items]
+      additionalProperties: false
+      properties:
+        items:
+          description: Several lines can have the same SKU. Their quantities add up to at most 1000000.
+          type: array
+          minItems: 1
+          maxItems: 2000
+          items: { $ref: '#/components/schemas/NewItem' }
+        reference:
+          description: The shop's order number. It need not be unique; `Idempotency-Key` prevents duplicates.
+          $ref: '#/components/schemas/Identifier'
+        customer_id:
+          description: Missing for a guest.
+          $ref: '#/components/schemas/Identifier'
+        user_id:
+          description: Another name for a numeric `customer_id`. If both are given, they must be equal.
+          anyOf: [{ type: integer, minimum: 1, maximum: 9223372036854775807 }, { enum: [null, ''] }]
+        shipping: { $ref: '#/components/schemas/OptionalAmount' }
+        tax: { $ref: '#/components/schemas/OptionalAmount' }
+        discount: { $ref: '#/components/schemas/OptionalAmount' }
+        total:
+          description: >-
+            If given, it must equal the lines plus shipping and tax, minus the discount. That sum must be from
+            0 to 10000000000 in any case.
+          anyOf:
+            - { type: number, minimum: 0, maximum: 10000000000 }
+            - $ref: '#/components/schemas/DecimalString'
+            - { enum: [null, ''] }
+        name: { type: [string, 'null'], maxLength: 200, description: "The customer's name, on one line." }
+        language:
+          description: Without templates for `en-GB`, messages use `en`, or else the default language.
+          type: [string, 'null']
+          pattern: '^([A-Za-z][A-Za-z0-9_-]{1,34})?$'
+        metadata:
+          description: >-
+            The shop's own data, at most 16 KiB and 24 levels deep. It is in the events, but not in the
+            responses under `/orders`.
+          anyOf: [{ type: object }, { enum: [null, ''] }]
+        currency:
+          description: An ISO 4217 code in upper or lower case. The default is the setting `order.currency`.
+          type: [string, 'null']
+          pattern: '^([A-Za-z]{3})?$'
+        email: { anyOf: [{ type: string, format: idn-email, maxLength: 254 }, { enum: [null, ''] }] }
+        phone: { type: [string, 'null'], pattern: '^((\(?\+)?([ ()./-]*[0-9]){5}[ ()./0-9-]*)?$', maxLength: 32 }
+    NewItem:
+      type: object
+      required: [sku, quantity, price]
+      additionalProperties: false
+      properties:
+        sku:
+          description: One line. Outer spaces are removed; the rest is compared exactly. 1 is the same as "1".
+          type: [string, integer]
+          minLength: 1
+          maxLength: 64
+        name: { type: [string, 'null'], maxLength: 1000 }
+        quantity: { type: integer, minimum: 1, maximum: 1000000 }
+        price: { $ref: '#/components/schemas/Amount' }
+    Identifier:
+      description: One line. Outer spaces are removed; the rest is compared exactly. 1 is the same as "1".
+      type: [string, integer, 'null']
+      maxLength: 255
+    Amount:
+      description: From 0 to 1000000000, with at most two decimals; a whole number in currencies such as JPY.
+      anyOf:
+        - { type: number, minimum: 0, maximum: 1000000000 }
+        - $ref: '#/components/schemas/DecimalString'
+    OptionalAmount:
+      anyOf: [{ $ref: '#/components/schemas/Amount' }, { enum: [null, ''] }]
+    DecimalString:
+      description: A JSON number in quotes.
+      type: string
+      pattern: '^-?(0|[1-9][0-9]*)(\.[0-9]+)?([eE][+-]?[0-9]+)?$'
+      examples: ['7.50']
+    Order:
+      description: Without the customer's name, addresses and language, and without the metadata.
+      type: object
+      required: [id, customer_id, items, total, currency, created_at, status]
+      oneOf:
+        - { title: Short order, required: [user_id, product_id, quantity, price] }
+        - { title: Basket, required: [shipping, tax, discount] }
+      properties:
+        id: { $ref: '#/components/schemas/ID' }
+        reference: { type: string }
+        customer_id: { type: [string, 'null'], description: Null for a guest. }
+        items: { type: array, minItems: 1, items: { $ref: '#/components/schemas/Item' } }
+        user_id: { type: integer }
+        product_id: { type: integer }
+        quantity: { type: integer }
+        price: { $ref: '#/components/schemas/Price' }
+        shipping: { $ref: '#/components/schemas/Price' }
+        tax: { $ref: '#/components/schemas/Price' }
+        discount: { $ref: '#/components/schemas/Price' }
+        total: { $ref: '#/components/schemas/Price' }
+        currency: { type: string, pattern: '^[A-Z]{3}$' }
+        created_at: { type: string, format: date-time }
+        status:
+          description: >-
+            `accepted` until inventory has decided. Then `reserved` if it took all lines from the stock, or
+            `rejected` if it took none. `canceled` is final. `unknown` is for an order that was stored without
+            a status and whose journey has been deleted.
+          enum: [accepted, reserved, rejected, canceled, unknown]
+        status_reason:
+          description: The SKUs that were out of stock, or the reason for the cancellation.
+          type: string
+        erased: { type: boolean, description: Only present after the personal data was erased. }
+    Item:
+      type: object
+      required: [sku, quantity, price]
+      properties:
+        sku: { type: string }
+        name: { type: string }
+        quantity: { type: integer }
+        price: { $ref: '#/components/schemas/Price' }
+    ListedOrder:
+      allOf:
+        - $ref: '#/components/schemas/Order'
+        - type: object
+          required: [event]
+          properties:
+            event:
+              type: object
+              required: [id, type, state]
+              properties:
+                id: { $ref: '#/components/schemas/ID' }
+                type: { const: order.created }
+                state: { enum: [pending, published] }
+            journey:
+              description: Sorted by time; empty until a service has reported.
+              type: array
+              items: { $ref: '#/components/schemas/JourneyEntry' }
+    ShownOrder:
+      allOf:
+        - $ref: '#/components/schemas/ListedOrder'
+        - type: object
+          required: [journey]
+    JourneyEntry:
+      type: object
+      required: [service, state, attempt, at, event_type, event_id]
+      properties:
+        service: { type: string, examples: [inventory] }
+        state: { enum: [done, rejected, retrying, dead-lettered, skipped] }
+        attempt: { type: integer, minimum: 1 }
+        at: { type: string, format: date-time }
+        detail: { type: string, examples: ['Remaining stock: 48'] }
+        event_type: { type: string, examples: [order.created] }
+        event_id: { type: string }
+        next_at:
+          description: The time of the next attempt, if the state is `retrying`.
+          type: string
+          format: date-time
+    Event:
+      type: object
+      required: [id, type, version, source, subject, time, state, data]
+      properties:
+        id: { type: string }
+        type: { type: string, examples: [order.created] }
+        version: { type: integer, minimum: 1 }
+        source: { type: string, examples: [/order-service] }
+        subject: { type: string, description: The id of the order. }
+        time: { type: string, format: date-time }
+        traceparent: { type: string }
+        state: { enum: [pending, published] }
+        order_status: { type: string, description: The current status of the order. }
+        data: { type: object, description: The body of the event. }
+    Problem:
+      type: object
+      required: [type, title, status, detail]
+      properties:
+        type: { const: about:blank }
+        title: { type: string }
+        status: { type: integer }
+        detail: { type: string }
+        errors:
+          type: array
+          items:
+            type: object
+            required: [field, message]
+            properties:
+              field: { type: string, examples: ['items[3].price'] }
+              message: { type: string }
+  responses:
+    Problem:
+      description: The request failed.
+      content:
+        application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } }
+    Unauthorized:
+      description: The request has no valid API key.
+      headers:
+        WWW-Authenticate: { schema: { const: Bearer } }
+      content:
+        application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } }
+    Invalid:
+      description: The invalid fields, at most 100.
+      content:
+        application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } }
+    TryLater:
+      description: Try again later. The cause is the rate limit, the database, a full outbox, or too many large bodies.
+      headers:
+        Retry-After: { description: Seconds., schema: { type: integer } }
+      content:
+        application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } }
+    Health:
+      description: '`ok` or `unavailable`, and for each check `ok` or the reason.'
+      content:
+        application/json:
+          schema:
+            type: object
+            required: [status, checks]
+            properties:
+              status: { type: string }
+              checks: { type: object, additionalProperties: { type: string } }
