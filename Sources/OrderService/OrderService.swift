@@ -1,4 +1,3 @@
-import DefaultFiles
 import Hummingbird
 import Logging
 import Metrics
@@ -59,21 +58,22 @@ enum OrderService {
             let journeys = JourneyStore(database)
             // Clients that follow orders must leave connections for new orders.
             let streams = JourneyStreams(database, limit: max(1, settings.limits.connections / 2))
-            let events = EventLog(database: database)
-            let router = Router(keys: settings.keys, rate: settings.rate)
-            OrderRoutes(
-                store: OrderStore(database, outbox: outbox, health: databaseHealth),
-                journeys: journeys,
-                streams: streams,
-                defaultCurrency: settings.currency
+            let router = Router.orderService(
+                orders: OrderRoutes(
+                    store: OrderStore(database, outbox: outbox, health: databaseHealth),
+                    journeys: journeys,
+                    streams: streams,
+                    defaultCurrency: settings.currency
+                ),
+                database: database,
+                outbox: outbox,
+                keys: settings.keys,
+                rate: settings.rate,
+                retry: settings.retry,
+                health: context.health,
+                metrics: context.metrics
             )
-            .add(to: router)
-            EventRoutes(log: events).add(to: router)
-            ErasureRoutes(database: database).add(to: router)
-            RetentionRoute(database: database).add(to: router)
-            APIDescriptions.add(to: router, keys: settings.keys, retry: settings.retry)
-            router.addOperatorRoutes(health: context.health, metrics: context.metrics)
-            router.addAcceptingRoute(health: context.health, outbox: outbox)
+            let events = EventLog(database: database)
             settings.keys.warnIfOpen(host: settings.host, logger)
             let server = HTTPServer(
                 router: router,

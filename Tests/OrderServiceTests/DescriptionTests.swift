@@ -36,9 +36,9 @@ struct DescriptionTests {
         for line in document.split(separator: "\n") {
             if let match = line.firstMatch(of: /^  (\/[^:]*):$/) { path = String(match.1) }
             guard let match = line.firstMatch(of: /^      security: (.*)$/) else { continue }
-            let requirement = APIKeys.requirement(of: .get, route: path)
-            #expect((requirement == nil) == (match.1 == "[]"), "\(path)")
-            #expect((requirement?.isStrict == true) == (match.1 == "[{ key: [] }]"), "\(path)")
+            let access = RouteAccess.orderService(.get, route: path)
+            #expect((access == .everyone) == (match.1 == "[]"), "\(path)")
+            #expect((access == .strict) == (match.1 == "[{ key: [] }]"), "\(path)")
         }
     }
 

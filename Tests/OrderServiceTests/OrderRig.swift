@@ -1,4 +1,3 @@
-import DefaultFiles
 import Hummingbird
 import Logging
 import OrderEvents
@@ -58,16 +57,17 @@ struct OrderRig {
         self.streams = streams(database)
         var routes = OrderRoutes(store: store, journeys: journeys, streams: self.streams, defaultCurrency: currency)
         routes.bodyTimeout = bodyTimeout
-        makeRouter = { [routes, log, outbox, database] in
-            let router = Router(keys: keys, rate: rate)
-            routes.add(to: router)
-            EventRoutes(log: log).add(to: router)
-            ErasureRoutes(database: database).add(to: router)
-            RetentionRoute(database: database).add(to: router)
-            APIDescriptions.add(to: router, keys: keys, retry: .standard)
-            router.addOperatorRoutes(health: HealthRegistry(), metrics: PrometheusRegistry())
-            router.addAcceptingRoute(health: HealthRegistry(), outbox: outbox)
-            return router
+        makeRouter = { [routes, database] in
+            Router.orderService(
+                orders: routes,
+                database: database,
+                outbox: outbox,
+                keys: keys,
+                rate: rate,
+                retry: .standard,
+                health: HealthRegistry(),
+                metrics: PrometheusRegistry()
+            )
         }
         let router = makeRouter()
         router.add(middleware: UnroutedRequests(router))

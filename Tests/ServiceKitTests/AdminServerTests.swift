@@ -19,6 +19,8 @@ struct AdminServerTests {
         let router = Router(keys: settings.keys)
         router.get("/stock") { _, _ in Response.json(Array("[]".utf8)) }
         router.post("/stock/{product_id}") { _, _ in Response.json(Array("{}".utf8)) }
+        router.post("/orders/{id}/ship") { _, _ in Response.json(Array("{}".utf8)) }
+        router.get("/events") { _, _ in Response.json(Array("[]".utf8)) }
         return AdminServer(
             settings,
             router: router,
@@ -68,6 +70,15 @@ struct AdminServerTests {
             #expect(try await send("GET", "/stock", port).hasSuffix("[]"))
             #expect(try await send("POST", "/stock/1", port).hasPrefix("HTTP/1.1 401 "))
             #expect(try await send("GET", "/nothing", port).hasPrefix("HTTP/1.1 404 "))
+        }
+    }
+
+    @Test("a route with a path like one of the order service needs the same key as any other route")
+    func orderServicePaths() async throws {
+        try await withServer { port in
+            let change = try await send("POST", "/orders/1/ship", port)
+            #expect(change.hasPrefix("HTTP/1.1 401 "))
+            #expect(try await send("GET", "/events", port).hasPrefix("HTTP/1.1 200 "))
         }
     }
 

@@ -33,7 +33,7 @@ package struct APIKeys: Sendable {
         }
     }
 
-    /// Whether requests need no key, except those for which ``requirement(of:route:)`` is strict.
+    /// Whether requests need no key, except those whose ``RouteAccess`` is strict.
     package private(set) var isOpen = false
     private var keys: [Key] = []
 
@@ -116,28 +116,6 @@ package struct APIKeys: Sendable {
     }
 
     // MARK: - Requests
-
-    /// The scope that a call needs, and whether it needs a key even if access is open; nil if every client may call it.
-    ///
-    /// - Parameter route: The path of the route, such as `/orders/{id}`, or nil if there is none.
-    static func requirement(
-        of method: HTTPRequest.Method,
-        route: String?
-    ) -> (scope: Scope, isStrict: Bool)? {
-        // Browsers and load balancers send OPTIONS without credentials.
-        guard method != .options else { return nil }
-        // A client without a key must not find out which paths exist.
-        guard let route else { return (.admin, false) }
-        switch route {
-        case "/health/live", "/health/ready", "/health/accepting", "/openapi.yaml", "/asyncapi.yaml": return nil
-        case _ where route.hasPrefix("/orders"):
-            return (method == .get ? .readOrders : .writeOrders, false)
-        // Events contain the addresses of customers.
-        case _ where ["/events", "/replays", "/erasures"].contains(where: route.hasPrefix): return (.admin, true)
-        // Any web page can make a browser on this machine send a POST.
-        default: return (.admin, method != .get)
-        }
-    }
 
     /// The key in the header `Authorization: Bearer <key>`, if it is one of these.
     func key(of request: Request) -> Key? {

@@ -9,15 +9,20 @@ extension Router where Context == ServiceRequestContext {
     /// Creates a router whose routes require the keys.
     ///
     /// - Parameter rate: The maximum number of requests per second for each client; nil for no limit.
-    package convenience init(keys: APIKeys, rate: Double? = nil) {
+    package convenience init(
+        keys: APIKeys,
+        rate: Double? = nil,
+        access: @escaping RouteAccess.Rule = RouteAccess.standard
+    ) {
         self.init(context: ServiceRequestContext.self)
-        add(middleware: RequestMiddleware(keys: keys, rate: rate))
+        add(middleware: RequestMiddleware(keys: keys, rate: rate, access: access))
     }
 }
 
 /// Everything that applies to all requests: API keys, the rate limit, metrics, and problem documents for errors.
 private struct RequestMiddleware: RouterMiddleware {
     private let keys: APIKeys
+    private let access: RouteAccess.Rule
     private let limiter: SharedRateLimiter?
     private let duration = Metrics.Timer(label: "http_request_seconds")
     private let responses = (1...5)
@@ -25,8 +30,9 @@ private struct RequestMiddleware: RouterMiddleware {
     private let unauthorized = Counter(label: "http_refused_total", dimensions: [("reason", "access")])
     private let limited = Counter(label: "http_refused_total", dimensions: [("reason", "rate")])
 
-    init(keys: APIKeys, rate: Double?) {
+    init(keys: APIKeys, rate: Double?, access: @escaping RouteAccess.Rule) {
         self.keys = keys
+        self.access = access
         limiter = rate.map { SharedRateLimiter(rate: $0) }
     }
 
@@ -81,8 +87,16 @@ private struct RequestMiddleware: RouterMiddleware {
         _ route: String?,
         _ context: ServiceRequestContext
     ) throws(HTTPProblem) {
-        guard let requirement = APIKeys.requirement(of: request.method, route: route) else { return }
-        let needsKey = !keys.isOpen || requirement.isStrict
+        // Browsers and load balancers send OPTIONS without credentials.
+        guard request.method != .options else { return }
+        let scope: APIKeys.Scope
+        let needsKey: Bool
+        // A client without a key must not find out which paths exist.
+        switch route.map({ access(request.method, $0) }) ?? .scope(.admin) {
+        case .everyone: return
+        case .scope(let required): (scope, needsKey) = (required, !keys.isOpen)
+        case .strict: (scope, needsKey) = (.admin, true)
+        }
         guard needsKey || limiter != nil else { return }
         let key = keys.key(of: request)
         if let limiter {
@@ -107,11 +121,11 @@ private struct RequestMiddleware: RouterMiddleware {
                 headers: [.wwwAuthenticate: "Bearer"]
             )
         }
-        guard key.scopes.contains(requirement.scope) || key.scopes.contains(.admin) else {
+        guard key.scopes.contains(scope) || key.scopes.contains(.admin) else {
             unauthorized.increment()
             throw HTTPProblem(
                 .forbidden,
-                "This API key does not have the scope \(requirement.scope.rawValue)."
+                "This API key does not have the scope \(scope.rawValue)."
             )
         }
     }

@@ -1,0 +1,19 @@
+package import Hummingbird
+
+/// The API key that a call needs.
+package enum RouteAccess: Equatable, Sendable {
+    /// Returns the access for a method and the path of a route, such as `/stock/{sku}`.
+    package typealias Rule = @Sendable (HTTPRequest.Method, String) -> RouteAccess
+
+    case everyone
+    /// A key with this scope, unless ``APIKeys/isOpen``.
+    case scope(APIKeys.Scope)
+    /// A key with the scope `admin`, even if access is open.
+    case strict
+
+    package static func standard(_ method: HTTPRequest.Method, route: String) -> RouteAccess {
+        if route == "/health/live" || route == "/health/ready" { return .everyone }
+        // Any web page can make a browser on this machine send a POST.
+        return method == .get ? .scope(.admin) : .strict
+    }
+}

@@ -1,0 +1,46 @@
+import DefaultFiles
+import Hummingbird
+import ServiceKit
+
+extension Router where Context == ServiceRequestContext {
+    /// Creates a router with all routes of the order service.
+    static func orderService(
+        orders: OrderRoutes,
+        database: Database,
+        outbox: Outbox,
+        keys: APIKeys,
+        rate: Double?,
+        retry: RetrySchedule,
+        health: HealthRegistry,
+        metrics: PrometheusRegistry
+    ) -> Router {
+        let router = Router(keys: keys, rate: rate, access: RouteAccess.orderService)
+        orders.add(to: router)
+        EventRoutes(log: EventLog(database: database)).add(to: router)
+        ErasureRoutes(database: database).add(to: router)
+        RetentionRoute(database: database).add(to: router)
+        APIDescriptions.add(to: router, keys: keys, retry: retry)
+        router.addOperatorRoutes(health: health, metrics: metrics)
+        // The probe for load balancers: it passes while `POST /orders` can succeed. All instances share the broker, so
+        // with `/health/ready`, its outage would take all of them out of service.
+        router.get("/health/accepting") { _, _ in
+            var report = await health.report()
+            report.results["broker"] = nil
+            if !outbox.isFull { report.results["outbox"] = .ok }
+            return report.response
+        }
+        return router
+    }
+}
+
+extension RouteAccess {
+    static func orderService(_ method: HTTPRequest.Method, route: String) -> RouteAccess {
+        switch route {
+        case _ where route.hasPrefix("/orders"): .scope(method == .get ? .readOrders : .writeOrders)
+        case "/health/accepting", "/openapi.yaml", "/asyncapi.yaml": .everyone
+        // Events contain the addresses of customers.
+        case _ where ["/events", "/replays", "/erasures"].contains(where: route.hasPrefix): .strict
+        default: standard(method, route: route)
+        }
+    }
+}
