@@ -1,8 +1,9 @@
+import Metrics
 import ServiceKit
 
 extension PrometheusRegistry {
-    /// Adds the HELP texts of the order service's metrics.
-    func describeOrderMetrics() {
+    /// Adds the HELP texts of the order service's metrics, and the gauges of its outbox.
+    func addOrderMetrics(outbox: Outbox, limit: Int) {
         let texts = [
             "orders_accepted_total": "Orders accepted.",
             "orders_canceled_total": "Orders canceled.",
@@ -24,5 +25,12 @@ extension PrometheusRegistry {
             "journey_streams_cut_total": "Clients disconnected because they did not read.",
         ]
         for (name, text) in texts { describe(name, as: text) }
+        Meter(label: "outbox_limit").set(limit)
+        let pending = Meter(label: "outbox_pending")
+        let oldest = Meter(label: "outbox_oldest_event_seconds")
+        addCollector {
+            pending.set(outbox.backlog)
+            oldest.set(outbox.oldestAge / .seconds(1))
+        }
     }
 }

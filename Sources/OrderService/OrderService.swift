@@ -1,9 +1,9 @@
 import Hummingbird
 import Logging
-import Metrics
 import OrderEvents
 import RabbitMQ
 import ServiceKit
+import ServiceLifecycle
 
 /// `order-service`: accepts orders over HTTP, stores them, publishes `order.created`, and records what the services
 /// report about each event.
@@ -17,86 +17,94 @@ enum OrderService {
             name: "order-service",
             summary: "accepts orders over HTTP, stores them and publishes order.created",
             settings: OrderServiceSettings.init(reading:)
-        ) { settings, context in
-            let logger = context.logger
-            let database = try await Database.openAtStart(
-                settings.database,
-                migrations: OrderSchema.migrations,
-                // A customer waits for the response.
-                lockTimeout: .seconds(2),
-                connections: settings.databaseConnections,
-                logger: logger
-            )
-            let databaseHealth = DatabaseHealth(logger: logger)
-            let outbox = Outbox(
-                database,
-                broker: settings.broker,
-                topology: .sharedExchanges,
-                limit: settings.outboxLimit,
-                keepsHistory: true,
-                logger: logger,
-                onPublished: { logPublished($0, logger) },
-                onDatabaseResult: databaseHealth.checked
-            )
-            do {
-                try await outbox.refresh()
-            } catch {
-                // `run` repeats it every second. Until then, the service refuses orders.
-                databaseHealth.checked(error as? DatabaseError)
-            }
-            registerHealth(context, outbox: outbox, database: database, health: databaseHealth)
-            context.metrics.describeOrderMetrics()
-            database.addMetrics(to: context.metrics)
-            Meter(label: "outbox_limit").set(settings.outboxLimit)
-            let pending = Meter(label: "outbox_pending")
-            let oldest = Meter(label: "outbox_oldest_event_seconds")
-            context.metrics.addCollector {
-                pending.set(outbox.backlog)
-                oldest.set(outbox.oldestAge / .seconds(1))
-            }
-
-            let journeys = JourneyStore(database)
-            // Clients that follow orders must leave connections for new orders.
-            let streams = JourneyStreams(database, limit: max(1, settings.limits.connections / 2))
-            let router = Router.orderService(
-                orders: OrderRoutes(
-                    store: OrderStore(database, outbox: outbox, health: databaseHealth),
-                    journeys: journeys,
-                    streams: streams,
-                    defaultCurrency: settings.currency
-                ),
-                database: database,
-                outbox: outbox,
-                keys: settings.keys,
-                rate: settings.rate,
-                retry: settings.retry,
-                health: context.health,
-                metrics: context.metrics
-            )
-            let events = EventLog(database: database)
-            settings.keys.warnIfOpen(host: settings.host, logger)
-            let server = HTTPServer(
-                router: router,
-                host: settings.host,
-                port: settings.port,
-                portKey: "http.port",
-                limits: settings.limits,
-                logger: logger
-            )
-            // They stop in the reverse order: first the server, so that no order arrives without a database.
-            return [
-                DatabaseService(database: database), outbox,
-                Retention(events: events, journeys: journeys, period: settings.retention, logger: logger),
-                DataRetention(
-                    database,
-                    tables: [OrderSchema.expiringOrders],
-                    period: settings.dataRetention,
-                    logger: logger
-                ),
-                outcomesWorker(settings, database: database, journeys: journeys, context), server, streams,
-            ]
-        }
+        ) { try await services($0, $1) }
         .main()
+    }
+
+    private static func services(
+        _ settings: OrderServiceSettings,
+        _ context: ProgramContext
+    ) async throws -> [any Service] {
+        let logger = context.logger
+        let database = try await Database.openAtStart(
+            settings.database,
+            migrations: OrderSchema.migrations,
+            // A customer waits for the response.
+            lockTimeout: .seconds(2),
+            connections: settings.databaseConnections,
+            logger: logger
+        )
+        let databaseHealth = DatabaseHealth(logger: logger)
+        let outbox = await openOutbox(settings, database: database, health: databaseHealth, logger)
+        context.health.addOrderChecks(outbox: outbox, database: database, health: databaseHealth)
+        context.metrics.addOrderMetrics(outbox: outbox, limit: settings.outboxLimit)
+        database.addMetrics(to: context.metrics)
+
+        let journeys = JourneyStore(database)
+        // Clients that follow orders must leave connections for new orders.
+        let streams = JourneyStreams(database, limit: max(1, settings.limits.connections / 2))
+        let router = Router.orderService(
+            orders: OrderRoutes(
+                store: OrderStore(database, outbox: outbox, health: databaseHealth),
+                journeys: journeys,
+                streams: streams,
+                defaultCurrency: settings.currency
+            ),
+            database: database,
+            outbox: outbox,
+            keys: settings.keys,
+            rate: settings.rate,
+            retry: settings.retry,
+            health: context.health,
+            metrics: context.metrics
+        )
+        let events = EventLog(database: database)
+        settings.keys.warnIfOpen(host: settings.host, logger)
+        let server = HTTPServer(
+            router: router,
+            host: settings.host,
+            port: settings.port,
+            portKey: "http.port",
+            limits: settings.limits,
+            logger: logger
+        )
+        // They stop in the reverse order: first the server, so that no order arrives without a database.
+        return [
+            DatabaseService(database: database), outbox,
+            Retention(events: events, journeys: journeys, period: settings.retention, logger: logger),
+            DataRetention(
+                database,
+                tables: [OrderSchema.expiringOrders],
+                period: settings.dataRetention,
+                logger: logger
+            ),
+            outcomesWorker(settings, database: database, journeys: journeys, context), server, streams,
+        ]
+    }
+
+    private static func openOutbox(
+        _ settings: OrderServiceSettings,
+        database: Database,
+        health: DatabaseHealth,
+        _ logger: Logger
+    ) async -> Outbox {
+        let outbox = Outbox(
+            database,
+            broker: settings.broker,
+            topology: .sharedExchanges,
+            limit: settings.outboxLimit,
+            keepsHistory: true,
+            logger: logger,
+            onPublished: { logPublished($0, logger) },
+            onDatabaseResult: health.checked
+        )
+        do {
+            try await outbox.refresh()
+        } catch {
+            // `run` repeats it every second. Until then, the service refuses orders.
+            health.checked(error as? DatabaseError)
+        }
+        return outbox
     }
 
     /// Logs each event that the broker has confirmed; without personal data.
@@ -155,40 +163,5 @@ enum OrderService {
             topology: .orderService(retry: settings.retry),
             logger: context.logger
         )
-    }
-
-    private static func registerHealth(
-        _ context: ProgramContext,
-        outbox: Outbox,
-        database: Database,
-        health: DatabaseHealth
-    ) {
-        context.health.register("broker") {
-            guard outbox.status.isOpen else { return .failing("\(outbox.status)") }
-            if case .broker(let reason) = outbox.failure { return .failing(reason) }
-            return .ok
-        }
-        context.health.register("database") {
-            if let problem = health.problem { return .failing("\(problem)") }
-            do {
-                // A stalled disk does not return an error, but the check has a timeout.
-                try await database.write(lock: .none) { _ in }
-                return .ok
-            } catch {
-                return .failing("\(error)")
-            }
-        }
-        context.health.register("outbox") {
-            let reason: String? =
-                switch outbox.failure {
-                case .unroutable: "no queue is bound to the exchange"
-                case .database(let reason): reason
-                case .broker(let reason) where outbox.isFull: reason
-                case .broker, nil: nil
-                }
-            let detail = reason.map { ": \($0)" } ?? ""
-            if outbox.isFull { return .failing("full; pending events: \(outbox.backlog)\(detail)") }
-            return reason == nil ? .ok : .failing("pending events: \(outbox.backlog)\(detail)")
-        }
     }
 }
