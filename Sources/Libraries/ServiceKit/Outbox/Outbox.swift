@@ -1,6 +1,4 @@
-internal import CrashPoints
 package import Logging
-internal import Metrics
 internal import OrderEvents
 package import RabbitMQ
 internal import ServiceLifecycle
@@ -9,29 +7,15 @@ internal import Synchronization
 /// Publishes events that a service has stored in the same transaction as the change that caused them.
 ///
 /// `append` writes an event in the transaction of the order or of the handler's effect, so either both are stored or
-/// neither is. A loop publishes the stored events, oldest first, until the broker confirms them. Several instances can
-/// share one database:
-///
-///     outbox(event_id, at_ms, owner)   a row exists until the broker has confirmed the event; the owner publishes it
-///     instances(id, seen_ms)           each instance updates its row every second; the events of one that stopped
-///                                      or cannot reach the broker are taken over after 5 s
+/// neither is. A row in `outbox(event_id, at_ms, owner)` exists until the broker has confirmed the event, which the
+/// ``OutboxRelay`` of its owner publishes. Several instances can share one database; see ``OutboxOwner``.
 ///
 /// An event can be published twice after a crash, a lost connection or a takeover. Its id remains the same. Therefore
 /// publishing and heartbeats need no lock, and do not delay the other writes of the service.
 package final class Outbox: Service {
-    private static let batchSize = 1_024
-    /// A batch ends with the event that exceeds this size. One order can have 1 MiB.
-    private static let batchBytes = 4 << 20
-    private static let heartbeat = Duration.seconds(1)
-    private static let instanceTimeout: Int64 = 5_000
     /// How long events are still published after a graceful shutdown begins. The rest is published after the next
     /// start.
     private static let drain = Duration.seconds(5)
-    private static let backoff = Backoff(base: .milliseconds(100), limit: .seconds(5))
-    private static let deleteFromOutbox: BulkStatement = BulkStatement {
-        "DELETE FROM outbox WHERE event_id \($0.isListed)"
-    }
-    private static let deleteEvents: BulkStatement = BulkStatement { "DELETE FROM events WHERE id \($0.isListed)" }
 
     /// Why events are not published at the moment.
     package enum Failure: Hashable, Sendable, CustomStringConvertible {
@@ -52,24 +36,18 @@ package final class Outbox: Service {
         var backlog = 0
         /// The time of the oldest of them, from the last count.
         var oldest: Timestamp?
-        var failure: Failure?
-        var isStopping = false
-        var registeredAt: ContinuousClock.Instant?
     }
 
-    private let instance = UUIDv7.next().description
     private let database: Database
     private let publisher: Publisher
+    private let owner: OutboxOwner
+    private let relay: OutboxRelay
     private let limit: Int
     private let keepsHistory: Bool
     private let onPublished: @Sendable ([StoredEvent]) -> Void
     private let onDatabaseResult: @Sendable (DatabaseError?) -> Void
     private let logger: Logger
     private let state = Mutex(State())
-    private let (wakeUps, wake) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
-    private let unroutableLog: OutageLog
-    private let failureLog: OutageLog
-    private let counters: [String: Counter]
 
     /// - Parameters:
     ///   - limit: The maximum number of events that wait for the broker.
@@ -96,19 +74,13 @@ package final class Outbox: Service {
         self.logger = logger
         // The outbox has its own connection, because a missing permission for the events exchange closes the channel.
         publisher = Publisher(settings: broker, topology: topology, logger: logger)
-        unroutableLog = OutageLog(
-            began: "No queue is bound to the exchange; events stay in the outbox",
-            ended: "A queue is bound to the exchange again; publishing events",
+        owner = OutboxOwner(publisher: publisher)
+        relay = OutboxRelay(
+            database,
+            publisher: publisher,
+            instance: owner.instance,
+            keepsHistory: keepsHistory,
             logger: logger
-        )
-        failureLog = OutageLog(
-            began: "Publishing failed; events stay in the outbox",
-            ended: "Publishing recovered",
-            logger: logger
-        )
-        counters = Dictionary(
-            uniqueKeysWithValues: ["published", "unroutable", "refused", "unknown", "not_sent"]
-                .map { ($0, Counter(label: "outbox_\($0)_total")) }
         )
     }
 
@@ -120,20 +92,23 @@ package final class Outbox: Service {
         let oldest = state.withLock { $0.backlog > 0 ? $0.oldest : nil }
         return oldest.map { .milliseconds(Timestamp.now.milliseconds - $0.milliseconds) } ?? .zero
     }
-    package var failure: Failure? { state.withLock { $0.failure } }
+    package var failure: Failure? { relay.failure }
 
     // MARK: - Adding events
 
     /// Stores an event in the transaction of its cause. It is published after the commit.
     package func append(_ event: StoredEvent, in transaction: Transaction) throws(DatabaseError) {
         // A worker's registration expires while the outbox is empty.
-        if !keepsHistory, !isRegistered { try register(in: transaction) }
+        if !keepsHistory, !owner.isRegistered { try owner.register(in: transaction) }
         try Self.store(event, in: transaction)
         try transaction.enqueueInsert(
             "INSERT INTO outbox (event_id, at_ms, owner, body_size) VALUES ($1, $2, $3, $4)",
-            [.text(event.id), .integer(event.at.milliseconds), .text(instance), .integer(Int64(event.body.count))]
+            [
+                .text(event.id), .integer(event.at.milliseconds), .text(owner.instance),
+                .integer(Int64(event.body.count)),
+            ]
         )
-        transaction.onCommit { [wake] in wake.yield() }
+        transaction.onCommit { [relay] in relay.wake() }
     }
 
     /// Adds an event to the history without publishing it. Does nothing if the event is already stored.
@@ -176,13 +151,12 @@ package final class Outbox: Service {
             if isEmpty { return }
         }
         // Separately, because two instances that each hold their own row and delete that of the other would deadlock.
-        try await database.write(lock: .none) { [self] in try register(in: $0) }
-        let (count, oldest, takenOver) = try await database.write(lock: .none) { [self] transaction in
+        try await database.write(lock: .none) { [owner] in try owner.register(in: $0) }
+        let (count, oldest, takenOver) = try await database.write(lock: .none) { [owner] transaction in
             let owners = try transaction.query(
                 "SELECT owner, COUNT(*) AS count, MIN(at_ms) AS oldest FROM outbox GROUP BY owner"
             )
-            let takenOver =
-                isDisconnected ? 0 : try takeOverEvents(of: owners.map { try $0.text("owner") }, in: transaction)
+            let takenOver = try owner.takeOverEvents(of: owners.map { try $0.text("owner") }, in: transaction)
             let oldest = try owners.map { try $0.integer("oldest") }.min()
             return (try owners.reduce(0) { try $0 + Int($1.integer("count")) }, oldest, takenOver)
         }
@@ -197,46 +171,7 @@ package final class Outbox: Service {
             )
         }
         // Also publishes events whose commit took effect although the connection to the database was lost.
-        if count > 0 { wake.yield() }
-    }
-
-    private var isDisconnected: Bool { if case .waiting = status { true } else { false } }
-
-    /// Handlers register only if necessary, because concurrent ones would wait for the lock of the row.
-    private var isRegistered: Bool {
-        state.withLock { $0.registeredAt.map { .now < $0 + Self.heartbeat * 2 } ?? false }
-    }
-
-    private func register(in transaction: Transaction) throws(DatabaseError) {
-        // Without a broker, this instance lets its row expire, so that a connected one takes over its events. It writes
-        // another row instead, because the health check depends on this write.
-        let id = isDisconnected ? "disconnected" : instance
-        try transaction.enqueue(
-            """
-            INSERT INTO instances (id, seen_ms) VALUES ($1, \(transaction.currentTime))
-            ON CONFLICT (id) DO UPDATE SET seen_ms = excluded.seen_ms
-            """,
-            [.text(id)]
-        )
-        transaction.onCommit { [self, now = ContinuousClock.now] in state.withLock { $0.registeredAt = now } }
-    }
-
-    /// Takes over the events of those owners whose registration has expired, and returns the number of events.
-    private func takeOverEvents(of owners: [String], in transaction: Transaction) throws -> Int {
-        // ABS also expires rows that were written before the clock was set back.
-        try transaction.enqueue(
-            "DELETE FROM instances WHERE ABS(seen_ms - \(transaction.currentTime)) > $1",
-            [.integer(Self.instanceTimeout)]
-        )
-        let registered = try transaction.query("SELECT id FROM instances").map { try $0.text("id") }
-        var count = 0
-        for owner in owners where !registered.contains(owner) {
-            count += try transaction.execute(
-                "UPDATE outbox SET owner = $1 WHERE owner = $2",
-                [.text(instance), .text(owner)]
-            )
-        }
-        return count
+        if count > 0 { relay.wake() }
     }
 
     // MARK: - Publishing
@@ -247,17 +182,12 @@ package final class Outbox: Service {
                 group.addTask { await self.refreshRegularly() }
                 if !keepsHistory {
                     // Connects when there is something to publish.
-                    var first = wakeUps.makeAsyncIterator()
-                    await withGracefulShutdownHandler {
-                        _ = await first.next()
-                    } onGracefulShutdown: { [wake] in
-                        wake.yield()
-                    }
+                    await relay.waitForEvent()
                     if Task.isShuttingDownGracefully || Task.isCancelled { return group.cancelAll() }
                 }
                 connection.addTask { [self] in
                     // Without a connection, the program must end.
-                    defer { stop() }
+                    defer { relay.stop() }
                     try await publisher.runUntilStopped()
                 }
                 group.addTask { [publisher] in
@@ -267,28 +197,24 @@ package final class Outbox: Service {
                     publisher.stop()
                 }
                 await withGracefulShutdownHandler {
-                    await publishEvents()
+                    await relay.run(
+                        onPublished: onPublished,
+                        onRemoved: { count in state.withLock { $0.backlog = max(0, $0.backlog - count) } },
+                        onDatabaseError: onDatabaseResult
+                    )
                 } onGracefulShutdown: {
-                    self.stop()
+                    self.relay.stop()
                 }
                 group.cancelAll()
             }
             publisher.stop()
             try await connection.waitForAll()
         }
-        // Lets another instance take over the remaining events without waiting for the timeout.
-        _ = try? await database.write(lock: .none) { [instance] transaction in
-            try transaction.execute("DELETE FROM instances WHERE id = $1", [.text(instance)])
-        }
-    }
-
-    private func stop() {
-        state.withLock { $0.isStopping = true }
-        wake.yield()
+        try? await database.write(lock: .none) { [owner] in try owner.unregister(in: $0) }
     }
 
     private func refreshRegularly() async {
-        while (try? await Task.sleep(for: Self.heartbeat)) != nil {
+        while (try? await Task.sleep(for: OutboxOwner.heartbeat)) != nil {
             do {
                 try await refresh()
                 onDatabaseResult(nil)
@@ -296,123 +222,6 @@ package final class Outbox: Service {
                 onDatabaseResult(error as? DatabaseError)
                 logger.debug("Updating the outbox failed; retrying", metadata: ["error": "\(error)"])
             }
-        }
-    }
-
-    /// Publishes batches until the program stops.
-    private func publishEvents() async {
-        var wakeUps = wakeUps.makeAsyncIterator()
-        var confirmed: [String] = []
-        var attempt = 0
-        while true {
-            var failure: Failure?
-            do {
-                let batch = try await nextBatch(removing: confirmed)
-                confirmed = []
-                if batch.isEmpty {
-                    report(nil)
-                    guard !isStopping else { return }
-                    _ = await wakeUps.next()
-                    continue
-                }
-                let messages = batch.map { $0.message(exchange: OrderEvents.exchange) }
-                let outcomes = await publisher.publish(contentsOf: messages, within: .seconds(10))
-                let published = zip(batch, outcomes).filter { $0.1.isConfirmed }.map { $0.0 }
-                failure = count(outcomes)
-                if !published.isEmpty {
-                    CrashPoint.reached(.publishConfirmed)
-                    confirmed = published.map(\.id)
-                    onPublished(published)
-                }
-            } catch {
-                // The broker may have confirmed events whose rows still exist: the same delete is repeated.
-                failure = .database("\(error)")
-                onDatabaseResult(error as? DatabaseError)
-            }
-            report(failure)
-            guard failure != nil else {
-                attempt = 0
-                continue
-            }
-            attempt += 1
-            let delay = Self.backoff.delay(attempt: attempt)
-            let hasWaited = (try? await cancelWhenGracefulShutdown { try await Task.sleep(for: delay) }) != nil
-            if !hasWaited || isStopping {
-                _ = try? await nextBatch(removing: confirmed)
-                return
-            }
-        }
-    }
-
-    private var isStopping: Bool { state.withLock { $0.isStopping } || Task.isCancelled }
-
-    /// Deletes confirmed events from the outbox, and reads the oldest ones of this instance.
-    ///
-    /// Both happen in one transaction, because each transaction costs a switch to the database's thread.
-    private func nextBatch(removing confirmed: [String]) async throws -> [StoredEvent] {
-        let batch = try await database.write(lock: .none) { [instance, keepsHistory] transaction in
-            if !confirmed.isEmpty {
-                let ids = try SQLValue.list(confirmed)
-                try transaction.enqueue(Self.deleteFromOutbox.sql(for: transaction), [ids])
-                if !keepsHistory { try transaction.enqueue(Self.deleteEvents.sql(for: transaction), [ids]) }
-            }
-            return
-                try transaction.query(
-                    """
-                    SELECT id, at_ms, type, version, source, subject, traceparent, body FROM events
-                    WHERE id IN (
-                        SELECT event_id FROM (
-                            SELECT event_id,
-                                SUM(body_size) OVER (ORDER BY event_id ROWS UNBOUNDED PRECEDING) - body_size AS earlier
-                            FROM outbox WHERE owner = $1 ORDER BY event_id LIMIT \(Self.batchSize)
-                        ) AS oldest WHERE earlier < \(Self.batchBytes)
-                    )
-                    ORDER BY id
-                    """,
-                    [.text(instance)]
-                )
-                .map { try StoredEvent(row: $0) }
-        }
-        if !confirmed.isEmpty {
-            CrashPoint.reached(.eventRemoved)
-            state.withLock { $0.backlog = max(0, $0.backlog - confirmed.count) }
-        }
-        return batch
-    }
-
-    /// Counts the outcomes, and returns the first failure.
-    private func count(_ outcomes: [PublishOutcome]) -> Failure? {
-        var failure: Failure?
-        for outcome in outcomes {
-            switch outcome {
-            case .confirmed: counters["published"]?.increment()
-            case .unroutable(let reason):
-                counters["unroutable"]?.increment()
-                failure = failure ?? .unroutable(reason)
-            case .refused, .unsendable:
-                counters["refused"]?.increment()
-                failure = failure ?? .broker("\(outcome)")
-            case .unknown:
-                counters["unknown"]?.increment()
-                failure = failure ?? .broker("\(outcome)")
-            case .notSent:
-                counters["not_sent"]?.increment()
-                failure = failure ?? .broker("\(outcome)")
-            }
-        }
-        return failure
-    }
-
-    private func report(_ failure: Failure?) {
-        state.withLock { $0.failure = failure }
-        switch failure {
-        case nil:
-            unroutableLog.succeeded()
-            failureLog.succeeded()
-        case .unroutable(let reason): unroutableLog.failed(["reason": "\(reason)"])
-        case .broker(let reason): failureLog.failed(["reason": "\(reason)"])
-        // Logged once for all users of the database.
-        case .database: break
         }
     }
 }

@@ -1,0 +1,196 @@
+internal import CrashPoints
+internal import Logging
+internal import Metrics
+internal import OrderEvents
+internal import RabbitMQ
+internal import ServiceLifecycle
+internal import Synchronization
+
+/// Publishes the events that this instance owns in an ``Outbox``, oldest first, until the broker confirms them.
+final class OutboxRelay: Sendable {
+    typealias Failure = Outbox.Failure
+
+    private static let batchSize = 1_024
+    /// A batch ends with the event that exceeds this size. One order can have 1 MiB.
+    private static let batchBytes = 4 << 20
+    private static let backoff = Backoff(base: .milliseconds(100), limit: .seconds(5))
+    private static let deleteFromOutbox: BulkStatement = BulkStatement {
+        "DELETE FROM outbox WHERE event_id \($0.isListed)"
+    }
+    private static let deleteEvents: BulkStatement = BulkStatement { "DELETE FROM events WHERE id \($0.isListed)" }
+
+    private let database: Database
+    private let publisher: Publisher
+    private let instance: String
+    private let keepsHistory: Bool
+    private let state = Mutex<(failure: Failure?, isStopping: Bool)>((nil, false))
+    private let (wakeUps, wakeUp) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
+    private let unroutableLog: OutageLog
+    private let failureLog: OutageLog
+    private let counters: [String: Counter]
+
+    init(_ database: Database, publisher: Publisher, instance: String, keepsHistory: Bool, logger: Logger) {
+        self.database = database
+        self.publisher = publisher
+        self.instance = instance
+        self.keepsHistory = keepsHistory
+        unroutableLog = OutageLog(
+            began: "No queue is bound to the exchange; events stay in the outbox",
+            ended: "A queue is bound to the exchange again; publishing events",
+            logger: logger
+        )
+        failureLog = OutageLog(
+            began: "Publishing failed; events stay in the outbox",
+            ended: "Publishing recovered",
+            logger: logger
+        )
+        counters = Dictionary(
+            uniqueKeysWithValues: ["published", "unroutable", "refused", "unknown", "not_sent"]
+                .map { ($0, Counter(label: "outbox_\($0)_total")) }
+        )
+    }
+
+    var failure: Failure? { state.withLock { $0.failure } }
+
+    /// Reports that the outbox may contain events.
+    func wake() { wakeUp.yield() }
+
+    /// Makes `run` return when the outbox is empty or publishing fails.
+    func stop() {
+        state.withLock { $0.isStopping = true }
+        wake()
+    }
+
+    /// Returns after a call of ``wake()``, or when the program stops.
+    func waitForEvent() async {
+        var first = wakeUps.makeAsyncIterator()
+        await withGracefulShutdownHandler {
+            _ = await first.next()
+        } onGracefulShutdown: {
+            self.wake()
+        }
+    }
+
+    /// Publishes batches until the program stops.
+    ///
+    /// - Parameter onRemoved: Called with the number of confirmed events that were deleted from the outbox.
+    func run(
+        onPublished: ([StoredEvent]) -> Void,
+        onRemoved: (Int) -> Void,
+        onDatabaseError: (DatabaseError?) -> Void
+    ) async {
+        var wakeUps = wakeUps.makeAsyncIterator()
+        var confirmed: [String] = []
+        var attempt = 0
+        while true {
+            var failure: Failure?
+            do {
+                let batch = try await nextBatch(removing: confirmed, onRemoved)
+                confirmed = []
+                if batch.isEmpty {
+                    report(nil)
+                    guard !isStopping else { return }
+                    _ = await wakeUps.next()
+                    continue
+                }
+                let messages = batch.map { $0.message(exchange: OrderEvents.exchange) }
+                let outcomes = await publisher.publish(contentsOf: messages, within: .seconds(10))
+                let published = zip(batch, outcomes).filter { $0.1.isConfirmed }.map { $0.0 }
+                failure = count(outcomes)
+                if !published.isEmpty {
+                    CrashPoint.reached(.publishConfirmed)
+                    confirmed = published.map(\.id)
+                    onPublished(published)
+                }
+            } catch {
+                // The broker may have confirmed events whose rows still exist: the same delete is repeated.
+                failure = .database("\(error)")
+                onDatabaseError(error as? DatabaseError)
+            }
+            report(failure)
+            guard failure != nil else {
+                attempt = 0
+                continue
+            }
+            attempt += 1
+            let delay = Self.backoff.delay(attempt: attempt)
+            let hasWaited = (try? await cancelWhenGracefulShutdown { try await Task.sleep(for: delay) }) != nil
+            if !hasWaited || isStopping {
+                _ = try? await nextBatch(removing: confirmed, onRemoved)
+                return
+            }
+        }
+    }
+
+    private var isStopping: Bool { state.withLock { $0.isStopping } || Task.isCancelled }
+
+    /// Deletes confirmed events from the outbox, and reads the oldest ones of this instance.
+    ///
+    /// Both happen in one transaction, because each transaction costs a switch to the database's thread.
+    private func nextBatch(removing confirmed: [String], _ onRemoved: (Int) -> Void) async throws -> [StoredEvent] {
+        let batch = try await database.write(lock: .none) { [instance, keepsHistory] transaction in
+            if !confirmed.isEmpty {
+                let ids = try SQLValue.list(confirmed)
+                try transaction.enqueue(Self.deleteFromOutbox.sql(for: transaction), [ids])
+                if !keepsHistory { try transaction.enqueue(Self.deleteEvents.sql(for: transaction), [ids]) }
+            }
+            return
+                try transaction.query(
+                    """
+                    SELECT id, at_ms, type, version, source, subject, traceparent, body FROM events
+                    WHERE id IN (
+                        SELECT event_id FROM (
+                            SELECT event_id,
+                                SUM(body_size) OVER (ORDER BY event_id ROWS UNBOUNDED PRECEDING) - body_size AS earlier
+                            FROM outbox WHERE owner = $1 ORDER BY event_id LIMIT \(Self.batchSize)
+                        ) AS oldest WHERE earlier < \(Self.batchBytes)
+                    )
+                    ORDER BY id
+                    """,
+                    [.text(instance)]
+                )
+                .map { try StoredEvent(row: $0) }
+        }
+        if !confirmed.isEmpty {
+            CrashPoint.reached(.eventRemoved)
+            onRemoved(confirmed.count)
+        }
+        return batch
+    }
+
+    /// Counts the outcomes, and returns the first failure.
+    private func count(_ outcomes: [PublishOutcome]) -> Failure? {
+        var failure: Failure?
+        for outcome in outcomes {
+            switch outcome {
+            case .confirmed: counters["published"]?.increment()
+            case .unroutable(let reason):
+                counters["unroutable"]?.increment()
+                failure = failure ?? .unroutable(reason)
+            case .refused, .unsendable:
+                counters["refused"]?.increment()
+                failure = failure ?? .broker("\(outcome)")
+            case .unknown:
+                counters["unknown"]?.increment()
+                failure = failure ?? .broker("\(outcome)")
+            case .notSent:
+                counters["not_sent"]?.increment()
+                failure = failure ?? .broker("\(outcome)")
+            }
+        }
+        return failure
+    }
+
+    private func report(_ failure: Failure?) {
+        state.withLock { $0.failure = failure }
+        switch failure {
+        case nil:
+            unroutableLog.succeeded()
+            failureLog.succeeded()
+        case .unroutable(let reason): unroutableLog.failed(["reason": "\(reason)"])
+        case .broker(let reason): failureLog.failed(["reason": "\(reason)"])
+        // Logged once for all users of the database.
+        case .database: break
+        }
+    }
+}
