@@ -191,7 +191,11 @@ let package = Package(
         library("Curl", in: "Support", ["CCurl"]),
         library("DefaultFiles", in: "Support", ["CDefaultFiles"]),
         library("ProductCatalog", in: "Support", ["DefaultFiles", "ServiceKit"]),
-        library("BrokerNode", in: "Tools", ["Curl", "DefaultFiles", "OrderEvents", "ServiceKit", subprocess, system]),
+        library(
+            "BrokerNode",
+            in: "Tools",
+            ["Curl", "DefaultFiles", "OrderEvents", "RabbitMQ", "ServiceKit", subprocess, system]
+        ),
 
         program(
             "OrderService",

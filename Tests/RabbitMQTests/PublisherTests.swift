@@ -22,8 +22,8 @@ struct PublisherTests {
         _ messages: [OutgoingMessage],
         to channel: inout PublisherChannel,
         within timeout: Duration = .seconds(10)
-    ) -> OnceReply<[PublishOutcome]> {
-        let reply = OnceReply<[PublishOutcome]>()
+    ) -> Promise<[PublishOutcome]> {
+        let reply = Promise<[PublishOutcome]>()
         let deadline = start.advanced(by: timeout)
         channel.perform(.publish(.init(messages: messages, deadline: deadline, reply: reply)), at: start)
         return reply
@@ -47,7 +47,7 @@ struct PublisherTests {
         channel.received(.basicAck(tag: 2, multiple: true))
         #expect(channel.isIdle)
         #expect(
-            await reply.value() == [
+            await reply.wait() == [
                 .confirmed, .unsendable("too large"), .unroutable("312 NO_ROUTE"), .refused,
             ]
         )
@@ -58,7 +58,7 @@ struct PublisherTests {
         var random = SeededGenerator(seed: seed)
         var channel = openChannel()
         var sink = ListSink()
-        var replies: [OnceReply<[PublishOutcome]>] = []
+        var replies: [Promise<[PublishOutcome]>] = []
         var expected: [PublishOutcome] = []
         for _ in 0..<500 {
             if Bool.random(using: &random) {
@@ -85,7 +85,7 @@ struct PublisherTests {
         }
         channel.closed(.stopped)
         #expect(channel.isIdle)
-        for (reply, outcome) in zip(replies, expected) { #expect(await reply.value() == [outcome]) }
+        for (reply, outcome) in zip(replies, expected) { #expect(await reply.wait() == [outcome]) }
     }
 
     @Test(
@@ -99,13 +99,13 @@ struct PublisherTests {
         try channel.write(to: &sink, at: start)
         #expect(channel.nextDeadline == after(1))
         channel.expireRequests(at: after(1))
-        #expect(await slow.value() == [.unknown("timed out"), .notSent("timed out")])
+        #expect(await slow.wait() == [.unknown("timed out"), .notSent("timed out")])
         #expect(channel.nextDeadline == after(5))
         sink.capacity = .max
         try channel.write(to: &sink, at: after(1))
         #expect(sink.messages.map(\.properties.messageID) == ["1", "3"])
         channel.received(.basicAck(tag: 2, multiple: true))
-        #expect(await next.value() == [.confirmed])
+        #expect(await next.wait() == [.confirmed])
     }
 
     @Test("unsent messages fail with the connection, so that they cannot overtake a repeated earlier one")
@@ -116,8 +116,8 @@ struct PublisherTests {
         let second = publish([message("2")], to: &channel)
         try channel.write(to: &sink, at: start)
         channel.closed(RabbitMQError(.unreachable, during: .run, "gone"))
-        #expect(await first.value() == [.unknown("broker unreachable: gone")])
-        #expect(await second.value() == [.notSent("broker unreachable: gone")])
+        #expect(await first.wait() == [.unknown("broker unreachable: gone")])
+        #expect(await second.wait() == [.notSent("broker unreachable: gone")])
         // Without a connection, new messages wait for the next one, whose numbers begin at 1.
         let third = publish([message("3")], to: &channel)
         channel.opened()
@@ -125,14 +125,14 @@ struct PublisherTests {
         try channel.write(to: &sink, at: start)
         #expect(sink.messages.map(\.properties.messageID) == ["3"])
         channel.received(.basicAck(tag: 1, multiple: false))
-        #expect(await third.value() == [.confirmed])
+        #expect(await third.wait() == [.confirmed])
     }
 
     @Test("messages beyond the limit are refused at once")
     func limit() async {
         var channel = openChannel()
         let many = Array(repeating: message("1"), count: PublisherChannel.maxUnsent + 1)
-        #expect(await publish(many, to: &channel).value()?.last == .notSent("0 messages are waiting"))
+        #expect(await publish(many, to: &channel).wait()?.last == .notSent("0 messages are waiting"))
         #expect(channel.isIdle)
     }
 

@@ -69,23 +69,23 @@ struct ThreadTests {
 
     @Test("a reply returns the first value, whether it is sent before or during the wait")
     func reply() async {
-        let early = OnceReply<Int>()
-        early.send(1)
-        early.send(2)
-        #expect(await early.value() == 1)
-        let late = OnceReply<Int>()
-        async let waiting = late.value()
-        late.send(3)
+        let early = Promise<Int>()
+        early.fulfill(1)
+        early.fulfill(2)
+        #expect(await early.wait() == 1)
+        let late = Promise<Int>()
+        async let waiting = late.wait()
+        late.fulfill(3)
         #expect(await waiting == 3)
     }
 
     @Test("a cancelled task gets no value")
     func cancelledReply() async {
-        let reply = OnceReply<Int>()
-        let waiting = Task { await reply.value() }  // Unstructured because cancelling it is the test.
+        let reply = Promise<Int>()
+        let waiting = Task { await reply.wait() }  // Unstructured because cancelling it is the test.
         waiting.cancel()
         #expect(await waiting.value == nil)
-        reply.send(1)
+        reply.fulfill(1)
     }
 
     @Test("deadlines convert to the units of poll(2) and ppoll(2) without ending early")

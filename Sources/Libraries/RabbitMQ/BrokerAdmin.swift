@@ -128,7 +128,7 @@ public final class BrokerAdmin: Service {
         guard await connection.hasStarted(by: deadline) else {
             throw RabbitMQError(.shutDown, during: operation, "the client is not running")
         }
-        let reply = OnceReply<Result<AdminChannel.Reply, RabbitMQError>>()
+        let reply = Promise<Result<AdminChannel.Reply, RabbitMQError>>()
         let request = AdminChannel.Request(
             method: method,
             operation: operation,
@@ -140,7 +140,7 @@ public final class BrokerAdmin: Service {
         case .full: request.fail(.busy, "try again later")
         case .closed: request.fail(.shutDown, "the client has stopped")
         }
-        guard let result = await reply.value() else {
+        guard let result = await reply.wait() else {
             throw RabbitMQError(.outcomeUnknown, during: operation, "the caller was cancelled")
         }
         return try result.get()
@@ -158,10 +158,10 @@ struct AdminChannel: BrokerChannel {
         let method: OutboundMethod
         let operation: RabbitMQError.Operation
         let deadline: Deadline
-        let reply: OnceReply<Result<Reply, RabbitMQError>>
+        let reply: Promise<Result<Reply, RabbitMQError>>
 
         func fail(_ kind: RabbitMQError.Kind, _ detail: String) {
-            reply.send(.failure(RabbitMQError(kind, during: operation, detail)))
+            reply.fulfill(.failure(RabbitMQError(kind, during: operation, detail)))
         }
     }
 
@@ -237,7 +237,7 @@ struct AdminChannel: BrokerChannel {
                 sentRequest = request
                 isReplyPending = true
             } catch {
-                request.reply.send(.failure(error))
+                request.reply.fulfill(.failure(error))
             }
         }
     }
@@ -258,7 +258,7 @@ struct AdminChannel: BrokerChannel {
 
     private mutating func complete(_ reply: Reply) {
         isReplyPending = false
-        sentRequest?.reply.send(.success(reply))
+        sentRequest?.reply.fulfill(.success(reply))
         sentRequest = nil
     }
 }

@@ -96,14 +96,14 @@ public final class Publisher: Service {
         guard await connection.hasStarted(by: deadline) else {
             return messages.map { _ in .notSent("the publisher is not running") }
         }
-        let reply = OnceReply<[PublishOutcome]>()
+        let reply = Promise<[PublishOutcome]>()
         let request = PublisherChannel.Request(messages: messages, deadline: deadline, reply: reply)
         switch connection.mailbox.offer(.channel(.publish(request))) {
         case .accepted: break
         case .full: request.complete(.notSent("too many publishes are waiting"))
         case .closed: request.complete(.notSent("the publisher has stopped"))
         }
-        return await reply.value() ?? messages.map { _ in .unknown("the caller was cancelled") }
+        return await reply.wait() ?? messages.map { _ in .unknown("the caller was cancelled") }
     }
 
     /// Reconnects and declares the topology again.
@@ -126,10 +126,10 @@ struct PublisherChannel: BrokerChannel {
     struct Request: Sendable {
         let messages: [OutgoingMessage]
         let deadline: Deadline
-        let reply: OnceReply<[PublishOutcome]>
+        let reply: Promise<[PublishOutcome]>
 
         func complete(_ outcome: PublishOutcome) {
-            reply.send(Array(repeating: outcome, count: messages.count))
+            reply.fulfill(Array(repeating: outcome, count: messages.count))
         }
     }
 
@@ -154,7 +154,7 @@ struct PublisherChannel: BrokerChannel {
             guard outcomes[index] == nil else { return }
             outcomes[index] = outcome
             missing -= 1
-            if missing == 0 { request.reply.send(outcomes.compactMap(\.self)) }
+            if missing == 0 { request.reply.fulfill(outcomes.compactMap(\.self)) }
         }
     }
 

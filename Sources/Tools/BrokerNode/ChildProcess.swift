@@ -1,5 +1,6 @@
 import FoundationEssentials
 import Glibc
+import RabbitMQ
 import ServiceKit
 import Subprocess
 import Synchronization
@@ -93,7 +94,6 @@ package final class ChildProcess: Sendable {
     /// Waits until the process has ended; returns `nil` if the waiting task is cancelled.
     package func waitForExit() async -> Exit? {
         await ended.wait()
-        return exit
     }
 
     /// Waits until the process has ended; returns `nil` after the timeout.
@@ -255,58 +255,6 @@ package final class OutputLines: Sendable {
     }
 
     package var all: [String] { lines.withLock { $0 } }
-}
-
-/// A value that is set once and that any number of tasks can wait for.
-private final class Promise<Value: Sendable>: Sendable {
-    private struct State {
-        var value: Value?
-        var waiters: [Int: CheckedContinuation<Void, Never>] = [:]
-        var lastWaiter = 0
-    }
-
-    private let state = Mutex(State())
-
-    var value: Value? { state.withLock { $0.value } }
-
-    /// Sets the value, unless it is set already.
-    func fulfill(_ value: Value) {
-        let waiters = state.withLock { state in
-            if state.value == nil { state.value = value }
-            defer { state.waiters = [:] }
-            return Array(state.waiters.values)
-        }
-        for waiter in waiters { waiter.resume() }
-    }
-
-    /// Returns when the value is set or the waiting task is cancelled.
-    func wait() async {
-        let id = state.withLock { state in
-            state.lastWaiter += 1
-            return state.lastWaiter
-        }
-        await withTaskCancellationHandler {
-            await withCheckedContinuation { continuation in
-                let isOver = state.withLock { state in
-                    if state.value != nil || Task.isCancelled { return true }
-                    state.waiters[id] = continuation
-                    return false
-                }
-                if isOver { continuation.resume() }
-            }
-        } onCancel: {
-            state.withLock { $0.waiters.removeValue(forKey: id) }?.resume()
-        }
-    }
-
-    /// Waits for a value that is certain to be set soon.
-    func valueDespiteCancellation() async -> Value {
-        while true {
-            if let value { return value }
-            // Unstructured because it must continue after the caller's cancellation.
-            await Task { await self.wait() }.value
-        }
-    }
 }
 
 extension String {

@@ -1,7 +1,8 @@
 internal import Synchronization
 
-// One thread owns one connection. Tasks send it commands through a `Mailbox` and wait for a `OnceReply`, so no task
-// blocks and no two threads use the same connection.
+// One thread owns one connection. Tasks send it commands through a `Mailbox` and wait for a `Promise`, so no task
+// blocks and no two threads use the same connection. The thread must fulfill each promise, at the latest when the
+// task's timeout ends.
 
 /// Passes commands from any task to the thread that owns a resource, in the order in which they were accepted.
 final class Mailbox<Command: Sendable>: Sendable {
