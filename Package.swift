@@ -66,6 +66,7 @@ func program(
     _ name: String,
     path: String? = nil,
     _ dependencies: [Target.Dependency],
+    exclude: [String] = [],
     packageAccess: Bool = true,
     settings: [SwiftSetting] = settings
 ) -> Target {
@@ -74,6 +75,7 @@ func program(
             name: name,
             dependencies: dependencies,
             path: path,
+            exclude: exclude,
             packageAccess: packageAccess,
             swiftSettings: settings
         )
@@ -84,6 +86,7 @@ func program(
         name: name,
         dependencies: dependencies,
         path: path,
+        exclude: exclude,
         packageAccess: packageAccess,
         swiftSettings: settings + [.unsafeFlags(["-parse-as-library"] + renamed)]
     )
@@ -194,14 +197,19 @@ let package = Package(
         library("DataFiles", in: "Support", ["OrderEvents", "ServiceKit"]),
         library("DefaultFiles", in: "Support", ["CDefaultFiles"]),
         library("ProductCatalog", in: "Support", ["DataFiles", "DefaultFiles", "OrderEvents", "ServiceKit"]),
-        library("BrokerNode", in: "Tools", ["Curl", "DefaultFiles", "OrderEvents", "ServiceKit", subprocess, system]),
+        library(
+            "BrokerNode",
+            in: "Tools",
+            ["Curl", "DefaultFiles", "OrderEvents", "RabbitMQ", "ServiceKit", subprocess, system]
+        ),
 
         program(
             "OrderService",
             [
-                "CrashPoints", "OrderEvents", "RabbitMQ", "ServiceKit", hummingbird, lifecycle, logging, metrics,
-                tracing,
+                "CrashPoints", "DefaultFiles", "OrderEvents", "RabbitMQ", "ServiceKit", hummingbird, lifecycle, logging,
+                metrics, tracing,
             ],
+            exclude: ["asyncapi.yaml", "openapi.yaml"],
             settings: settings + crashPoints
         ),
         worker(
@@ -263,8 +271,8 @@ let package = Package(
         tests(
             "OrderServiceTests",
             [
-                "Curl", "OrderEvents", "OrderService", "RabbitMQ", "ServiceKit", hummingbird, inMemoryLogging,
-                lifecycle, logging, yams,
+                "Curl", "DefaultFiles", "OrderEvents", "OrderService", "RabbitMQ", "ServiceKit", hummingbird,
+                inMemoryLogging, lifecycle, logging, yams,
             ]
         ),
         tests(
