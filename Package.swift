@@ -200,13 +200,15 @@ let package = Package(
         worker("InventoryWorker", ["CrashPoints", "ProductCatalog", "RabbitMQ", hummingbird, logging, metrics]),
         worker("AnalyticsWorker", ["CrashPoints", hummingbird, logging, metrics]),
         worker("LoyaltyWorker"),
-        program(
-            "OrderCtl",
-            path: "Sources/Tools/OrderCtl",
-            [
+        .executableTarget(
+            name: "OrderCtl",
+            dependencies: [
                 "BrokerNode", "Curl", "DefaultFiles", "OrderEvents", "ProductCatalog", "RabbitMQ", "ServiceKit",
                 arguments, hummingbird, hummingbirdCore, lifecycle, logging, mustache, signals, subprocess, system,
-            ]
+            ],
+            path: "Sources/Tools",
+            exclude: ["BrokerNode"],
+            swiftSettings: settings
         ),
 
         .target(name: "OrderPlan", dependencies: ["Curl"], path: "Tests/OrderPlan", swiftSettings: settings),
