@@ -184,6 +184,30 @@ let package = Package(
         library("DefaultFiles", in: "Support", ["CDefaultFiles"]),
         library("ProductCatalog", in: "Support", ["DefaultFiles", "ServiceKit"]),
         library("BrokerNode", in: "Tools", ["Curl", "DefaultFiles", "OrderEvents", "ServiceKit", subprocess, system]),
+        library(
+            "Operations",
+            in: "Tools",
+            [
+                "BrokerNode", "Curl", "DefaultFiles", "OrderEvents", "ProductCatalog", "RabbitMQ", "ServiceKit",
+                logging, signals, system,
+            ]
+        ),
+        library(
+            "LocalSystem",
+            in: "Tools",
+            [
+                "BrokerNode", "Curl", "Operations", "OrderEvents", "ProductCatalog", "RabbitMQ", "ServiceKit", signals,
+                system,
+            ]
+        ),
+        library(
+            "Dashboard",
+            in: "Tools",
+            [
+                "Curl", "DefaultFiles", "Operations", "OrderEvents", "ProductCatalog", "RabbitMQ", "ServiceKit",
+                hummingbird, hummingbirdCore, lifecycle, mustache, signals, system,
+            ]
+        ),
 
         program(
             "OrderService",
@@ -200,15 +224,13 @@ let package = Package(
         worker("InventoryWorker", ["CrashPoints", "ProductCatalog", "RabbitMQ", hummingbird, logging, metrics]),
         worker("AnalyticsWorker", ["CrashPoints", hummingbird, logging, metrics]),
         worker("LoyaltyWorker"),
-        .executableTarget(
-            name: "OrderCtl",
-            dependencies: [
-                "BrokerNode", "Curl", "DefaultFiles", "OrderEvents", "ProductCatalog", "RabbitMQ", "ServiceKit",
-                arguments, hummingbird, hummingbirdCore, lifecycle, logging, mustache, signals, subprocess, system,
-            ],
-            path: "Sources/Tools",
-            exclude: ["BrokerNode"],
-            swiftSettings: settings
+        program(
+            "OrderCtl",
+            path: "Sources/Tools/OrderCtl",
+            [
+                "BrokerNode", "Curl", "Dashboard", "DefaultFiles", "LocalSystem", "Operations", "OrderEvents",
+                "ProductCatalog", "RabbitMQ", "ServiceKit", arguments, signals, system,
+            ]
         ),
 
         .target(name: "OrderPlan", dependencies: ["Curl"], path: "Tests/OrderPlan", swiftSettings: settings),
@@ -227,8 +249,8 @@ let package = Package(
             swiftSettings: settings
         ),
         fuzzers([
-            "Curl", "NotificationWorker", "OrderCtl", "OrderEvents", "OrderService", "RabbitMQ", "ServiceKit",
-            system,
+            "Curl", "NotificationWorker", "Operations", "OrderCtl", "OrderEvents", "OrderService", "RabbitMQ",
+            "ServiceKit", system,
         ]),
         tests("RabbitMQTests", ["RabbitMQ", deque]),
         tests("OrderEventsTests", ["OrderEvents"]),
@@ -261,7 +283,10 @@ let package = Package(
         ),
         tests(
             "OrderCtlTests",
-            ["BrokerNode", "OrderCtl", "OrderEvents", "ProductCatalog", "RabbitMQ", "ServiceKit", arguments, system]
+            [
+                "BrokerNode", "Dashboard", "LocalSystem", "Operations", "OrderCtl", "OrderEvents", "ProductCatalog",
+                "RabbitMQ", "ServiceKit", arguments, system,
+            ]
         ),
         tests(
             "BrokerTests",

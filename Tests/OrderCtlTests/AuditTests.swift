@@ -3,6 +3,7 @@ import OrderEvents
 import TestSupport
 import Testing
 
+@testable import Operations
 @testable import OrderCtl
 
 @Suite("orderctl audit")
@@ -13,7 +14,7 @@ struct AuditTests {
         let directory = try TemporaryDirectory()
         func orders(_ text: String) throws -> Set<String> {
             try Data(text.utf8).write(to: URL(filePath: directory.text(of: "record")))
-            return try AuditCommand.orders(in: directory.text(of: "record"))
+            return try AcceptedOrders.read(directory.text(of: "record"))
         }
         let text = """
             \(ids[2])

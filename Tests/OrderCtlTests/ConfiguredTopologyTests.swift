@@ -4,7 +4,7 @@ import ServiceKit
 import TestSupport
 import Testing
 
-@testable import OrderCtl
+@testable import Operations
 
 @Suite("The topology according to a service's settings")
 struct ConfiguredTopologyTests {

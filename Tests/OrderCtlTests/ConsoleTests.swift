@@ -6,6 +6,7 @@ import ServiceKit
 import Testing
 
 @testable import Curl
+@testable import Operations
 @testable import OrderCtl
 
 @Suite("The output of orderctl")
@@ -24,7 +25,7 @@ struct ConsoleTests {
         var table = Table("ID")
         table.add(hostile)
         #expect(table.text == #"ID\#n\u{1b}[2J\u{9b}31m x\u{202e}\u{0}\u{7}"#)
-        let json = try Console.jsonText([hostile])
+        let json = try [hostile].snakeCaseJSON()
         #expect(json.unicodeScalars.allSatisfy { $0.value >= 0x20 && $0.value < 0x7F })
         #expect(try JSONDecoder().decode([String].self, from: Data(json.utf8)) == [hostile])
     }
@@ -86,7 +87,7 @@ struct ConsoleTests {
             "x-death": .array([.table(["someKey": 1])]), "a_B": .bool(true), "n": .void,
         ]
         #expect(
-            try Console.jsonText(Message(routingKey: "k", headers: headers.values))
+            try Message(routingKey: "k", headers: headers.values).snakeCaseJSON()
                 == #"{"headers":{"a_B":true,"n":null,"x-death":[{"someKey":1}]},"routing_key":"k"}"#
         )
     }

@@ -3,7 +3,8 @@ import ServiceKit
 import TestSupport
 import Testing
 
-@testable import OrderCtl
+@testable import Dashboard
+@testable import Operations
 
 @Suite("The dashboard on a real system")
 struct DashboardSafetyTests {

@@ -1,7 +1,8 @@
 import RabbitMQ
 import Testing
 
-@testable import OrderCtl
+@testable import Dashboard
+@testable import Operations
 
 @Suite("Values on the dashboard")
 struct DashboardValueTests {
@@ -86,9 +87,8 @@ struct DashboardValueTests {
     )
     func restoredHeaders(value: FieldValue) throws {
         let properties = MessageProperties(headers: ["some_header": value])
-        let stored = try Console.jsonText(
-            MessageDetails(exchange: "", routingKey: "", properties: properties, body: [])
-        )
+        let stored = try MessageDetails(exchange: "", routingKey: "", properties: properties, body: [])
+            .snakeCaseJSON()
         let restored = try MessageDetails(snakeCaseJSON: Array(stored.utf8)).message(exchange: "", routingKey: "")
         #expect(restored.properties.headers == properties.headers)
     }

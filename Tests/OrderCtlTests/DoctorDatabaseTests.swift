@@ -1,6 +1,6 @@
 import Testing
 
-@testable import OrderCtl
+@testable import Operations
 
 @Suite("What doctor reports about database errors")
 struct DoctorDatabaseTests {

@@ -3,6 +3,7 @@ import RabbitMQ
 import ServiceKit
 import Testing
 
+@testable import Operations
 @testable import OrderCtl
 
 @Suite("orderctl doctor")

@@ -3,6 +3,7 @@ import OrderEvents
 import RabbitMQ
 import Testing
 
+@testable import Operations
 @testable import OrderCtl
 
 @Suite("orderctl events and show")

@@ -1,7 +1,8 @@
 import OrderEvents
 import Testing
 
-@testable import OrderCtl
+@testable import Dashboard
+@testable import Operations
 
 @Suite("The charts of the Load page")
 struct LoadChartTests {

@@ -7,7 +7,8 @@ import TestSupport
 import Testing
 
 @testable import BrokerNode
-@testable import OrderCtl
+@testable import LocalSystem
+@testable import Operations
 
 @Suite("Logins of the broker")
 struct LoginTests {
@@ -183,7 +184,7 @@ struct LoginTests {
             processes: []
         )
         func url(_ service: String?) throws -> String {
-            try BrokerCommand.Address.url(running, for: service, logins: file)
+            try running.brokerURL(for: service, logins: file)
         }
         #expect(try url(nil) == running.rabbitmq)
         let own = try Endpoint(url: url("inventory"))

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Testing
 
+@testable import Operations
 @testable import OrderCtl
 
 @Suite("Files for orderctl submit")

@@ -6,6 +6,8 @@ import SystemPackage
 import TestSupport
 import Testing
 
+@testable import LocalSystem
+@testable import Operations
 @testable import OrderCtl
 
 @Suite("The plan of orderctl up")

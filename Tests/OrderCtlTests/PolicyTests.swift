@@ -2,7 +2,7 @@ import RabbitMQ
 import ServiceKit
 import Testing
 
-@testable import OrderCtl
+@testable import Operations
 
 @Suite("Policies that drop or redirect messages")
 struct PolicyTests {

@@ -3,7 +3,7 @@ import ServiceKit
 import TestSupport
 import Testing
 
-@testable import OrderCtl
+@testable import Operations
 
 @Suite("The repairs that a restore respects")
 struct RepairHistoryTests {

@@ -3,7 +3,7 @@ import RabbitMQ
 import TestSupport
 import Testing
 
-@testable import OrderCtl
+@testable import Operations
 @testable import ServiceKit
 
 @Suite("How a worker finds a running system")

@@ -1,5 +1,6 @@
 import Testing
 
+@testable import Operations
 @testable import OrderCtl
 
 @Suite("orderctl stats")

@@ -3,7 +3,7 @@ import RabbitMQ
 import ServiceKit
 import Testing
 
-@testable import OrderCtl
+@testable import Operations
 
 @Suite("orderctl topology check")
 struct TopologyCheckTests {

@@ -5,6 +5,8 @@ import SystemPackage
 import TestSupport
 import Testing
 
+@testable import LocalSystem
+@testable import Operations
 @testable import OrderCtl
 
 @Suite("How commands find a system")

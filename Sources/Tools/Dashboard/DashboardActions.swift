@@ -1,8 +1,6 @@
-import Curl
-import FoundationEssentials
 import Hummingbird
+import Operations
 import OrderEvents
-import RabbitMQ
 import ServiceKit
 
 /// The forms of the dashboard.
@@ -119,87 +117,5 @@ struct DashboardActions: Sendable {
         try await DeadLetterRepair(location: pages.location(), store: pages.store, user: user).restore(discarded)
         for message in discarded { await pages.monitor.forgetFailures(of: message.service) }
         return .redirect(from: request, to: "failures")
-    }
-}
-
-extension RepairStore.ReplayMessage {
-    init(_ letter: DeadLetter) {
-        self.init(key: letter.key, orderID: letter.orderID, failedAt: letter.lastFailedAt ?? "")
-    }
-}
-
-/// Changes dead letters for the dashboard and for `orderctl dead-letters`.
-struct DeadLetterRepair: Sendable {
-    let location: SystemLocation
-    let store: RepairStore
-    let user: String
-
-    /// Deletes messages from the queue. They can be restored within a week.
-    func discard(_ letters: [DeadLetter], of service: String) async throws {
-        try await DeadLetterQueue.withLock(of: service, at: location.broker) { queue, _ in
-            let taken = try await queue.take(letters.map(RepairStore.ReplayMessage.init))
-            guard !taken.isEmpty else { throw Self.missing }
-            let result = try await discard(taken, in: queue, of: service)
-            guard result.failed == 0 else { throw CommandError.unavailable(result.lastFailure ?? "") }
-        }
-    }
-
-    static let missing = CommandError.negativeResult("The message is no longer in the dead-letter queue.")
-
-    func discard(
-        _ letters: [DeadLetter],
-        in queue: DeadLetterQueue,
-        of service: String
-    ) async throws -> DeadLetterQueue.Result {
-        try await store.keep(letters, of: service, discardedBy: user)
-        return await queue.discard(letters)
-    }
-
-    /// Sends an edited copy of a message to its service, and deletes the original.
-    ///
-    /// The copy is a new event. Its id is derived from the old id and the new body, so repeating this has no second
-    /// effect.
-    func replay(_ letter: DeadLetter, of service: String, withBody body: [UInt8]) async throws {
-        do {
-            _ = try JSONValue(body)
-        } catch {
-            throw CommandError.negativeResult("The edited message was not sent. \(error.reason)")
-        }
-        try await DeadLetterQueue.withLock(of: service, at: location.broker) { queue, _ in
-            let key = letter.key
-            guard let letter = try await queue.take([RepairStore.ReplayMessage(letter)]).first else {
-                throw Self.missing
-            }
-            let id = UUIDv7(derivedFrom: key, for: "edited \(Hex.text(Digest.sha256(body)))").description
-            try await BrokerSession.withPublisher(location.broker) { publisher in
-                try await publish(queue.editedCopy(of: letter, id: id, body: body), through: publisher)
-            }
-            try await store.record(user, "replayed \(key) to \(service) with an edited body, as \(id)")
-            // The original is not kept, because restoring and replaying it would apply the order twice.
-            guard await queue.discard([letter]).failed == 0 else {
-                throw CommandError.unavailable(
-                    "The edited message was sent, but the original may still be in the queue; discard it."
-                )
-            }
-        }
-    }
-
-    /// Returns discarded messages to the dead letters of their services.
-    func restore(_ discarded: [RepairStore.Discarded]) async throws {
-        try await BrokerSession.withPublisher(location.broker) { publisher in
-            for entry in discarded {
-                // The default exchange, because a service in another language may have no exchange for failures.
-                let queue = ServiceTopology(entry.service).deadLetters
-                try await publish(entry.message.message(exchange: "", routingKey: queue), through: publisher)
-                try await store.forget(entry, restoredBy: user)
-            }
-        }
-    }
-
-    private func publish(_ message: OutgoingMessage, through publisher: Publisher) async throws {
-        let outcome = await publisher.publish(message, within: .seconds(30))
-        guard outcome.isConfirmed else {
-            throw CommandError.unavailable("RabbitMQ did not confirm the message (\(outcome)); try again.")
-        }
     }
 }

@@ -2,14 +2,15 @@ import BrokerNode
 import Curl
 import FoundationEssentials
 import Glibc
+package import Operations
 import RabbitMQ
 import ServiceKit
-import SystemPackage
+package import SystemPackage
 import UnixSignals
 
 /// Runs the system: starts the broker, declares exchanges and queues, starts the programs, restarts them if they end,
 /// changes the number of workers, and stops everything.
-actor Supervisor {
+package actor Supervisor {
     private struct Running {
         var process: ChildProcess
         var program: UpPlan.Program
@@ -38,7 +39,48 @@ actor Supervisor {
     /// How long programs may take to end: workers finish events for up to 25 s and then close their connections.
     private static let stopTimeout = Duration.seconds(35)
 
-    init(
+    /// Prepares the directory, checks the settings, and runs the system until it is stopped.
+    ///
+    /// - Parameter announce: Called when the system is ready; returns a text for the log.
+    package static func up(
+        in named: String?,
+        workers counts: [String: Int],
+        output: FileDescriptor,
+        isColored: Bool,
+        announce: @escaping @Sendable (UpPlan, UpFile, _ missing: [String]) async -> String?
+    ) async throws {
+        let environment = ProcessInfo.processInfo.environment
+        let current = FilePath(FileManager.default.currentDirectoryPath)
+        let directory = current.pushing(UpDirectory.choose(named, environment: environment))
+        do {
+            try PrivateFile.createDirectory(directory)
+        } catch {
+            throw CommandError.settings("cannot create \(directory); choose another --directory.")
+        }
+        let lock = try UpLock(in: directory)
+        // An `up` that was killed leaves its file behind. While the lock is held, other commands would use that file.
+        UpFile.remove(in: directory)
+        ScaleRequests(in: directory).removeAll()
+        let orphans = await OrphanedProcesses.end(in: directory)
+        try RestoredDirectory(directory).prepareStart()
+
+        var plan = try UpPlan(in: directory, workers: counts, environment: environment, current: current)
+        let printer = LogPrinter(names: plan.programs.map(\.name), file: output, isColored: isColored)
+        if !orphans.isEmpty {
+            printer.print("Stopped the processes of an earlier `up`: \(orphans.joined(separator: ", ")).")
+        }
+        try await plan.checkSettings(environment: environment)
+        try await plan.createDatabaseLogins()
+        for note in plan.notes { printer.print(note) }
+        let supervisor = Supervisor(plan: plan, printer: printer) { [plan] file, missing in
+            if let text = await announce(plan, file, missing) { printer.print(text) }
+        }
+        defer { printer.flush() }
+        try await supervisor.run()
+        _ = consume lock
+    }
+
+    private init(
         plan: UpPlan,
         printer: LogPrinter,
         announce: @escaping @Sendable (UpFile, _ missing: [String]) async -> Void
@@ -51,7 +93,7 @@ actor Supervisor {
     }
 
     /// Runs the system until it receives a stop signal or an error occurs. Then it ends every process that it started.
-    func run() async throws {
+    private func run() async throws {
         // `nohup orderctl up` continues when its terminal is closed.
         let hangup: [UnixSignal] = HangupSignal.isIgnored ? [] : [.sighup]
         let signals = await UnixSignalsSequence(trapping: [.sigint, .sigterm] + hangup)
@@ -98,7 +140,12 @@ actor Supervisor {
             }
             let setup = BrokerSetup(plan: plan, node: node, printer: printer)
             try await setup.declareTopology(timeout: Self.startTimeout)
-            try await RestoredDirectory(plan.directory).publishMessages(for: plan, printer: printer)
+            try await RestoredDirectory(plan.directory)
+                .publishMessages(
+                    to: plan.location.broker,
+                    environment: plan.programs.first?.environment ?? [:],
+                    log: printer.print
+                )
             group.addTask { await setup.monitorLogins() }
             for program in plan.programs {
                 group.addTask { try await self.supervise(program) }
@@ -333,48 +380,5 @@ struct RestartDelay {
     mutating func next(after run: Duration, jitter: Double = .random(in: 0..<1)) -> Duration {
         failures = run >= Self.healthyDuration ? 1 : failures + 1
         return Backoff(base: .milliseconds(500), limit: .seconds(30)).delay(attempt: failures, jitter: jitter)
-    }
-}
-
-/// The processes of an `up` that was killed before it could stop them.
-///
-/// Every process that `up` starts has an environment variable with the directory. Therefore all of them are found, no
-/// matter when `up` was killed.
-enum OrphanedProcesses {
-    static let variable = "ORDERCTL_UP"
-
-    /// The variable for the environment of a process.
-    static func mark(_ name: String, in directory: FilePath) -> [String: String] {
-        [variable: "\(resolved(directory))/\(name)"]
-    }
-
-    /// Ends the processes that an earlier `up` left running in the directory, and returns their names.
-    static func end(in directory: FilePath) async -> [String] {
-        let prefix = "\(variable)=\(resolved(directory))/"
-        func name(of pid: Int32) -> String? {
-            // A process that has ended, or that belongs to another user, has no readable environment.
-            guard let environment = FileManager.default.contents(atPath: "/proc/\(pid)/environ") else {
-                return nil
-            }
-            return environment.split(separator: 0).map { String(decoding: $0, as: UTF8.self) }
-                .first { $0.hasPrefix(prefix) }
-                .map { String($0.dropFirst(prefix.count)) }
-        }
-        let all = (try? FileManager.default.contentsOfDirectory(atPath: "/proc")) ?? []
-        var running = all.compactMap { Int32($0) }.filter { name(of: $0) != nil }
-        let names = Set(running.compactMap(name)).sorted()
-        for signal in [SIGTERM, SIGKILL] {
-            // The Erlang VM ends its helper processes itself, unless it is killed.
-            for pid in running where signal == SIGKILL || getsid(pid) == pid { kill(pid, signal) }
-            for _ in 0..<100 where !running.isEmpty {
-                try? await Task.sleep(for: .milliseconds(100))
-                running.removeAll { name(of: $0) == nil }
-            }
-        }
-        return names
-    }
-
-    private static func resolved(_ directory: FilePath) -> String {
-        URL(filePath: directory.string).resolvingSymlinksInPath().path
     }
 }

@@ -1,13 +1,14 @@
-import BrokerNode
+package import BrokerNode
+import Curl
 import FoundationEssentials
-import OrderEvents
+package import Operations
 import ProductCatalog
 import RabbitMQ
 import ServiceKit
-import SystemPackage
+package import SystemPackage
 
 /// Everything that `orderctl up` decides before it starts anything.
-struct UpPlan: Sendable {
+package struct UpPlan: Sendable {
     /// A program to keep running.
     struct Program: Sendable {
         /// `order-service` or `inventory-worker-1`.
@@ -21,16 +22,16 @@ struct UpPlan: Sendable {
         var isWorker: Bool { executable.string.hasSuffix("-worker") }
     }
 
-    let directory: FilePath
+    package let directory: FilePath
     /// The directory in which the programs run: they look for `Config/catalog.csv` and other files below it.
     let workingDirectory: FilePath
     /// The private broker; `nil` if `RABBITMQ_URL` names one.
-    private(set) var node: NodeSettings?
+    package private(set) var node: NodeSettings?
     /// The broker's address with the operator's login, or the address of `RABBITMQ_URL`.
     let rabbitmq: String
-    let location: SystemLocation
+    package let location: SystemLocation
     /// With the token.
-    let dashboard: String
+    package let dashboard: String
     private(set) var programs: [Program] = []
     /// All exchanges, queues and bindings that the programs need.
     private(set) var topology = Topology.sharedExchanges
@@ -170,6 +171,18 @@ struct UpPlan: Sendable {
         variables.merge(OrphanedProcesses.mark(name, in: directory)) { $1 }
         let executable = try folder.program(name)
         return Program(name: name, service: name, executable: executable, environment: variables, port: port)
+    }
+
+    package func hasManagementUI() async -> Bool {
+        let http = HTTPClient(connections: 1, authorities: location.broker.security.authorities)
+        let page = HTTPRequest(
+            "GET",
+            "\(location.management)/",
+            timeout: .seconds(2),
+            responseLimit: .truncate(at: 64 << 10)
+        )
+        let response = try? await http.send(page)
+        return response?.status == 200 && response?.text.contains("RabbitMQ") == true
     }
 
     /// The services whose workers `up` can start, sorted.

@@ -1,13 +1,11 @@
-import ArgumentParser
-
 /// `loyalty=2`: the number of workers of a service.
-struct WorkerCount: ExpressibleByArgument, Equatable {
-    static let range: ClosedRange<Int> = 0...64
+package struct WorkerCount: Equatable {
+    package static let range: ClosedRange<Int> = 0...64
 
-    var service: String
-    var count: Int
+    package var service: String
+    package var count: Int
 
-    init?(argument: String) {
+    package init?(argument: String) {
         let parts = argument.split(separator: "=", omittingEmptySubsequences: false)
         guard parts.count == 2, !parts[0].isEmpty, let count = Int(parts[1]), Self.range.contains(count)
         else { return nil }

@@ -1,8 +1,8 @@
 /// Reads a text file or a pipe line by line, and keeps only one line in memory.
 ///
 /// Lines end with LF, CRLF or CR. The text is UTF-8, or UTF-16 as Windows PowerShell writes it.
-struct LineReader {
-    enum Line: Equatable {
+package struct LineReader {
+    package enum Line: Equatable {
         /// In UTF-8, without the line break and without a byte order mark.
         case text([UInt8])
         case tooLong
@@ -14,9 +14,9 @@ struct LineReader {
     }
 
     /// The number of the last line that was read, from 1.
-    private(set) var number: Int = 0
+    package private(set) var number: Int = 0
     /// The number of bytes up to the end of that line.
-    private(set) var offset: Int = 0
+    package private(set) var offset: Int = 0
     private let limit: Int
     private let read: () throws -> [UInt8]
     private var buffer: [UInt8] = []

@@ -2,8 +2,8 @@ import OrderEvents
 import ServiceKit
 
 /// The orders in a JSON Lines file, each with an idempotency key that is the same in every run.
-struct OrderFile {
-    enum Entry: Equatable {
+package struct OrderFile {
+    package enum Entry: Equatable {
         case order(body: [UInt8], key: String)
         case invalid(reason: String)
     }
@@ -11,17 +11,17 @@ struct OrderFile {
     /// The limit of `POST /orders`.
     private static let maxLineLength: Int = 1 << 20
 
-    private(set) var lines: LineReader
+    package private(set) var lines: LineReader
     /// How often each content has occurred so far, by its digest.
     private var occurrences: [[UInt8]: Int] = [:]
 
     /// - Parameter read: Returns the next bytes, or none at the end.
-    init(read: @escaping () throws -> [UInt8]) {
+    package init(read: @escaping () throws -> [UInt8]) {
         lines = LineReader(limit: Self.maxLineLength, read: read)
     }
 
     /// The next line that is not blank, or nil at the end.
-    mutating func next() throws -> Entry? {
+    package mutating func next() throws -> Entry? {
         while let line = try lines.next() {
             switch line {
             case .tooLong: return .invalid(reason: "The line is longer than 1 MiB.")

@@ -1,22 +1,23 @@
 import Glibc
+import ServiceKit
 import SystemPackage
 
 /// A counter on standard error, shown only on a terminal.
-struct Progress {
+package struct Progress {
     private let label: String
     private let total: Int?
     private let isShown: Bool
     private var shownAt: ContinuousClock.Instant?
 
     /// Shows nothing if there are few items.
-    init(_ label: String, total: Int? = nil) {
+    package init(_ label: String, total: Int? = nil) {
         self.label = label
         self.total = total
-        isShown = total ?? .max > 20 && Terminal.isTerminal(STDERR_FILENO)
+        isShown = total ?? .max > 20 && isatty(STDERR_FILENO) == 1
     }
 
     /// - Parameter fraction: 0 to 1; adds a bar to a counter without a total.
-    mutating func advance(to done: Int, fraction: Double? = nil) {
+    package mutating func advance(to done: Int, fraction: Double? = nil) {
         guard isShown else { return }
         let now = ContinuousClock.now
         if let shownAt, shownAt.duration(to: now) < .milliseconds(100), done != total { return }
@@ -34,12 +35,17 @@ struct Progress {
     }
 
     /// Removes the counter from the screen, so that a message can take its line.
-    func erase() {
+    package func erase() {
         if shownAt != nil { _ = try? FileDescriptor.standardError.writeAll(Array("\r\u{1B}[K".utf8)) }
     }
 
     /// Ends the line of a counter without a total.
     func finish() {
-        if total == nil, shownAt != nil { Console.error("") }
+        if total == nil, shownAt != nil { Self.note("") }
+    }
+
+    /// Prints a line about the work in progress to standard error, even if that is not a terminal.
+    static func note(_ text: String) {
+        _ = try? FileDescriptor.standardError.writeAll(Array("\(LogText.escaped(text))\n".utf8))
     }
 }

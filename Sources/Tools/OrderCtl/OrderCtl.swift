@@ -1,5 +1,7 @@
 import ArgumentParser
 import Glibc
+// The compatibility tests of released versions find `RepairStore` through this module.
+@_exported import Operations
 import RabbitMQ
 import ServiceKit
 
@@ -78,45 +80,9 @@ struct OrderCtl: AsyncParsableCommand {
     }
 }
 
-/// Ends a command: `orderctl` prints the message and exits with the code.
-struct CommandError: Error, Equatable, CustomStringConvertible {
-    let code: Int32
-    let message: String
-
-    var description: String { message }
-
-    /// A negative result: a check found a problem, or the requested object does not exist.
-    static func negativeResult(_ message: String) -> CommandError { CommandError(code: 1, message: message) }
-
-    /// A negative result that the command has already printed.
-    static let negativeResult = CommandError(code: 1, message: "")
-
-    static func usage(_ message: String) -> CommandError {
-        CommandError(code: ExitCode.usage.rawValue, message: message)
-    }
-
-    /// A required server is unavailable.
-    static func unavailable(_ message: String) -> CommandError {
-        CommandError(code: ExitCode.unavailable.rawValue, message: message)
-    }
-
-    static func failure(_ message: String) -> CommandError {
-        CommandError(code: ServiceKit.ExitCode.failure.rawValue, message: message)
-    }
-
-    static func settings(_ message: String) -> CommandError {
-        CommandError(code: ExitCode.settings.rawValue, message: message)
-    }
-}
-
 extension ParsableArguments {
     func check<Value: BinaryInteger>(_ option: String, _ value: Value?, in range: ClosedRange<Value>) throws {
         guard let value, !range.contains(value) else { return }
         throw ValidationError("\(option) must be an integer from \(range.lowerBound) to \(range.upperBound)")
     }
-}
-
-extension String {
-    /// At most 63 characters, because a service's schema in PostgreSQL has the same name.
-    var isServiceName: Bool { wholeMatch(of: /[a-z][a-z0-9-]{0,62}/) != nil }
 }

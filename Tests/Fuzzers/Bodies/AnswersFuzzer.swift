@@ -1,3 +1,4 @@
+@testable import Operations
 @testable import OrderCtl
 
 /// Parses responses of the order service.

@@ -1,3 +1,4 @@
+import Operations
 import OrderEvents
 
 /// Records the load of all services, also while no page is open.

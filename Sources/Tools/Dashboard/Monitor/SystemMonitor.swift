@@ -1,5 +1,6 @@
 import Curl
 import FoundationEssentials
+import Operations
 import OrderEvents
 import RabbitMQ
 import ServiceKit

@@ -1,3 +1,4 @@
+import Operations
 import OrderEvents
 
 /// Hides personal data in the bodies that the dashboard shows.

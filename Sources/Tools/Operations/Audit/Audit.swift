@@ -3,7 +3,7 @@ import RabbitMQ
 import ServiceKit
 
 /// Compares all events with all receipts, both in the order of their ids.
-struct Audit {
+package struct Audit {
     typealias OpenEvent = (event: LoggedEvent, previous: String?)
 
     private let client: ServiceClient
@@ -32,7 +32,7 @@ struct Audit {
     /// Whether retention has deleted data. The sums of the remaining events are then too small.
     private var isPruned: Bool { period.start != nil }
 
-    init(_ location: SystemLocation, accepted: Set<String>?, isComplete: Bool, readsQueues: Bool) {
+    package init(_ location: SystemLocation, accepted: Set<String>?, isComplete: Bool, readsQueues: Bool) {
         client = ServiceClient(location)
         services = location.services
         self.accepted = accepted ?? []
@@ -40,7 +40,7 @@ struct Audit {
         self.readsQueues = readsQueues
     }
 
-    mutating func run() async throws -> AuditReport {
+    package mutating func run() async throws -> AuditReport {
         sums = try await AuditSums.read(client, services)
         try await period.update(client)
         try await compareEvents()

@@ -2,13 +2,17 @@ import FoundationEssentials
 import OrderEvents
 
 /// Compares the receipts of notification with the emails that were sent, by the event id in their `Message-ID`.
-struct MailAudit {
+package struct MailAudit {
     let client: ServiceClient
     /// A maildir, a folder of `.eml` files, or a file with one `Message-ID` per line.
     let path: String
     let allowsRepeats: Bool
 
-    func run(_ report: inout AuditReport) async throws {
+    package init(client: ServiceClient, path: String, allowsRepeats: Bool) {
+        (self.client, self.path, self.allowsRepeats) = (client, path, allowsRepeats)
+    }
+
+    package func run(_ report: inout AuditReport) async throws {
         // The receipts are read first, because each is written after its email.
         let events = try await eventsWithMessage()
         let counts = try mailsByEvent()

@@ -1,34 +1,33 @@
 import BrokerNode
 import FoundationEssentials
-import Glibc
 import OrderEvents
 import ServiceKit
 import SystemPackage
 
 /// The files of a backup: one per database, one with all dead letters, and the manifest, which is written last.
-struct BackupFolder: Sendable {
+package struct BackupFolder: Sendable {
     /// The contents of `backup.json`.
-    struct Manifest: Codable, Sendable {
+    package struct Manifest: Codable, Sendable {
         static let currentFormat: Int = 1
 
-        struct Service: Codable, Sendable {
-            var name: String
+        package struct Service: Codable, Sendable {
+            package var name: String
             /// The file with its database; nil if the database is unknown.
-            var file: String?
+            package var file: String?
             /// Nil if it has no queues.
-            var deadLetters: Int?
+            package var deadLetters: Int?
         }
 
         var format: Int = currentFormat
         var version: String = ProgramVersion.text
         var startedAt: String = Timestamp.now.text
         /// In the order of their snapshots.
-        var services: [Service] = []
+        package var services: [Service] = []
         /// By file name.
         var checksums: [String: String] = [:]
 
         /// What an operator has to do after a restore for services without a database in the backup.
-        var notes: [String] {
+        package var notes: [String] {
             services.filter { $0.file == nil }
                 .map { service in
                     "The backup has no database of \(service.name), only its dead letters. If it needs past events "
@@ -67,7 +66,7 @@ struct BackupFolder: Sendable {
                 try path.appending(file).synchronize()
                 manifest.checksums[file] = try checksum(of: file)
             }
-            try PrivateFile.write("\(Console.jsonText(manifest))\n".utf8, to: path.appending(Self.manifestFile))
+            try PrivateFile.write("\(manifest.snakeCaseJSON())\n".utf8, to: path.appending(Self.manifestFile))
             for written in [path.appending(Self.manifestFile), path] { try written.synchronize() }
             return manifest
         } catch {
@@ -127,22 +126,6 @@ struct BackupFolder: Sendable {
                 pending = Array(pending.dropFirst(size))
             }
             return Hex.text(Digest.sha256(digest + pending))
-        }
-    }
-}
-
-extension FilePath {
-    var exists: Bool { FileManager.default.fileExists(atPath: string) }
-
-    func removeIfPresent() throws {
-        if exists { try FileManager.default.removeItem(atPath: string) }
-    }
-
-    /// Waits until the file, or the entries of the directory, are on disk.
-    func synchronize() throws {
-        let file = try FileDescriptor.open(isEmpty ? "." : self, .readOnly, options: .closeOnExec)
-        try file.closeAfter {
-            guard fsync(file.rawValue) == 0 else { throw Errno(rawValue: errno) }
         }
     }
 }

@@ -1,5 +1,5 @@
 import OrderEvents
-import RabbitMQ
+package import RabbitMQ
 import ServiceKit
 
 /// Computes from restored databases what the queues must contain. A backup has no messages except the dead letters.
@@ -10,8 +10,8 @@ import ServiceKit
 /// * If only the order service has a decision, the event carries it, and inventory follows it.
 /// * If only inventory has it, the order service gets it as an outcome.
 /// * If an `inventory.rejected` existed only in the broker, it is created again, with the same id.
-struct CatchUp: Sendable {
-    typealias Send = ([OutgoingMessage]) async throws -> Void
+package struct CatchUp: Sendable {
+    package typealias Send = ([OutgoingMessage]) async throws -> Void
 
     private let folder: BackupFolder
     private let manifest: BackupFolder.Manifest

@@ -2,7 +2,7 @@ import RabbitMQ
 import SystemPackage
 
 /// A private file with one message per line, as JSON. The routing key of each is the name of its queue.
-struct MessageFile: Sendable {
+package struct MessageFile: Sendable {
     /// More than the largest message in Base64, with its headers.
     private static let maxLineSize: Int = 256 << 20
     private static let batchSize: Int = 200
@@ -19,7 +19,7 @@ struct MessageFile: Sendable {
     func append(_ messages: [OutgoingMessage]) throws {
         let file = try FileDescriptor.open(path, .writeOnly, options: [.append, .closeOnExec])
         try file.closeAfter {
-            for message in messages { try file.writeAll(Array("\(Console.jsonText(MessageDetails(message)))\n".utf8)) }
+            for message in messages { try file.writeAll(Array("\(MessageDetails(message).snakeCaseJSON())\n".utf8)) }
         }
     }
 

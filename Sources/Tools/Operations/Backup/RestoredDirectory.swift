@@ -1,9 +1,10 @@
 import BrokerNode
 import FoundationEssentials
-import SystemPackage
+package import RabbitMQ
+package import SystemPackage
 
 /// What a restore leaves in the directory for the next `orderctl up`, whose private broker is not running yet.
-struct RestoredDirectory: Sendable {
+package struct RestoredDirectory: Sendable {
     private typealias Services = [BackupFolder.Manifest.Service]
 
     private let path: FilePath
@@ -13,7 +14,7 @@ struct RestoredDirectory: Sendable {
     private let services: FilePath
     private let messages: MessageFile
 
-    init(_ path: FilePath) {
+    package init(_ path: FilePath) {
         self.path = path
         marker = path.appending("restore-incomplete")
         services = path.appending("restored-services.json")
@@ -44,7 +45,7 @@ struct RestoredDirectory: Sendable {
         try broker.removeIfPresent()
         try messages.create()
         let counts = try await catchUp.run { try messages.append($0) }
-        try PrivateFile.write(Console.jsonText(list).utf8, to: services)
+        try PrivateFile.write(list.snakeCaseJSON().utf8, to: services)
         for written in [messages.path, services, path] { try written.synchronize() }
         return counts
     }
@@ -57,7 +58,7 @@ struct RestoredDirectory: Sendable {
     // MARK: - orderctl up
 
     /// Call this before the broker starts.
-    func prepareStart() throws {
+    package func prepareStart() throws {
         guard !marker.exists else {
             throw CommandError.negativeResult(
                 "The restore into \(path) is incomplete; repeat `orderctl restore` with --force."
@@ -68,12 +69,15 @@ struct RestoredDirectory: Sendable {
     }
 
     /// Call this before the programs start.
-    func publishMessages(for plan: UpPlan, printer: LogPrinter) async throws {
+    package func publishMessages(
+        to broker: BrokerSettings,
+        environment: [String: String],
+        log: (String) -> Void
+    ) async throws {
         guard let json = FileManager.default.contents(atPath: services.string) else { return }
-        printer.print("Filling the queues with the messages of the restored backup …")
-        let environment = plan.programs.first?.environment ?? [:]
+        log("Filling the queues with the messages of the restored backup …")
         try await RestoredQueues(of: Services(snakeCaseJSON: Array(json)), environment: environment)
-            .fill(at: plan.location.broker) { try await messages.read($0) }
+            .fill(at: broker) { try await messages.read($0) }
         try removeMessages()
     }
 

@@ -59,7 +59,7 @@ struct RestoredQueues: Sendable {
                         "Message \(message.properties.messageID ?? "-") for \(message.routingKey): \(outcome)."
                     // One dead letter with oversized headers must not prevent the whole restore.
                     guard case .unsendable = outcome else { throw CommandError.unavailable(problem) }
-                    Console.error("\(problem) It remains only in the backup.")
+                    Progress.note("\(problem) It remains only in the backup.")
                 }
             }
         }

@@ -1,45 +1,38 @@
-import ArgumentParser
 import FoundationEssentials
 import RabbitMQ
 import ServiceKit
-import SystemPackage
+package import SystemPackage
 
 /// Where a system keeps its data: the broker, and the database of each service.
-struct SystemData: Sendable {
-    struct Options: ParsableArguments {
-        @Option(help: "Directory of `orderctl up`, or of the SQLite files (UP_DIRECTORY; default .run).")
-        var directory: String?
-        @Flag(help: "Print JSON.") var json: Bool = false
-    }
-
+package struct SystemData: Sendable {
     /// The name of the dashboard's database among those of the services.
     static let dashboard: String = "dashboard"
 
-    let directory: FilePath
+    package let directory: FilePath
     let location: SystemLocation
     /// If false, the broker is the private one of `orderctl up`.
-    let hasBrokerSetting: Bool
+    package let hasBrokerSetting: Bool
     /// Whether the databases are where `orderctl up` puts them, regardless of the settings files of the services.
     let followsUp: Bool
     /// Its `DATABASE_URL`, if any, names a PostgreSQL server.
     let environment: [String: String]
     private let hasDashboardSetting: Bool
 
-    init(_ options: Options) async throws {
+    init(directory named: String?) throws {
         var environment = ProcessInfo.processInfo.environment.filter { !$0.value.isEmpty }
-        directory = UpDirectory.choose(options.directory, environment: environment)
+        directory = UpDirectory.choose(named, environment: environment)
         var reader = SettingsReader(SettingsSources(program: "orderctl", arguments: [], environment: environment))
         let configured = SystemLocation(reading: &reader)
         try reader.finish()
         environment = try SecretFile.resolve(["database.url"], in: environment)
         hasBrokerSetting = reader.isSet("rabbitmq.url")
         if let up = try UpFile.running(in: directory) {
-            location = try await LocationOptions.parse(["--directory=\(directory)"]).locate()
+            location = try SystemLocation.find(directory: directory.string)
             environment["DATABASE_URL"] = up.settings?["database.url"]
             (followsUp, hasDashboardSetting) = (true, false)
         } else {
             location = configured
-            followsUp = !hasBrokerSetting || UpDirectory.isNamed(options.directory, environment: environment)
+            followsUp = !hasBrokerSetting || UpDirectory.isNamed(named, environment: environment)
             hasDashboardSetting = hasBrokerSetting && reader.isSet("dashboard.database")
         }
         // Each service has a SQLite file of its own, so one path cannot apply to all.

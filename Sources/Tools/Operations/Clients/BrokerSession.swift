@@ -1,15 +1,15 @@
-import Logging
-import RabbitMQ
+package import Logging
+package import RabbitMQ
 
 /// An AMQP connection for the duration of one command.
-enum BrokerSession {
+package enum BrokerSession {
     /// Commands report failures themselves.
-    static let silent = Logger(label: "orderctl") { _ in SwiftLogNoOpLogHandler() }
+    package static let silent = Logger(label: "orderctl") { _ in SwiftLogNoOpLogHandler() }
 
     /// Runs the body with a connection for administration. All acks of the body have been sent when this returns.
     ///
     /// - Throws: ``CommandError`` if there is no connection within 10 s, or the error of the body.
-    static func withAdmin<Result: Sendable>(
+    package static func withAdmin<Result: Sendable>(
         _ settings: BrokerSettings,
         _ body: (BrokerAdmin) async throws -> Result
     ) async throws -> Result {
@@ -20,7 +20,7 @@ enum BrokerSession {
     }
 
     /// Runs the body with a connection for publishing.
-    static func withPublisher<Result: Sendable>(
+    package static func withPublisher<Result: Sendable>(
         _ settings: BrokerSettings,
         _ body: (Publisher) async throws -> Result
     ) async throws -> Result {

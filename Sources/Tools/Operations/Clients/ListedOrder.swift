@@ -1,14 +1,14 @@
-import OrderEvents
+package import OrderEvents
 
 /// An order as the order service returns it.
-struct ListedOrder: Sendable {
-    let order: Order
-    let status: OrderStatus
-    let statusReason: String?
+package struct ListedOrder: Sendable {
+    package let order: Order
+    package let status: OrderStatus
+    package let statusReason: String?
     /// All members, including the event and the journey.
-    let json: JSONValue
+    package let json: JSONValue
 
-    init(_ json: JSONValue) throws(CommandError) {
+    package init(_ json: JSONValue) throws(CommandError) {
         let fields = json.object ?? JSONObject()
         do {
             order = try Order(fields)
@@ -23,8 +23,8 @@ struct ListedOrder: Sendable {
     }
 
     /// An amount with the decimals of the order's currency.
-    func text(of amount: Money) -> String { amount.decimalText(in: order.currency) }
+    package func text(of amount: Money) -> String { amount.decimalText(in: order.currency) }
 
     /// For example `44.25 GBP`.
-    var totalText: String { "\(text(of: order.total)) \(order.currency)" }
+    package var totalText: String { "\(text(of: order.total)) \(order.currency)" }
 }

@@ -2,23 +2,23 @@ import Curl
 import RabbitMQ
 
 /// RabbitMQ's management API, with the operator's login.
-struct ManagementAPI: Sendable {
+package struct ManagementAPI: Sendable {
     let url: String
     private let endpoint: Endpoint
     private let http: HTTPClient
 
-    init(_ location: SystemLocation) {
+    package init(_ location: SystemLocation) {
         url = location.management
         endpoint = location.broker.endpoints[0]
         http = HTTPClient(connections: 1, authorities: location.broker.security.authorities)
     }
 
     /// The virtual host as a path segment: `/` is `%2F`.
-    var virtualHost: String { endpoint.virtualHost.percentEncoded }
+    package var virtualHost: String { endpoint.virtualHost.percentEncoded }
 
     /// Everything in the virtual host that `topology check`, `doctor` and `audit` compare; nil if there is no such
     /// virtual host.
-    func objects() async throws(CommandError) -> BrokerObjects? {
+    package func objects() async throws(CommandError) -> BrokerObjects? {
         let queues = "name,durable,arguments,messages,policy,operator_policy,effective_policy_definition"
         guard let exchanges = try await get([BrokerObjects.Exchange].self, "exchanges/\(virtualHost)") else {
             return nil
@@ -31,7 +31,7 @@ struct ManagementAPI: Sendable {
     }
 
     /// The list at a path below `/api/`; empty if the virtual host does not exist.
-    func list<Element: Decodable>(_ path: String) async throws(CommandError) -> [Element] {
+    package func list<Element: Decodable>(_ path: String) async throws(CommandError) -> [Element] {
         try await get([Element].self, path) ?? []
     }
 
@@ -67,59 +67,4 @@ struct ManagementAPI: Sendable {
 extension CommandError {
     /// For an error of ``ManagementAPI``: whether the password is wrong, or the login lacks a tag.
     var isRefusedLogin: Bool { code == CommandError.negativeResult.code }
-}
-
-/// The exchanges, queues and bindings of a virtual host.
-struct BrokerObjects: Sendable {
-    struct Exchange: Decodable, Sendable {
-        var name: String
-        var type = "fanout"
-        var durable = true
-        var arguments: Arguments = [:]
-        var policy: String?
-    }
-
-    struct Queue: Decodable, Sendable {
-        var name: String
-        var durable = true
-        var arguments: Arguments = [:]
-        /// Includes messages that a consumer has not acknowledged yet. The broker updates this number every 5 s.
-        var messages: Int?
-        var policy: String?
-        var operatorPolicy: String?
-        /// Both policies, merged by the broker.
-        var effectivePolicyDefinition: Arguments?
-    }
-
-    struct Binding: Decodable, Sendable {
-        var source: String
-        var destination: String
-        var destinationType: String
-        var routingKey: String
-        var arguments: Arguments
-    }
-
-    /// Arguments, policies, limits or client properties. Some versions of the API write an empty object as `[]`.
-    struct Arguments: Decodable, Equatable, Sendable, ExpressibleByDictionaryLiteral {
-        var values: [String: FieldValue]
-
-        init(from decoder: any Decoder) throws {
-            // Decoded as a dictionary, so that the names keep their underscores.
-            values = (try? decoder.singleValueContainer().decode([String: FieldValue].self)) ?? [:]
-        }
-
-        init(_ table: FieldTable) {
-            values = table.values
-        }
-
-        init(dictionaryLiteral elements: (String, FieldValue)...) {
-            values = Dictionary(elements) { $1 }
-        }
-
-        subscript(name: String) -> FieldValue? { values[name] }
-    }
-
-    var exchanges: [Exchange] = []
-    var queues: [Queue] = []
-    var bindings: [Binding] = []
 }

@@ -1,13 +1,11 @@
-import FoundationEssentials
-
 /// The samples of a response to `GET /metrics`.
-struct MetricSamples: Sendable {
+package struct MetricSamples: Sendable {
     private var values: [Substring: [(labels: Substring, value: Double)]] = [:]
 
-    init() {}
+    package init() {}
 
     /// Parses the Prometheus text format; lines that it cannot parse are ignored.
-    init(_ text: String) {
+    package init(_ text: String) {
         for line in text.split(separator: "\n") where !line.hasPrefix("#") {
             guard let space = line.lastIndex(of: " "), let value = Double(line[line.index(after: space)...]) else {
                 continue
@@ -19,16 +17,16 @@ struct MetricSamples: Sendable {
     }
 
     /// Adds the samples of another instance.
-    mutating func add(_ other: MetricSamples) {
+    package mutating func add(_ other: MetricSamples) {
         values.merge(other.values) { $0 + $1 }
     }
 
     /// The sum of all series whose labels contain a string, such as `outcome="done"`.
-    func sum(_ name: String, where label: String = "") -> Double {
+    package func sum(_ name: String, where label: String = "") -> Double {
         matching(name, label).reduce(0) { $0 + $1.value }
     }
 
-    func max(_ name: String) -> Double? { (values[name[...]] ?? []).map(\.value).max() }
+    package func max(_ name: String) -> Double? { (values[name[...]] ?? []).map(\.value).max() }
 
     /// The value of each series, by the value of one of its labels.
     func values(of name: String, by label: String) -> [String: Double] {
@@ -41,7 +39,7 @@ struct MetricSamples: Sendable {
     }
 
     /// The values of a label in the series that are not zero.
-    func labels(_ label: String, of name: String) -> [String] {
+    package func labels(_ label: String, of name: String) -> [String] {
         (values[name[...]] ?? []).filter { $0.value > 0 }
             .flatMap { $0.labels.split(separator: ",") }
             .filter { $0.hasPrefix("\(label)=\"") }
@@ -49,7 +47,7 @@ struct MetricSamples: Sendable {
     }
 
     /// The upper bound of the bucket of a histogram that contains the quantile of the values since an earlier response.
-    func quantile(_ quantile: Double, of name: String, since earlier: MetricSamples) -> Double? {
+    package func quantile(_ quantile: Double, of name: String, since earlier: MetricSamples) -> Double? {
         func counts(_ samples: MetricSamples) -> [Double: Double] {
             (samples.values["\(name)_bucket"] ?? [])
                 .reduce(into: [:]) { counts, sample in

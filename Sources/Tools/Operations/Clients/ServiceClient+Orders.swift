@@ -1,10 +1,10 @@
 import Curl
-import OrderEvents
+package import OrderEvents
 import RabbitMQ
 import ServiceKit
 
 extension ServiceClient {
-    func placeOrder(_ body: [UInt8]) async throws(CommandError) -> JSONValue {
+    package func placeOrder(_ body: [UInt8]) async throws(CommandError) -> JSONValue {
         let response = try await post(body, "/orders")
         guard response.status == 201, let order = (try? JSONValue(response.body))?.object?["order"] else {
             throw Self.error(response, from: Topology.orderServiceName)
@@ -13,7 +13,7 @@ extension ServiceClient {
     }
 
     /// Returns the canceled order.
-    func cancelOrder(_ id: UUIDv7, reason: String?) async throws(CommandError) -> JSONValue {
+    package func cancelOrder(_ id: UUIDv7, reason: String?) async throws(CommandError) -> JSONValue {
         let body = JSONWriter.object { $0.member("reason", reason == "" ? nil : reason) }
         let response = try await post(body, "/orders/\(id)/cancel")
         guard response.status == 200, let order = try? JSONValue(response.body) else {
@@ -24,7 +24,7 @@ extension ServiceClient {
 
     /// Reads a page of orders, newest first. A page with large orders is shorter than its limit, so only a missing
     /// `next` marks the last one.
-    func orders(
+    package func orders(
         _ query: String,
         after id: String? = nil
     ) async throws(CommandError) -> (orders: [ListedOrder], next: String?) {

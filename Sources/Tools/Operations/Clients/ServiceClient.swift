@@ -1,27 +1,27 @@
-import Curl
+package import Curl
 import FoundationEssentials
-import OrderEvents
+package import OrderEvents
 import RabbitMQ
 import ServiceKit
 
 /// Sends HTTP requests to the services and turns failures into messages that name the address and the setting.
 ///
 /// All instances of a service share one database, so the first instance that responds is enough.
-struct ServiceClient: Sendable {
+package struct ServiceClient: Sendable {
     static let timeout: Duration = .seconds(15)
     /// Enough for the stock of 200,000 products with the longest SKUs and names.
     private static let maxResponseSize: Int = 256 << 20
 
-    let location: SystemLocation
+    package let location: SystemLocation
     private let http: HTTPClient
 
-    init(_ location: SystemLocation, connections: Int = 1, http: HTTPClient? = nil) {
+    package init(_ location: SystemLocation, connections: Int = 1, http: HTTPClient? = nil) {
         self.location = location
         self.http = http ?? HTTPClient(connections: connections)
     }
 
     /// The header with the API key, or with the login in the URL of the order service.
-    var authorization: [HTTPRequest.Header] {
+    package var authorization: [HTTPRequest.Header] {
         if let key = location.key { return [("Authorization", "Bearer \(key)")] }
         guard let login = location.orderServiceLogin else { return [] }
         let text = Data("\(login.user):\(login.password ?? "")".utf8).base64EncodedString()
@@ -56,8 +56,10 @@ struct ServiceClient: Sendable {
     }
 
     /// Sends a GET request and parses the response; nil if the status is 404.
-    func json(_ path: String, from service: String = Topology.orderServiceName) async throws(CommandError) -> JSONValue?
-    {
+    package func json(
+        _ path: String,
+        from service: String = Topology.orderServiceName
+    ) async throws(CommandError) -> JSONValue? {
         let response = try await send("GET", path, to: service)
         guard response.status != 404 else { return nil }
         guard response.status == 200 else { throw Self.error(response, from: service) }
@@ -72,7 +74,7 @@ struct ServiceClient: Sendable {
     /// is unknown or the service is unavailable. So the effect happens at most once.
     ///
     /// Call ``checkLiveness(of:)`` first, so that a command does not wait for a service that is not running.
-    func post(
+    package func post(
         _ body: [UInt8],
         _ path: String,
         to service: String = Topology.orderServiceName,
@@ -97,7 +99,7 @@ struct ServiceClient: Sendable {
         }
     }
 
-    func checkLiveness(of service: String = Topology.orderServiceName) async throws(CommandError) {
+    package func checkLiveness(of service: String = Topology.orderServiceName) async throws(CommandError) {
         _ = try await send("GET", "/health/live", to: service)
     }
 
@@ -140,7 +142,7 @@ struct ServiceClient: Sendable {
     }
 
     /// The base URLs of all instances.
-    func addresses(of service: String) -> [String] {
+    package func addresses(of service: String) -> [String] {
         service == Topology.orderServiceName ? [location.orderService] : location.workers(of: service)
     }
 
@@ -150,7 +152,7 @@ struct ServiceClient: Sendable {
     }
 
     /// The texts of a problem document, with one element of `fields` for each invalid member.
-    static func problem(in response: HTTPResponse) -> (summary: String, fields: [String]) {
+    package static func problem(in response: HTTPResponse) -> (summary: String, fields: [String]) {
         struct Problem: Decodable {
             struct Field: Decodable {
                 var field: String
@@ -166,7 +168,7 @@ struct ServiceClient: Sendable {
     }
 
     /// Describes a response that is not a success.
-    static func error(_ response: HTTPResponse, from service: String) -> CommandError {
+    package static func error(_ response: HTTPResponse, from service: String) -> CommandError {
         let (summary, fields) = problem(in: response)
         let text = ([summary] + fields).joined(separator: "\n  ")
         return switch response.status {
@@ -180,37 +182,5 @@ struct ServiceClient: Sendable {
 
 extension ProcessInfo {
     /// Whether the command runs in a container of `compose.yaml`, whose entry point sets this variable.
-    var isContainer: Bool { environment["ORDER_EVENTS_CONTAINER"] != nil }
-}
-
-extension Decodable {
-    /// Decodes JSON whose names are in snake case: `order_id` is the property `orderId`.
-    init(snakeCaseJSON json: [UInt8]) throws {
-        let decoder = JSONDecoder()
-        decoder.keyDecodingStrategy = .convertFromSnakeCase
-        self = try decoder.decode(Self.self, from: Data(json))
-    }
-}
-
-extension String {
-    /// The text as a path segment or a query value: everything but unreserved characters is escaped (RFC 3986, section
-    /// 2.3).
-    var percentEncoded: String {
-        utf8.map { byte in
-            switch byte {
-            case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
-                UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "-"), UInt8(ascii: "."),
-                UInt8(ascii: "_"),
-                UInt8(ascii: "~"):
-                String(UnicodeScalar(byte))
-            default: (byte < 16 ? "%0" : "%") + String(byte, radix: 16, uppercase: true)
-            }
-        }
-        .joined()
-    }
-
-    /// The text of a path segment; unchanged if it contains an invalid escape.
-    var percentDecoded: String {
-        URLLogin.percentDecoded(self[...]).map { String(decoding: $0, as: UTF8.self) } ?? self
-    }
+    package var isContainer: Bool { environment["ORDER_EVENTS_CONTAINER"] != nil }
 }

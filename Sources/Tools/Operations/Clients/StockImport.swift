@@ -3,30 +3,34 @@ import ProductCatalog
 import ServiceKit
 
 /// What `orderctl stock --import` has changed, or would change.
-struct StockImport: Codable {
-    struct Change: Codable {
-        var sku: String
-        var name: String
-        var stock: Int64
-        var previousName: String?
-        var previousStock: Int64?
+package struct StockImport: Codable {
+    package struct Change: Codable {
+        package var sku: String
+        package var name: String
+        package var stock: Int64
+        package var previousName: String?
+        package var previousStock: Int64?
     }
 
     /// The limits of `POST /stock`, which applies a file in one transaction.
     private static let maxProducts: Int = 200_000
     private static let maxBodySize: Int = 32 << 20
 
-    var dryRun: Bool
-    var added: Int
-    var changed: Int
-    var unchanged: Int
+    package var dryRun: Bool
+    package var added: Int
+    package var changed: Int
+    package var unchanged: Int
     /// The first 100.
-    var changes: [Change]
+    package var changes: [Change]
 
-    static func run(_ path: String, dryRun: Bool, _ client: ServiceClient) async throws(CommandError) -> StockImport {
+    package static func run(
+        _ path: String,
+        dryRun: Bool,
+        _ client: ServiceClient
+    ) async throws(CommandError) -> StockImport {
         let products: [CatalogProduct]
         do {
-            products = try Catalog.load(path, setting: "--import") { Console.error("Warning: \($0)") }
+            products = try Catalog.load(path, setting: "--import") { Progress.note("Warning: \($0)") }
         } catch {
             throw .negativeResult((["Nothing was imported:"] + error.problems).joined(separator: "\n  "))
         }
@@ -47,21 +51,5 @@ struct StockImport: Codable {
         try await client.checkLiveness(of: "inventory")
         let response = try await client.post(body, "/stock", to: "inventory", timeout: ServiceClient.catalogTimeout)
         return try ServiceClient.decode(StockImport.self, response, to: "/stock", from: "inventory")
-    }
-
-    var text: String {
-        var table = Table("PRODUCT", "NAME", "STOCK", "BEFORE")
-        for change in changes {
-            let name = change.previousName.flatMap { $0 == change.name ? nil : "name \($0)" }
-            let stock = change.previousStock.flatMap { $0 == change.stock ? nil : "stock \($0)" }
-            let isNew = change.previousName == nil && change.previousStock == nil
-            let before = isNew ? "(new)" : [stock, name].compactMap { $0 }.joined(separator: ", ")
-            table.add(change.sku, change.name, "\(change.stock)", before)
-        }
-        var lines = changes.isEmpty ? [] : [table.text]
-        if added + changed > changes.count { lines.append("… and \(added + changed - changes.count) more") }
-        let result = dryRun ? "Dry run: \(counted(added, "product")) would be" : counted(added, "product")
-        lines.append("\(result) added, \(changed) changed, \(unchanged) unchanged.")
-        return lines.joined(separator: "\n")
     }
 }

@@ -2,14 +2,14 @@ import Curl
 import OrderEvents
 
 /// A product as inventory returns it.
-struct StockedProduct: Codable {
-    var sku: String
+package struct StockedProduct: Codable {
+    package var sku: String
     /// Only if the SKU is such a number.
     var productId: Int64?
-    var name: String
-    var stock: Int64
+    package var name: String
+    package var stock: Int64
     /// The stock plus the units that orders have reserved.
-    var delivered: Int64?
+    package var delivered: Int64?
 }
 
 extension ServiceClient {
@@ -17,14 +17,14 @@ extension ServiceClient {
     static let catalogTimeout: Duration = .seconds(120)
 
     /// All products, or the one with this SKU.
-    func stock(of sku: String? = nil) async throws(CommandError) -> [StockedProduct] {
+    package func stock(of sku: String? = nil) async throws(CommandError) -> [StockedProduct] {
         let path = sku.map { "/stock?sku=\($0.percentEncoded)" } ?? "/stock"
         let timeout = sku == nil ? Self.catalogTimeout : Self.timeout
         return try await get([StockedProduct].self, path, from: "inventory", timeout: timeout)
     }
 
     /// Changes or creates a product; returns nil if it does not exist and has no name.
-    func changeStock(
+    package func changeStock(
         of sku: String,
         add: Int64?,
         set: Int64? = nil,

@@ -1,13 +1,13 @@
-import RabbitMQ
-import ServiceKit
+package import RabbitMQ
+package import ServiceKit
 
 /// Another client is reading the dead letters of a service.
-struct DeadLettersInUse: ExplainedError {
+package struct DeadLettersInUse: ExplainedError {
     let service: String
     let timeout: Duration
-    let exitCode: ExitCode = .unavailable
+    package let exitCode: ExitCode = .unavailable
 
-    var explanation: String {
+    package var explanation: String {
         "Another client has been using \(service).dead for more than \(timeout.text): a replay, another command or a "
             + "consumer. Try again when it has finished."
     }
@@ -21,7 +21,7 @@ extension DeadLetterQueue {
     /// takes but does not settle return to the queue at the same time.
     ///
     /// - Throws: ``DeadLettersInUse`` after the timeout, or the error of the body.
-    static func withLock<Value: Sendable>(
+    package static func withLock<Value: Sendable>(
         of service: String,
         at settings: BrokerSettings,
         timeout: Duration = .seconds(60),

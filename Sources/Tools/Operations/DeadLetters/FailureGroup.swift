@@ -1,31 +1,31 @@
 import OrderEvents
 import RabbitMQ
-import ServiceKit
+package import ServiceKit
 
 /// Dead letters of one service that have the same cause.
-struct FailureGroup: Sendable {
+package struct FailureGroup: Sendable {
     /// The cause of orders with one or more SKUs that inventory does not have.
-    static let unknownProduct: String = "unknown product …"
+    package static let unknownProduct: String = "unknown product …"
 
     /// Part of the URL. The same cause always has the same id.
-    let id: String
-    let reason: String
-    let type: String
+    package let id: String
+    package let reason: String
+    package let type: String
     /// The error, with `…` in place of ids, numbers, quoted words, addresses and times.
-    let cause: String
+    package let cause: String
     /// Sorted by the time of the last failure.
-    let letters: [DeadLetter]
+    package let letters: [DeadLetter]
     /// The values that `…` stands for, with their counts, most frequent first.
-    let values: [(text: String, count: Int)]
+    package let values: [(text: String, count: Int)]
 
     /// The cause, or the exact error if all messages have the same one.
-    var title: String {
+    package var title: String {
         let error = letters.first?.error
         return letters.allSatisfy { $0.error == error } ? error ?? cause : cause
     }
 
     /// Groups messages by reason, type and error, largest group first.
-    static func groups(_ letters: [DeadLetter]) -> [FailureGroup] {
+    package static func groups(_ letters: [DeadLetter]) -> [FailureGroup] {
         struct Key: Hashable {
             var reason: String
             var type: String
@@ -87,10 +87,10 @@ struct FailureGroup: Sendable {
 
 extension DeadLetter {
     /// Identifies the message in its queue: its id, or a digest of its body if it has none.
-    var key: String { id ?? "body-\(Hex.text(Digest.sha256(message.body)).prefix(32))" }
+    package var key: String { id ?? "body-\(Hex.text(Digest.sha256(message.body)).prefix(32))" }
 
     /// The id of the order that the event concerns.
-    var orderID: String? {
+    package var orderID: String? {
         ((try? EventEnvelope(message))?.subject ?? message.properties.subject).flatMap { UUIDv7($0) }?.description
     }
 }

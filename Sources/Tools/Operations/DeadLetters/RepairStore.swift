@@ -1,15 +1,15 @@
-import OrderEvents
-import ServiceKit
+package import OrderEvents
+package import ServiceKit
 
 /// Replays with their progress, discarded messages, and a log of the operators' actions.
 ///
 /// The setting `dashboard.database` selects the database. The ids are UUIDv7, so they contain the time.
-struct RepairStore: Sendable {
+package struct RepairStore: Sendable {
     /// How long discarded messages are kept.
     static let retention = Duration.seconds(7 * 86_400)
 
-    struct Replay: Sendable, Hashable {
-        enum State: String, Sendable {
+    package struct Replay: Sendable, Hashable {
+        package enum State: String, Sendable {
             /// Performed by the dashboard.
             case running
             /// Performed by `orderctl dead-letters replay`.
@@ -17,17 +17,17 @@ struct RepairStore: Sendable {
             case finished, stopped
         }
 
-        let id: String
-        let service: String
-        let cause: String
+        package let id: String
+        package let service: String
+        package let cause: String
         /// Messages per second.
         let rate: Int
-        let user: String
-        var state: State
+        package let user: String
+        package var state: State
         /// The progress, or why it stopped.
-        var note: String
+        package var note: String
 
-        init(
+        package init(
             _ service: String,
             id: String = UUIDv7.next().description,
             cause: String,
@@ -41,7 +41,7 @@ struct RepairStore: Sendable {
         }
     }
 
-    struct ReplayMessage: Sendable, Hashable {
+    package struct ReplayMessage: Sendable, Hashable {
         let key: String
         let orderID: String?
         /// The time of the last failure before the replay, which is also in the order's journey.
@@ -52,19 +52,19 @@ struct RepairStore: Sendable {
         var identity: String { "\(key) \(failedAt)" }
     }
 
-    struct Discarded: Sendable {
-        let id: String
-        let service: String
-        let message: MessageDetails
+    package struct Discarded: Sendable {
+        package let id: String
+        package let service: String
+        package let message: MessageDetails
     }
 
-    struct Action: Sendable {
-        let at: Timestamp
-        let user: String
-        let text: String
+    package struct Action: Sendable {
+        package let at: Timestamp
+        package let user: String
+        package let text: String
     }
 
-    static let migrations = [
+    package static let migrations = [
         Migration(
             "repairs-1",
             sql: """
@@ -104,19 +104,19 @@ struct RepairStore: Sendable {
 
     let database: Database
 
-    init(_ location: DatabaseLocation) throws(DatabaseError) {
+    package init(_ location: DatabaseLocation) throws(DatabaseError) {
         // Discarded messages contain personal data.
         location.restrictToOwner()
         database = try Database.open(location, migrations: Self.migrations)
     }
 
-    func close() {
+    package func close() {
         database.close()
     }
 
     // MARK: - Replays
 
-    func add(_ replay: Replay, _ messages: [ReplayMessage]) async throws {
+    package func add(_ replay: Replay, _ messages: [ReplayMessage]) async throws {
         try await database.write { tx in
             try tx.execute(
                 """
@@ -149,7 +149,7 @@ struct RepairStore: Sendable {
     }
 
     /// The newest replays, newest first.
-    func replays(limit: Int = 5) async throws -> [Replay] {
+    package func replays(limit: Int = 5) async throws -> [Replay] {
         try await database.read { tx in
             try tx.query("SELECT * FROM replays ORDER BY id DESC LIMIT $1", [.integer(Int64(limit))])
                 .map { try Replay(row: $0) }
@@ -193,7 +193,7 @@ struct RepairStore: Sendable {
         }
     }
 
-    func end(_ id: String, _ state: Replay.State, note: String) async throws {
+    package func end(_ id: String, _ state: Replay.State, note: String) async throws {
         try await database.write { tx in
             _ = try tx.execute(
                 "UPDATE replays SET state = $2, note = $3 WHERE id = $1 AND state IN ('running', 'foreground')",
@@ -207,7 +207,7 @@ struct RepairStore: Sendable {
     /// Stores messages before they are deleted from their queue.
     func keep(_ letters: [DeadLetter], of service: String, discardedBy user: String) async throws {
         let messages = try letters.map { letter in
-            (UUIDv7.next().description, try Console.jsonText(MessageDetails(letter.message)))
+            (UUIDv7.next().description, try MessageDetails(letter.message).snakeCaseJSON())
         }
         try await database.write { tx in
             for (id, message) in messages {
@@ -227,7 +227,7 @@ struct RepairStore: Sendable {
     }
 
     /// The newest discarded messages, newest first.
-    func discarded(of service: String? = nil, limit: Int) async throws -> [Discarded] {
+    package func discarded(of service: String? = nil, limit: Int) async throws -> [Discarded] {
         try await database.read { tx in
             try tx.query(
                 """
@@ -251,12 +251,12 @@ struct RepairStore: Sendable {
         }
     }
 
-    func record(_ user: String, _ text: String) async throws {
+    package func record(_ user: String, _ text: String) async throws {
         try await database.write { try Self.record(user, text, in: $0) }
     }
 
     /// The newest actions, newest first.
-    func actions() async throws -> [Action] {
+    package func actions() async throws -> [Action] {
         try await database.read { tx in
             try tx.query("SELECT * FROM actions ORDER BY id DESC LIMIT 20")
                 .map { row in
@@ -292,6 +292,10 @@ extension RepairStore.Replay {
 }
 
 extension RepairStore.ReplayMessage {
+    package init(_ letter: DeadLetter) {
+        self.init(key: letter.key, orderID: letter.orderID, failedAt: letter.lastFailedAt ?? "")
+    }
+
     fileprivate init(row: Row) throws(DatabaseError) {
         self.init(
             key: try row.text("message_key"),

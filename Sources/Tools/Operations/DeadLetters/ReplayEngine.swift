@@ -1,6 +1,5 @@
-import OrderEvents
 import RabbitMQ
-import ServiceKit
+package import ServiceKit
 
 /// Replays the dead letters that an operator selected, in steps: one message, ten messages, then the rest.
 ///
@@ -10,14 +9,18 @@ import ServiceKit
 ///
 /// The progress is in the database, so a replay continues after a crash. A message that was published before the crash
 /// but was still in the dead-letter queue is published again, and its service applies the event once.
-struct ReplayEngine: Sendable {
+package struct ReplayEngine: Sendable {
     private static let resultTimeout = Duration.seconds(20)
 
-    let store: RepairStore
-    let locate: @Sendable () async throws -> SystemLocation
+    private let store: RepairStore
+    private let locate: @Sendable () async throws -> SystemLocation
+
+    package init(store: RepairStore, locate: @escaping @Sendable () async throws -> SystemLocation) {
+        (self.store, self.locate) = (store, locate)
+    }
 
     /// Performs all replays of the dashboard, and waits for new ones, until the task is cancelled.
-    func run() async {
+    package func run() async {
         var pruned: ContinuousClock.Instant?
         while !Task.isCancelled {
             if pruned.map({ $0.duration(to: .now) > .seconds(3_600) }) ?? true {
@@ -43,7 +46,7 @@ struct ReplayEngine: Sendable {
     }
 
     /// Replays messages, and returns when the replay has ended.
-    func replay(
+    package func replay(
         _ letters: [DeadLetter],
         of service: String,
         rate: Int,

@@ -17,7 +17,7 @@ extension RepairStore {
                 guard let erased = try eraser.erased(DeadLetter(details), of: row.text("service")) else { continue }
                 count += 1
                 guard !isDryRun else { continue }
-                let values: [SQLValue] = [.text(last), .text(try Console.jsonText(MessageDetails(erased)))]
+                let values: [SQLValue] = [.text(last), .text(try MessageDetails(erased).snakeCaseJSON())]
                 try await database.write(timeout: .seconds(60)) {
                     try $0.enqueue("UPDATE discarded_messages SET message = $2 WHERE id = $1", values)
                 }

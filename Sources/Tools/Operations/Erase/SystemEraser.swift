@@ -1,6 +1,6 @@
 import Curl
 import FoundationEssentials
-import OrderEvents
+package import OrderEvents
 import RabbitMQ
 import ServiceKit
 
@@ -9,7 +9,7 @@ import ServiceKit
 ///     search the order service ▶ dead letters ▶ the dashboard's data ▶ workers ▶ order service
 ///
 /// The orders are changed last, so that the search finds them again after an interruption or a failure.
-struct SystemEraser {
+package struct SystemEraser {
     private struct Found: Decodable {
         var orders: [String] = []
         var mentions: [String] = []
@@ -24,13 +24,13 @@ struct SystemEraser {
     private let client: ServiceClient
     private var report: ErasureReport
 
-    init(_ erasure: Erasure, at location: SystemLocation, isDryRun: Bool) {
+    package init(_ erasure: Erasure, at location: SystemLocation, isDryRun: Bool) {
         self.erasure = erasure
         client = ServiceClient(location)
         report = ErasureReport(dryRun: isDryRun)
     }
 
-    mutating func run() async throws -> ErasureReport {
+    package mutating func run() async throws -> ErasureReport {
         let found = try await search()
         let mentions = Set(found.mentions).subtracting(found.orders).sorted()
         (report.orders, report.mentions) = (found.orders, mentions.count)

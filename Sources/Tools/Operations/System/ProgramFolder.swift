@@ -1,19 +1,19 @@
 import DefaultFiles
 import FoundationEssentials
-import SystemPackage
+package import SystemPackage
 
 /// The directory with the programs that were built together.
-struct ProgramFolder {
-    let path: FilePath
+package struct ProgramFolder {
+    package let path: FilePath
 
     /// The directory of the running executable.
-    static let own: ProgramFolder = {
+    package static let own: ProgramFolder = {
         let link = try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe")
         return ProgramFolder(path: FilePath(link ?? CommandLine.arguments[0]).removingLastComponent())
     }()
 
     /// The services that have a worker here, sorted.
-    func builtServices() -> [String] {
+    package func builtServices() -> [String] {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: path.string)) ?? []
         return names.filter { $0.hasSuffix("-worker") && isProgram($0) }
             .map { String($0.dropLast("-worker".count)) }
@@ -25,7 +25,7 @@ struct ProgramFolder {
     /// The services whose worker has a settings file, `Config/<service>-worker.yaml`, or a built-in one.
     ///
     /// A worker without this file is an example, or belongs to a service that was deleted.
-    func services(configuredIn configuration: FilePath) -> [String] {
+    package func services(configuredIn configuration: FilePath) -> [String] {
         builtServices()
             .filter { service in
                 let file: String = "\(service)-worker.yaml"
@@ -34,7 +34,7 @@ struct ProgramFolder {
             }
     }
 
-    func program(_ name: String) throws(CommandError) -> FilePath {
+    package func program(_ name: String) throws(CommandError) -> FilePath {
         guard isProgram(name) else {
             throw .settings("\(name) is missing from \(path); build it with `swift build`.")
         }
@@ -49,7 +49,7 @@ struct ProgramFolder {
     }
 
     /// The directories above the programs, the nearest first.
-    var ancestors: [FilePath] {
+    package var ancestors: [FilePath] {
         var folders: [FilePath] = []
         var folder: FilePath = path
         while folder.removeLastComponent() { folders.append(folder) }
@@ -58,7 +58,7 @@ struct ProgramFolder {
 
     /// The configuration directory: `CONFIG_DIRECTORY`, or `Config` in the current directory, or that of the checkout
     /// that contains the programs. If there is none, the result is a path that does not exist, and the defaults apply.
-    func configuration(environment: [String: String], current: FilePath) throws(CommandError) -> FilePath {
+    package func configuration(environment: [String: String], current: FilePath) throws(CommandError) -> FilePath {
         let own: FilePath = current.appending("Config")
         if let given = environment["CONFIG_DIRECTORY"], !given.isEmpty {
             let directory: FilePath = current.pushing(FilePath(given))
@@ -73,7 +73,7 @@ struct ProgramFolder {
 
     /// Whether a configuration directory is that of a checkout or of `orderctl init`, and not only a few overrides. If
     /// it lacks a worker's settings or the catalog, the user has deleted them on purpose.
-    static func isFullCopy(_ configuration: FilePath) -> Bool {
+    package static func isFullCopy(_ configuration: FilePath) -> Bool {
         ["rabbitmq", "dashboard"].allSatisfy { FileManager.default.fileExists(atPath: "\(configuration)/\($0)") }
     }
 }

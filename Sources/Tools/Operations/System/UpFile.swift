@@ -1,35 +1,53 @@
 import BrokerNode
 import FoundationEssentials
-import Glibc
 import RabbitMQ
 import ServiceKit
-import SystemPackage
+package import SystemPackage
 
 /// The file `<directory>/up.json`, with which other commands find a running `orderctl up`.
-struct UpFile: Codable, Equatable, Sendable {
-    struct Process: Codable, Equatable, Sendable {
-        var name: String
-        var pid: Int32
+package struct UpFile: Codable, Equatable, Sendable {
+    package struct Process: Codable, Equatable, Sendable {
+        package var name: String
+        package var pid: Int32
         /// The admin address of a worker.
-        var admin: String?
+        package var admin: String?
+
+        package init(name: String, pid: Int32, admin: String? = nil) {
+            (self.name, self.pid, self.admin) = (name, pid, admin)
+        }
 
         /// `inventory` for `inventory-worker-2`; nil if the process is not a worker.
-        var service: String? { name.wholeMatch(of: /(.+)-worker-[0-9]+/).map { String($0.1) } }
+        package var service: String? { name.wholeMatch(of: /(.+)-worker-[0-9]+/).map { String($0.1) } }
     }
 
     var orderService: String
     /// The broker's address with the operator's login.
-    var rabbitmq: String
+    package var rabbitmq: String
     var management: String
     /// With the token, a secret.
     var dashboard: String?
     /// The operator's API key, a secret.
     var key: String?
-    var processes: [Process]
+    package var processes: [Process]
     /// The settings for workers that are started by hand, by key; see `RunningSystem`. They contain secrets.
     var settings: [String: String]?
     /// Their environment variables, by service. They contain secrets.
     var environments: [String: [String: String]]?
+
+    package init(
+        orderService: String,
+        rabbitmq: String,
+        management: String,
+        dashboard: String? = nil,
+        key: String? = nil,
+        processes: [Process],
+        settings: [String: String]? = nil,
+        environments: [String: [String: String]]? = nil
+    ) {
+        (self.orderService, self.rabbitmq, self.management) = (orderService, rabbitmq, management)
+        (self.dashboard, self.key, self.processes) = (dashboard, key, processes)
+        (self.settings, self.environments) = (settings, environments)
+    }
 
     enum CodingKeys: String, CodingKey {
         case orderService = "order_service"
@@ -43,7 +61,7 @@ struct UpFile: Codable, Equatable, Sendable {
     }
 
     /// The admin addresses of the workers, by service.
-    var workers: [String: [String]] {
+    package var workers: [String: [String]] {
         processes.reduce(into: [:]) { workers, process in
             guard let service = process.service, let admin = process.admin else { return }
             workers[service, default: []].append(admin)
@@ -51,10 +69,10 @@ struct UpFile: Codable, Equatable, Sendable {
     }
 
     /// The services whose workers `up` can start, sorted; nil if its version does not support `orderctl scale`.
-    var scalableServices: [String]? { environments?.keys.sorted() }
+    package var scalableServices: [String]? { environments?.keys.sorted() }
 
     /// A copy without secrets.
-    var withoutLogins: UpFile {
+    package var withoutLogins: UpFile {
         var file = self
         let endpoints = (try? Endpoint.parseList(rabbitmq)) ?? []
         file.rabbitmq = endpoints.map(\.description).joined(separator: ",")
@@ -84,10 +102,27 @@ struct UpFile: Codable, Equatable, Sendable {
         return try JSONEncoder().encode(targets)
     }
 
-    static func path(in directory: FilePath) -> FilePath { directory.appending("up.json") }
+    /// The URL of the broker with the login of a service. If `up` uses an existing broker, all services share the login in
+    /// RABBITMQ_URL.
+    package func brokerURL(for service: String?, logins file: FilePath) throws -> String {
+        guard let service else { return rabbitmq }
+        guard let endpoint = try Endpoint.parseList(rabbitmq).first,
+            let logins = try BrokerLogins.read(file),
+            logins.password(of: BrokerLogins.operatorName) == endpoint.password
+        else {
+            return rabbitmq
+        }
+        guard let password = logins.password(of: service) else {
+            let known = logins.users.joined(separator: ", ")
+            throw CommandError.negativeResult("\(service) has no login. These users have one: \(known)")
+        }
+        return "amqp://\(service):\(password)@\(endpoint.host):\(endpoint.port)"
+    }
+
+    package static func path(in directory: FilePath) -> FilePath { directory.appending("up.json") }
 
     /// - Parameter prometheusPort: The port with the metrics of the private broker.
-    func save(in directory: FilePath, prometheusPort: UInt16? = nil) throws {
+    package func save(in directory: FilePath, prometheusPort: UInt16? = nil) throws {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
         try PrivateFile.write(encoder.encode(self) + Data("\n".utf8), to: Self.path(in: directory))
@@ -95,12 +130,12 @@ struct UpFile: Codable, Equatable, Sendable {
         try PrivateFile.write(targets, to: directory.appending("prometheus.json"))
     }
 
-    static func remove(in directory: FilePath) {
+    package static func remove(in directory: FilePath) {
         try? FileManager.default.removeItem(atPath: path(in: directory).string)
     }
 
     /// Reads the file of a running `up`; returns `nil` if none is ready in this directory.
-    static func running(in directory: FilePath) throws(CommandError) -> UpFile? {
+    package static func running(in directory: FilePath) throws(CommandError) -> UpFile? {
         let path = path(in: directory)
         guard let data = FileManager.default.contents(atPath: path.string),
             RunningSystem.isRunning(in: directory.string)
@@ -110,69 +145,5 @@ struct UpFile: Codable, Equatable, Sendable {
         } catch {
             throw .settings("\(path) was not written by this version of `orderctl up`; restart it.")
         }
-    }
-}
-
-/// The directory in which `up` keeps its state.
-enum UpDirectory {
-    /// Returns the value of the flag, otherwise that of `UP_DIRECTORY`, otherwise `.run`.
-    static func choose(_ flag: String?, environment: [String: String]) -> FilePath {
-        FilePath(flag ?? RunningSystem.directory(environment: environment))
-    }
-
-    /// Whether the user named the directory.
-    static func isNamed(_ flag: String?, environment: [String: String]) -> Bool {
-        flag != nil || environment["UP_DIRECTORY"]?.isEmpty == false
-    }
-
-    /// The file with the passwords of the private broker and the operator's API key.
-    static func logins(in directory: FilePath) -> FilePath { directory.appending("logins.json") }
-
-    /// Checks that a command may use the addresses in the settings. Call this if no system is ready in the directory.
-    ///
-    /// - Throws: ``CommandError`` if the user named the directory, or if its system is starting: the settings could
-    ///   lead to another system.
-    static func checkSettingsFallback(in directory: FilePath, isNamed: Bool) throws(CommandError) {
-        if RunningSystem.isRunning(in: directory.string) {
-            throw .unavailable(
-                "The system in \(directory) is starting or stopping; wait until `orderctl up` reports that it is ready."
-            )
-        }
-        guard isNamed else { return }
-        throw .unavailable(
-            "No system is running in \(directory); is `orderctl up` running? "
-                + "To use the addresses in the settings, omit --directory and UP_DIRECTORY."
-        )
-    }
-}
-
-/// The lock that a running `up` holds on its directory; the kernel releases it when the process ends.
-struct UpLock: ~Copyable {
-    private let file: FileDescriptor
-
-    /// - Throws: ``CommandError`` if another `up` has the lock, or the file cannot be opened.
-    init(in directory: FilePath) throws(CommandError) {
-        let path = directory.appending("up.lock")
-        let options: FileDescriptor.OpenOptions = [.create, .closeOnExec]
-        guard let file = try? FileDescriptor.open(path, .readWrite, options: options, permissions: .ownerReadWrite)
-        else {
-            throw .settings("cannot write to \(directory); choose another --directory.")
-        }
-        // A command that checks whether `up` is running holds the lock briefly.
-        for _ in 0..<20 {
-            if flock(file.rawValue, LOCK_EX | LOCK_NB) == 0 {
-                self.file = file
-                return
-            }
-            usleep(5_000)
-        }
-        try? file.close()
-        throw .negativeResult(
-            "`orderctl up` is already running in \(directory); stop it, or choose another --directory."
-        )
-    }
-
-    deinit {
-        try? file.close()
     }
 }

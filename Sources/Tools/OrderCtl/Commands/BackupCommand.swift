@@ -1,15 +1,7 @@
 import ArgumentParser
-import Glibc
-import RabbitMQ
-import ServiceKit
+import Operations
 import SystemPackage
-import UnixSignals
 
-/// Takes one snapshot after another while the system runs. ``CatchUp`` relies on their order:
-///
-/// 1. The workers. Inventory is the last, so it has every rejection that another worker has handled.
-/// 2. The dead letters, then the dashboard's record of discarded and edited ones.
-/// 3. The order service, whose event log then has every order that an earlier snapshot contains.
 struct BackupCommand: AsyncParsableCommand {
     static let configuration: CommandConfiguration = CommandConfiguration(
         commandName: "backup",
@@ -21,158 +13,19 @@ struct BackupCommand: AsyncParsableCommand {
             """
     )
 
-    /// The dead letters of one service are in memory together.
-    private static let maxDeadLetters: Int = 200_000
-
     @Argument(help: "A new or empty folder.", completion: .directory, transform: textArgument) var folder: String
-    @OptionGroup var options: SystemData.Options
+    @OptionGroup var options: BackupOptions
 
     func run() async throws {
-        // Also for the files of SQLite and pg_dump.
-        umask(0o077)
-        let system = try await SystemData(options)
-        if !system.location.isUp {
-            try UpDirectory.checkSettingsFallback(in: system.directory, isNamed: false)
-            guard system.hasBrokerSetting else {
-                throw CommandError.unavailable(
-                    "No system is running in \(system.directory), and a backup needs the broker for the dead letters. "
-                        + "Start `orderctl up`, or set RABBITMQ_URL."
-                )
-            }
-        }
-        let parts = try await Self.parts(of: system)
-        for part in parts { try await part.database?.checkBeforeBackup() }
-        try await Self.checkRelease(of: system)
-        let folder = BackupFolder(path: FilePath(folder))
-        let manifest = try await untilInterrupted("Interrupted; no backup was made.") {
-            try await folder.write { try await Self.save(parts, of: system, in: folder) }
-        }
+        let folder = FilePath(folder)
+        let manifest = try await Backup.run(to: folder, directory: options.directory)
         guard !options.json else { return try Console.json(manifest) }
         var table = Table("SERVICE", "FILE", "DEAD LETTERS")
         for service in manifest.services {
             table.add(service.name, service.file ?? "-", "\(service.deadLetters ?? 0)")
         }
         Console.line(
-            ([table.text] + manifest.notes + ["The backup in \(folder.path) is complete."]).joined(separator: "\n")
+            ([table.text] + manifest.notes + ["The backup in \(folder) is complete."]).joined(separator: "\n")
         )
-    }
-
-    private struct Part {
-        let name: String
-        let database: DatabaseSnapshot?
-        let hasQueues: Bool
-    }
-
-    /// Everything that has a database or queues, in the order of the snapshots.
-    private static func parts(of system: SystemData) async throws -> [Part] {
-        let workers = try await system.possibleServices().subtracting(["inventory"]).sorted()
-        let built = ProgramFolder.own.builtServices()
-        return try await BrokerSession.withAdmin(system.location.broker) { broker in
-            var parts: [Part] = []
-            for name in workers + ["inventory", SystemData.dashboard, Topology.orderServiceName] {
-                let database = try DatabaseSnapshot(of: name, in: system)
-                let hasData = try database.hasData()
-                let hasQueues = try await DeadLetterQueue(service: name, broker: broker).count() != nil
-                let consumers = try await broker.queue(name, within: .seconds(10))?.consumers ?? 0
-                let isRequired =
-                    name == Topology.orderServiceName || system.location.services.contains(name)
-                    || (consumers > 0 && built.contains(name))
-                guard hasData || !isRequired else {
-                    throw CommandError.settings(
-                        "\(name) has no database at \(database.location); set \(SystemData.variable(of: name))."
-                    )
-                }
-                if hasData, consumers > 0, case .sqlite(let path) = database.location, !SQLiteFile(path).isInUse {
-                    throw CommandError.settings(
-                        "\(name) is running, but does not use \(path); set \(SystemData.variable(of: name))."
-                    )
-                }
-                guard hasData || hasQueues else { continue }
-                parts.append(Part(name: name, database: hasData ? database : nil, hasQueues: hasQueues))
-            }
-            guard parts.last?.hasQueues == true else {
-                throw CommandError.settings(
-                    "The broker has no queues of the order service; check RABBITMQ_URL, or run `orderctl topology apply`."
-                )
-            }
-            return parts
-        }
-    }
-
-    /// A restore needs the statuses of the orders.
-    private static func checkRelease(of system: SystemData) async throws {
-        let orders = try Database.open(system.database(of: Topology.orderServiceName), migrations: [])
-        defer { orders.close() }
-        guard try await orders.read({ try $0.timeOfMigration("orders-2") }) != nil else {
-            throw CommandError.negativeResult(
-                "The order service is from an earlier release. Stop all programs, and copy the databases instead."
-            )
-        }
-    }
-
-    private static func save(
-        _ parts: [Part],
-        of system: SystemData,
-        in folder: BackupFolder
-    ) async throws -> BackupFolder.Manifest {
-        var manifest = BackupFolder.Manifest(services: parts.map { .init(name: $0.name, file: $0.database?.file) })
-        let databases = parts.compactMap(\.database)
-        let workers = databases.prefix { ![SystemData.dashboard, Topology.orderServiceName].contains($0.service) }
-        for database in workers { try await database.save(in: folder) }
-        for (index, part) in parts.enumerated() where part.hasQueues {
-            try Task.checkCancellation()
-            let letters = try await deadLetters(of: part.name, at: system.location.broker)
-            try folder.deadLetters.append(letters)
-            manifest.services[index].deadLetters = letters.count
-        }
-        for database in databases.dropFirst(workers.count) { try await database.save(in: folder) }
-        return manifest
-    }
-
-    private static func deadLetters(of service: String, at broker: BrokerSettings) async throws -> [OutgoingMessage] {
-        let letters = try await DeadLetterQueue.withLock(of: service, at: broker) { queue, _ in
-            try await queue.read(limit: maxDeadLetters + 1, with: broker, logger: BrokerSession.silent)
-        }
-        guard letters.count <= maxDeadLetters else {
-            throw CommandError.negativeResult(
-                "\(service) has more than \(maxDeadLetters) dead letters; replay or discard some first."
-            )
-        }
-        return letters.map { letter in
-            var copy = OutgoingMessage(
-                exchange: "",
-                routingKey: ServiceTopology(service).deadLetters,
-                properties: letter.message.properties,
-                body: letter.message.body
-            )
-            // If the broker dead-lettered the message, the reason is in `x-death`, which cannot be published again.
-            if copy.properties.headers[RetryHeaders.reason] == nil, copy.properties.headers["x-death"] != nil {
-                copy.properties.headers[RetryHeaders.reason] = .string(letter.reason)
-                copy.properties.headers[RetryHeaders.error] = letter.error.map { .string($0) }
-                copy.properties.headers[RetryHeaders.lastFailedAt] = letter.lastFailedAt.map { .string($0) }
-            }
-            return copy
-        }
-    }
-}
-
-/// Cancels the body on SIGINT or SIGTERM, so that it can end its child processes, and then fails with the message.
-func untilInterrupted<Value: Sendable>(
-    _ message: String,
-    _ body: @escaping @Sendable () async throws -> Value
-) async throws -> Value {
-    let signals = await UnixSignalsSequence(trapping: .sigint, .sigterm)
-    return try await withThrowingTaskGroup(of: Value?.self) { group in
-        group.addTask { try await body() }
-        group.addTask {
-            for await _ in signals { break }
-            return nil
-        }
-        defer { group.cancelAll() }
-        if let value = try await group.next() ?? nil { return value }
-        group.cancelAll()
-        // The body may have been about to finish.
-        guard let value = try? await group.next() ?? nil else { throw CommandError.negativeResult(message) }
-        return value
     }
 }

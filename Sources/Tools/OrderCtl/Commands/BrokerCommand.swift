@@ -1,7 +1,7 @@
 import ArgumentParser
-import BrokerNode
 import FoundationEssentials
-import RabbitMQ
+import LocalSystem
+import Operations
 import SystemPackage
 
 struct BrokerCommand: AsyncParsableCommand {
@@ -34,25 +34,8 @@ struct BrokerCommand: AsyncParsableCommand {
                 try UpDirectory.checkSettingsFallback(in: directory, isNamed: false)
                 throw CommandError.unavailable("No system is running in \(directory); is `orderctl up` running?")
             }
-            let url = try Self.url(running, for: service, logins: UpDirectory.logins(in: directory))
+            let url = try running.brokerURL(for: service, logins: UpDirectory.logins(in: directory))
             if json { try Console.json(["url": url]) } else { Console.line(url) }
-        }
-
-        /// The URL of the broker of a running `up`. If `up` uses an existing broker, all services share the login in
-        /// RABBITMQ_URL.
-        static func url(_ running: UpFile, for service: String?, logins file: FilePath) throws -> String {
-            guard let service else { return running.rabbitmq }
-            guard let endpoint = try Endpoint.parseList(running.rabbitmq).first,
-                let logins = try BrokerLogins.read(file),
-                logins.password(of: BrokerLogins.operatorName) == endpoint.password
-            else {
-                return running.rabbitmq
-            }
-            guard let password = logins.password(of: service) else {
-                let known = logins.users.joined(separator: ", ")
-                throw CommandError.negativeResult("\(service) has no login. These users have one: \(known)")
-            }
-            return "amqp://\(service):\(password)@\(endpoint.host):\(endpoint.port)"
         }
     }
 
@@ -89,69 +72,5 @@ struct BrokerCommand: AsyncParsableCommand {
             guard !json else { return try Console.json(["users": users]) }
             Console.line("Created logins for \(users.joined(separator: ", ")) in \(into).")
         }
-    }
-}
-
-/// The logins for a system that `orderctl up` does not start, such as the one in `compose.yaml`. Each user has a
-/// folder, so that each container gets its own login only.
-struct LoginFolder {
-    let path: FilePath
-    /// Host and port at which programs reach the broker.
-    let address: String
-    /// Host, port and name of the PostgreSQL database of all services.
-    var database: String?
-
-    /// Writes all files and returns the users. The containers run as other users, so the files are readable by
-    /// everyone.
-    func write(configuration: FilePath, services: [String]) throws -> [String] {
-        var definitions = try BrokerDefinitions(inFolder: configuration.appending("rabbitmq"))
-        for service in services { definitions.add(worker: service) }
-        let own = path.appending(BrokerLogins.operatorName)
-        let logins = try BrokerLogins.loadOrCreate(in: own.appending("logins.json"), for: definitions.users)
-        let users = definitions.users.sorted()
-        for user in users {
-            guard let password = logins.password(of: user) else { continue }
-            try put("amqp://\(user):\(password)@\(address)\n", "url", in: path.appending(user))
-            try put(logins.operatorKeyEntry, "keys", in: path.appending(user))
-        }
-        try put(logins.operatorKey, "key", in: own)
-        if let database { try writeDatabaseLogins(logins, of: users, at: database) }
-        try put(
-            String(decoding: definitions.rendered(with: logins), as: UTF8.self),
-            "definitions.json",
-            in: path.appending("broker")
-        )
-        return users
-    }
-
-    private func writeDatabaseLogins(_ logins: BrokerLogins, of users: [String], at database: String) throws {
-        // Runs at each start, so that services that were added later get a login, too.
-        var script = "SET client_min_messages = warning;\n"
-        for user in users {
-            guard let password = logins.password(of: user) else { continue }
-            try put("postgres://\(user):\(password)@\(database)\n", "database", in: path.appending(user))
-            let schema = user == BrokerLogins.operatorName ? "dashboard" : user
-            // Only its owner can use a schema. `orderctl database copy` may have created it with another login.
-            script += """
-                DO $$ BEGIN CREATE ROLE "\(user)"; EXCEPTION WHEN duplicate_object THEN NULL; END $$;
-                ALTER ROLE "\(user)" LOGIN PASSWORD '\(password)';
-                CREATE SCHEMA IF NOT EXISTS "\(schema)";
-                ALTER SCHEMA "\(schema)" OWNER TO "\(user)";
-                SELECT format('ALTER TABLE %I.%I OWNER TO "\(user)"', schemaname, tablename) FROM pg_tables
-                    WHERE schemaname = '\(schema)' AND tableowner <> '\(user)' \\gexec
-
-                """
-        }
-        let server = path.appending("postgresql")
-        try put(script, "logins.sql", in: server)
-        // The superuser's password. The server reads it only when it creates the database.
-        if !FileManager.default.fileExists(atPath: server.appending("password").string) {
-            try put(BrokerLogins.secret(), "password", in: server)
-        }
-    }
-
-    private func put(_ text: String, _ name: String, in folder: FilePath) throws {
-        try FileManager.default.createDirectory(atPath: folder.string, withIntermediateDirectories: true)
-        try Data(text.utf8).write(to: URL(filePath: folder.appending(name).string), options: .atomic)
     }
 }

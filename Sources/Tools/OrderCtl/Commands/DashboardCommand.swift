@@ -1,10 +1,5 @@
 import ArgumentParser
-import FoundationEssentials
-import OrderEvents
-import ServiceKit
-import ServiceLifecycle
-import SystemPackage
-import UnixSignals
+import Dashboard
 
 struct DashboardCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -20,72 +15,8 @@ struct DashboardCommand: AsyncParsableCommand {
     @OptionGroup var location: LocationOptions
 
     func run() async throws {
-        let environment = ProcessInfo.processInfo.environment
-        let flags = port.map { ["--dashboard-port=\($0)"] } ?? []
-        var reader = SettingsReader(
-            SettingsSources(program: "orderctl", arguments: flags, environment: environment)
-        )
-        let settings = SystemLocation(reading: &reader)
-        try reader.finish()
-        let configuration = try ProgramFolder.own.configuration(
-            environment: environment,
-            current: FilePath(FileManager.default.currentDirectoryPath)
-        )
-        // If a system is running, its address is in up.json. If it is starting, the pages say so.
-        let isStartedByUp = environment[OrphanedProcesses.variable] != nil
-        let running = isStartedByUp ? nil : try await location.locate()
-        let token = DashboardSettings.token(for: running?.key ?? settings.key)
-        let dashboard = settings.dashboard
-        let store = try RepairStore((running ?? settings).dashboard.database)
-        defer { store.close() }
-
-        let locate: @Sendable () async throws -> SystemLocation = { [location] in try await location.locate() }
-        let recorder = LoadRecorder(locate: locate)
-        let monitor = SystemMonitor(locate: locate, recorder: recorder)
-        let engine = ReplayEngine(store: store, locate: locate)
-        let pages = DashboardPages(
-            monitor: monitor,
-            store: store,
-            templates: try DashboardTemplates(directory: configuration.appending("dashboard")),
-            // Only a dashboard that `up` has started has the environment of the workers.
-            hasExamples: isStartedByUp && ExampleOrders.areHarmless(environment: environment)
-        )
-        let server = HTTPServer(
-            router: DashboardRoutes(
-                pages: pages,
-                access: DashboardAccess(token: token, keys: dashboard.keys, port: dashboard.port)
-            )
-            .router(),
-            host: dashboard.host,
-            port: dashboard.port,
-            portKey: "dashboard.port",
-            limits: HTTPLimits(connections: 100),
-            logger: BrokerSession.silent
-        ) { port in
-            // `orderctl up` prints the address itself.
-            if !isStartedByUp { Console.line("Dashboard: http://127.0.0.1:\(port)/?token=\(token)") }
+        try await DashboardServer.run(port: port, locate: { [location] in try await location.locate() }) { address in
+            Console.line("Dashboard: \(address)")
         }
-        let background = Background {
-            await withTaskGroup(of: Void.self) { group in
-                group.addTask { await engine.run() }
-                group.addTask { try? await monitor.run() }
-                group.addTask { try? await recorder.run() }
-            }
-        }
-        let group = ServiceGroupConfiguration(
-            services: [background, server],
-            gracefulShutdownSignals: [.sigterm, .sigint],
-            logger: BrokerSession.silent
-        )
-        try await ServiceGroup(configuration: group).run()
-    }
-}
-
-/// Work that ends when the program stops.
-private struct Background: Service {
-    let work: @Sendable () async -> Void
-
-    func run() async throws {
-        await cancelWhenGracefulShutdown { await work() }
     }
 }

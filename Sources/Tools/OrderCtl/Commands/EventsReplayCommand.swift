@@ -1,15 +1,7 @@
 import ArgumentParser
-import Curl
+import Operations
 import OrderEvents
-import RabbitMQ
-import ServiceKit
-import Synchronization
-import UnixSignals
 
-/// Sends past events to the queue of one service, oldest first.
-///
-/// Each batch is confirmed by the broker, and its position is stored by the order service, before the next batch is
-/// sent. If a replay is killed, the next run repeats at most one batch, whose events are recognized by their ids.
 struct EventsReplayCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "replay",
@@ -27,32 +19,6 @@ struct EventsReplayCommand: AsyncParsableCommand {
     @Flag(help: "Start from the beginning even if an earlier replay was interrupted.") var restart = false
     @OptionGroup var options: EventOptions
 
-    private static let maxBatchSize = 500
-    /// How long publishing is retried if the broker does not confirm a batch.
-    private static let timeout = Duration.seconds(30)
-
-    /// The position of an unfinished replay, as the order service stores it.
-    struct Position: Codable {
-        var filter: EventQuery
-        /// The id of the last event that the broker has confirmed.
-        var position: String?
-        var replayed = 0
-        var startedAt: String
-    }
-
-    struct Report: Encodable {
-        var service: String
-        var dryRun: Bool
-        var resumed: Bool
-        var finished = false
-        var replayed: Int
-        /// All events of the replay, including those of interrupted runs; nil if the replay was interrupted again.
-        var total: Int?
-        /// The time of the first and the last event of this run.
-        var oldest: String?
-        var newest: String?
-    }
-
     func validate() throws {
         guard to.isServiceName else {
             throw ValidationError("\"\(to)\" is not the name of a service")
@@ -62,51 +28,14 @@ struct EventsReplayCommand: AsyncParsableCommand {
 
     func run() async throws {
         let location = try await options.location.locate()
-        let client = ServiceClient(location)
-        let position = try await start(client)
-        let isResumed = position.position != nil
-        var report = Report(service: to, dryRun: dryRun, resumed: isResumed, replayed: position.replayed)
-        let queue = try await BrokerSession.withAdmin(location.broker) { broker in
-            try await broker.queue(to, within: .seconds(10))
-        }
-        guard queue != nil else { throw noQueue }
-        if dryRun {
-            report.total = position.replayed
-            try await count(position, client, &report)
-        } else {
-            if isResumed {
-                Console.error(
-                    "Resuming the replay to \(to) that began at \(position.startedAt). Events already replayed: "
-                        + "\(position.replayed). To start from the beginning, use --restart."
-                )
-            }
-            report = try await replay(from: position, client, report)
-        }
+        let replay = EventReplay(to: to, rate: rate, at: location)
+        let report = try await replay.run(dryRun: dryRun, restart: restart, filter: filter)
         try show(report)
         guard dryRun || report.finished else {
             throw CommandError.negativeResult(
                 "Interrupted after \(counted(report.replayed, "event")). The same command resumes the replay."
             )
         }
-    }
-
-    /// The position of an interrupted replay with the same filter, or the beginning.
-    private func start(_ client: ServiceClient) async throws -> Position {
-        let now = Timestamp.now
-        if !restart, let json = try await client.json("/replays/\(to)") {
-            let earlier = try Position(snakeCaseJSON: json.bytes)
-            // Relative times are relative to the start of the replay.
-            if let start = Timestamp(earlier.startedAt), filter(now: start) == earlier.filter {
-                return earlier
-            }
-            guard dryRun else {
-                throw CommandError.negativeResult(
-                    "A replay to \(to) with a different filter was interrupted. Repeat that command to resume it, or "
-                        + "use --restart to discard its position."
-                )
-            }
-        }
-        return Position(filter: filter(now: now), startedAt: now.text)
     }
 
     func filter(now: Timestamp) -> EventQuery {
@@ -116,106 +45,7 @@ struct EventsReplayCommand: AsyncParsableCommand {
         return query
     }
 
-    private var noQueue: CommandError {
-        .negativeResult(
-            "There is no queue \(to). If \(to) is a service, declare its queue: orderctl topology apply \(to)"
-        )
-    }
-
-    private func count(_ start: Position, _ client: ServiceClient, _ report: inout Report) async throws {
-        var next = start.position
-        var progress = Progress("events counted")
-        repeat {
-            let page = try await client.events(start.filter, after: next, limit: LoggedEvent.pageSize)
-            report.record(page.events)
-            report.total = (report.total ?? 0) + page.events.count
-            progress.advance(to: report.total ?? 0)
-            next = page.next
-        } while next != nil
-        progress.finish()
-    }
-
-    private func replay(
-        from start: Position,
-        _ client: ServiceClient,
-        _ report: Report
-    ) async throws -> Report {
-        let interruption = Interruption()
-        let signals = await UnixSignalsSequence(trapping: .sigint, .sigterm)
-        return try await withThrowingTaskGroup(of: Void.self) { group in
-            group.addTask {
-                for await _ in signals { interruption.hasOccurred.store(true, ordering: .relaxed) }
-            }
-            defer { group.cancelAll() }
-            return try await BrokerSession.withPublisher(client.location.broker) { publisher in
-                var (position, report) = (start, report)
-                var progress = Progress("events replayed")
-                // Four batches per second.
-                let size = max(1, min(Self.maxBatchSize, rate / 4))
-                var next = ContinuousClock.now
-                while !interruption.hasOccurred.load(ordering: .relaxed) {
-                    let page = try await client.events(position.filter, after: position.position, limit: size)
-                    guard let last = page.events.last else {
-                        let response = try await client.send("DELETE", "/replays/\(to)")
-                        guard response.status < 300 || response.status == 404 else {
-                            throw ServiceClient.error(response, from: Topology.orderServiceName)
-                        }
-                        report.finished = true
-                        report.total = report.replayed
-                        break
-                    }
-                    try await Task.sleep(until: next)
-                    next = max(.now, next).advanced(by: .seconds(1) * page.events.count / rate)
-                    try await publish(page.events, publisher)
-                    position.position = last.id
-                    position.replayed += page.events.count
-                    try await store(position, client)
-                    report.record(page.events)
-                    report.replayed = position.replayed
-                    progress.advance(to: position.replayed)
-                }
-                progress.finish()
-                return report
-            }
-        }
-    }
-
-    private func store(_ position: Position, _ client: ServiceClient) async throws {
-        let body = Array(try Console.jsonText(position).utf8)
-        let response = try await client.send("PUT", "/replays/\(to)", body: body)
-        guard response.status < 300 else {
-            throw ServiceClient.error(response, from: Topology.orderServiceName)
-        }
-    }
-
-    /// Publishes until the broker has confirmed every event.
-    private func publish(_ events: [LoggedEvent], _ publisher: Publisher) async throws {
-        let deadline = ContinuousClock.now.advanced(by: Self.timeout)
-        var waiting = events.map { event in
-            // Through the default exchange, which only the operator's login may use.
-            var message = event.message(exchange: "", routingKey: to)
-            message.properties.headers[EventHeaders.replayed] = .bool(true)
-            if to == "inventory" { message.addDecision(event.orderStatus) }
-            return message
-        }
-        while true {
-            let outcomes = await publisher.publish(contentsOf: waiting, within: .seconds(10))
-            if outcomes.contains(where: { if case .unroutable = $0 { true } else { false } }) {
-                throw noQueue
-            }
-            let failed = zip(waiting, outcomes).filter { !$0.1.isConfirmed }
-            guard let reason = failed.last?.1 else { return }
-            guard ContinuousClock.now < deadline else {
-                throw CommandError.unavailable(
-                    "The broker did not confirm the events: \(reason). The same command resumes the replay."
-                )
-            }
-            waiting = failed.map(\.0)
-            try await Task.sleep(for: .milliseconds(500))
-        }
-    }
-
-    private func show(_ report: Report) throws {
+    private func show(_ report: EventReplay.Report) throws {
         if options.location.json { return try Console.json(report) }
         guard dryRun else {
             return report.finished ? Console.line("\(counted(report.replayed, "event")) replayed to \(to).") : ()
@@ -229,17 +59,5 @@ struct EventsReplayCommand: AsyncParsableCommand {
             "\(counted(count, "event")) from \(oldest) to \(newest) would be replayed to \(to), in about \(seconds) s."
         )
         if report.resumed { Console.line("Events replayed before the interruption: \(report.replayed).") }
-    }
-}
-
-/// Ctrl-C ends a replay between two batches, so that the next run repeats no event.
-private final class Interruption: Sendable {
-    let hasOccurred = Atomic(false)
-}
-
-extension EventsReplayCommand.Report {
-    fileprivate mutating func record(_ events: [LoggedEvent]) {
-        oldest = oldest ?? events.first?.time
-        newest = events.last?.time ?? newest
     }
 }

@@ -1,6 +1,7 @@
 import ArgumentParser
 import DefaultFiles
 import FoundationEssentials
+import Operations
 import SystemPackage
 
 struct InitCommand: ParsableCommand {

@@ -1,6 +1,7 @@
 import ArgumentParser
 import FoundationEssentials
 import Glibc
+import Operations
 import ServiceKit
 import SystemPackage
 

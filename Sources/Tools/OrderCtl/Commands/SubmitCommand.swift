@@ -1,5 +1,6 @@
 import ArgumentParser
 import Curl
+import Operations
 import OrderEvents
 import RabbitMQ
 import ServiceKit

@@ -1,9 +1,6 @@
 import ArgumentParser
-import FoundationEssentials
-import OrderEvents
+import Operations
 import RabbitMQ
-import ServiceKit
-import SystemPackage
 
 struct TopologyCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -85,7 +82,7 @@ struct TopologyCommand: AsyncParsableCommand {
 
         func run() async throws {
             let (topology, location) = try await options.resolve()
-            let objects = try await ManagementAPI(location).objects() ?? BrokerObjects()
+            let objects = try await ManagementAPI(location).objects()
             let differences = TopologyCheck(expected: topology, found: objects).differences
             if options.location.json {
                 try Console.json(differences)
@@ -108,155 +105,6 @@ struct TopologyCommand: AsyncParsableCommand {
             }
             if !differences.isEmpty { throw CommandError.negativeResult }
         }
-    }
-}
-
-struct TopologyOptions: ParsableArguments {
-    @Argument(help: "Services. The default is all services that `orderctl up` starts.")
-    var services: [String] = []
-    @Option(help: "Retry delays (RETRY_DELAYS; default 1s,5s,30s,2m,10m).") var retryDelays: String?
-    @OptionGroup var location: LocationOptions
-
-    /// The expected topology of the services, and the addresses of the system.
-    func resolve() async throws -> (Topology, SystemLocation) {
-        let location = try await location.locate(retryDelays: retryDelays)
-        for service in services where !service.isServiceName {
-            throw CommandError.usage("\"\(service)\" is not the name of a service.")
-        }
-        var environment = ProcessInfo.processInfo.environment
-        let current = FilePath(FileManager.default.currentDirectoryPath)
-        var services = services
-        if services.isEmpty {
-            let folder = try ProgramFolder.own.configuration(environment: environment, current: current)
-            let configured = ProgramFolder.own.services(configuredIn: folder)
-            // The order service is also a consumer: of outcomes, and of events from other services.
-            services = Set(configured + location.services).sorted() + [Topology.orderServiceName]
-        }
-        if let folder = try? ProgramFolder.own.configuration(environment: environment, current: current) {
-            environment["CONFIG_DIRECTORY"] = folder.string
-        }
-        let flags = retryDelays.map { ["--retry-delays=\($0)"] } ?? []
-        var topology = Topology.sharedExchanges
-        for service in services {
-            let own = ConfiguredTopology(of: service, environment: environment, flags: flags).retry
-            topology = topology + .service(service, retry: own == .standard ? location.retry : own)
-        }
-        return (topology, location)
-    }
-
-    /// The command that declares missing objects of the same services.
-    var applyCommand: String { (["orderctl topology apply"] + services).joined(separator: " ") }
-}
-
-extension Topology {
-    /// Everything that a worker's service, or the order service, needs.
-    fileprivate static func service(_ name: String, retry: RetrySchedule) -> Topology {
-        name == Topology.orderServiceName
-            ? .orderService(retry: retry) : ServiceTopology(name).topology(retry: retry)
-    }
-}
-
-/// The topology of a service with the retry delays of its own settings.
-struct ConfiguredTopology {
-    let retry: RetrySchedule
-    let topology: Topology
-
-    /// Reads the settings in the same way as the service's program, which reports invalid ones when it starts.
-    init(of service: String, environment: [String: String], flags: [String] = []) {
-        let program = service == Topology.orderServiceName ? service : "\(service)-worker"
-        var reader = SettingsReader(
-            SettingsSources(program: program, arguments: flags, environment: environment)
-        )
-        retry = RetrySchedule(reading: &reader)
-        topology = .service(service, retry: retry)
-    }
-}
-
-/// Compares the exchanges, queues and bindings of a broker with the expected ones. Other objects are ignored.
-struct TopologyCheck {
-    struct Difference: Encodable, Equatable {
-        /// For example `queue inventory`.
-        var object: String
-        /// For example `existence` or `argument x-delivery-limit`.
-        var what: String
-        var expected: String
-        var found: String
-
-        var isMissing: Bool { what == "existence" }
-
-        static func missing(_ object: String) -> Difference {
-            Difference(object: object, what: "existence", expected: "present", found: "absent")
-        }
-    }
-
-    let expected: Topology
-    let found: BrokerObjects
-
-    var differences: [Difference] {
-        let exchanges = expected.exchanges.flatMap { exchange -> [Difference] in
-            let object = "exchange \(exchange.name)"
-            guard let found = found.exchanges.first(where: { $0.name == exchange.name }) else {
-                return [.missing(object)]
-            }
-            return difference(object, "type", exchange.kind.rawValue, found.type)
-                + difference(object, "lifetime", exchange.lifetime.rawValue, Self.lifetime(found.durable))
-                + arguments(object, exchange.arguments, found.arguments)
-        }
-        let queues = expected.queues.flatMap { queue -> [Difference] in
-            let object = "queue \(queue.name)"
-            guard let found = found.queues.first(where: { $0.name == queue.name }) else {
-                return [.missing(object)]
-            }
-            return difference(object, "lifetime", queue.lifetime.rawValue, Self.lifetime(found.durable))
-                + arguments(object, queue.arguments, found.arguments)
-        }
-        let exchangeBindings = expected.exchangeBindings.flatMap {
-            binding("exchange", $0.destination, from: $0.source, $0.routingKey, $0.arguments)
-        }
-        let bindings = expected.bindings.flatMap {
-            binding("queue", $0.queue, from: $0.exchange, $0.routingKey, $0.arguments)
-        }
-        return exchanges + queues + exchangeBindings + bindings
-    }
-
-    private func binding(
-        _ kind: String,
-        _ destination: String,
-        from source: String,
-        _ key: String,
-        _ arguments: FieldTable
-    ) -> [Difference] {
-        let exists = found.bindings.contains {
-            $0.source == source && $0.destination == destination && $0.destinationType == kind
-                && $0.routingKey == key && $0.arguments == BrokerObjects.Arguments(arguments)
-        }
-        let name = "binding of \(kind) \(destination) to \(source)" + (key.isEmpty ? "" : " with key \(key)")
-        return exists ? [] : [.missing(name)]
-    }
-
-    private func arguments(
-        _ object: String,
-        _ expected: FieldTable,
-        _ found: BrokerObjects.Arguments
-    ) -> [Difference] {
-        // As JSON, because the string "20" is not the number 20.
-        let text = { (value: FieldValue?) in value.flatMap { try? Console.jsonText($0) } ?? "absent" }
-        let expected = expected.values
-        return Set(expected.keys).union(found.values.keys).sorted()
-            .flatMap { difference(object, "argument \($0)", text(expected[$0]), text(found[$0])) }
-    }
-
-    private func difference(
-        _ object: String,
-        _ what: String,
-        _ expected: String,
-        _ found: String
-    ) -> [Difference] {
-        expected == found ? [] : [Difference(object: object, what: what, expected: expected, found: found)]
-    }
-
-    private static func lifetime(_ isDurable: Bool) -> String {
-        (isDurable ? Lifetime.durable : .transient).rawValue
     }
 }
 

@@ -1,4 +1,5 @@
 import Curl
+import Operations
 import OrderEvents
 import RabbitMQ
 import ServiceKit
@@ -62,7 +63,7 @@ struct FileSubmission {
                 }
             } catch {
                 let remedy = "Stopped at line \(line). Run the command again to continue; it places no order twice."
-                throw CommandError(code: error.code, message: "\(error.message)\n\(remedy)")
+                throw error.adding(remedy)
             }
             progress.advance(to: line, fraction: size.map { Double(file.lines.offset) / Double($0) })
         }

@@ -1,4 +1,5 @@
 import Curl
+import Operations
 import ServiceKit
 
 /// Prints a journey from the order service's Server-Sent Events. Reconnects when the connection is lost.
@@ -82,57 +83,12 @@ struct JourneyFollower: Sendable {
 
     private func draw(_ journey: Journey, _ drawnLines: inout Int) {
         // A wrapped line could not be overwritten.
-        let width = Terminal.width ?? .max
+        let width = Console.width ?? .max
         let lines = journey.text.split(separator: "\n", omittingEmptySubsequences: false)
             .map { $0.prefix(width) }
         // Moves the cursor to the first line of the table and clears the screen below it.
         let back = drawnLines > 0 ? "\u{1B}[\(drawnLines)A\u{1B}[J" : ""
         Console.line(back + lines.joined(separator: "\n"))
         drawnLines = lines.count
-    }
-}
-
-/// A parser for `text/event-stream`, as far as the order service uses it: lines end with LF.
-struct ServerSentEvents {
-    struct Event: Equatable {
-        var name: String
-        var data: String
-    }
-
-    /// Sent as `Last-Event-ID` after a reconnection.
-    private(set) var lastID: String?
-    private var rest: [UInt8] = []
-
-    /// Parses the next bytes and returns the events that they complete.
-    mutating func take(_ bytes: [UInt8]) -> [Event] {
-        rest += bytes
-        var events: [Event] = []
-        while let end = rest.firstRange(of: [UInt8(ascii: "\n"), UInt8(ascii: "\n")]) {
-            if let event = event(String(decoding: rest[..<end.lowerBound], as: UTF8.self)) {
-                events.append(event)
-            }
-            rest.removeSubrange(..<end.upperBound)
-        }
-        return events
-    }
-
-    /// Discards an incomplete event of the previous connection.
-    mutating func reconnect() {
-        rest = []
-    }
-
-    private mutating func event(_ text: String) -> Event? {
-        var event = Event(name: "message", data: "")
-        for line in text.split(separator: "\n") {
-            let parts = line.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
-            let value = String((parts.count > 1 ? parts[1] : "").trimmingPrefix(" "))
-            switch parts[0] {
-            case "event": event.name = value
-            case "data": event.data += event.data.isEmpty ? value : "\n\(value)"
-            case "id": lastID = value
-            default: break
-            }
-        }
-        return event.data.isEmpty ? nil : event
     }
 }

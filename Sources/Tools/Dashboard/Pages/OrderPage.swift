@@ -1,4 +1,25 @@
+import HTTPTypes
+import Operations
 import OrderEvents
+import ServiceKit
+
+extension DashboardPages {
+    /// `/orders/<id>`
+    func orderPage(_ address: PageAddress, _ state: SystemMonitor.State) async throws -> Page {
+        guard let order = try await order(address.path[1]) else {
+            throw HTTPProblem(.notFound, "There is no order with this id.")
+        }
+        let summary = OrderSummary(order, state, root: address.root, mayChange: address.mayChange)
+        let regions = ["order", "cancel", "journey"].map { region($0, summary) } + [region("lines", OrderLines(order))]
+        return Page(title: "Order \(summary.reference ?? summary.id)", section: "orders", regions: regions)
+    }
+
+    func order(_ id: String) async throws -> ListedOrder? {
+        let client = ServiceClient(try await location(), http: monitor.http)
+        guard let id = UUIDv7(id) else { return nil }
+        return try await client.json("/orders/\(id)").map(ListedOrder.init)
+    }
+}
 
 /// The lines of an order and its sums, for the template `lines`.
 struct OrderLines {

@@ -1,0 +1,101 @@
+import Operations
+import OrderEvents
+
+extension DashboardPages {
+    /// `/failures`
+    func failuresPage(_ address: PageAddress, _ state: SystemMonitor.State) async throws -> Page {
+        let repairs = try await Repairs(store, root: address.root, mayChange: address.mayChange)
+        let regions = [region("replays", repairs), region("failures", try await failures(state, root: address.root))]
+        return Page(title: "Failures", section: "failures", regions: regions)
+    }
+
+    private func failures(_ state: SystemMonitor.State, root: String) async throws -> FailureList {
+        var services: [FailureList.Service] = []
+        for service in state.services where service.dead > 0 {
+            let groups = try await monitor.failures(of: service.name)
+            services.append(
+                FailureList.Service(
+                    name: service.name,
+                    count: counted(service.dead, "dead letter"),
+                    groups: groups.map { GroupSummary($0, service.name) }
+                )
+            )
+        }
+        return FailureList(services: services, isEmpty: services.isEmpty, root: root)
+    }
+}
+
+struct FailureList {
+    struct Service {
+        let name: String
+        let count: String
+        let groups: [GroupSummary]
+    }
+
+    let services: [Service]
+    let isEmpty: Bool
+    let root: String
+}
+
+/// Replays, discarded messages, and who did what.
+struct Repairs {
+    struct Replay {
+        let id: String
+        let service: String
+        let cause: String
+        let isRunning: Bool
+        let note: String
+        let user: String
+    }
+
+    struct Discarded {
+        let id: String
+        let at: String
+        let service: String
+        let type: String
+    }
+
+    struct Action {
+        let at: String
+        let user: String
+        let text: String
+    }
+
+    let root: String
+    let replays: [Replay]
+    let hasReplays: Bool
+    let discarded: [Discarded]
+    let hasDiscarded: Bool
+    let actions: [Action]
+    let hasActions: Bool
+    let mayChange: Bool
+
+    init(_ store: RepairStore, root: String, mayChange: Bool) async throws {
+        self.mayChange = mayChange
+        self.root = root
+        replays = try await store.replays()
+            .map { replay in
+                Replay(
+                    id: replay.id,
+                    service: replay.service,
+                    cause: replay.cause,
+                    isRunning: replay.state == .running,
+                    note: replay.note,
+                    user: replay.user
+                )
+            }
+        hasReplays = !replays.isEmpty
+        discarded = try await store.discarded(limit: 20)
+            .map { message in
+                Discarded(
+                    id: message.id,
+                    at: (UUIDv7(message.id)?.timestamp.text ?? "").readableTime,
+                    service: message.service,
+                    type: message.message.properties["type"] ?? "unknown type"
+                )
+            }
+        hasDiscarded = !discarded.isEmpty
+        actions = try await store.actions().map { Action(at: $0.at.text.readableTime, user: $0.user, text: $0.text) }
+        hasActions = !actions.isEmpty
+    }
+}

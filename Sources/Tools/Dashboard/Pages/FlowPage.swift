@@ -1,0 +1,60 @@
+import Operations
+import RabbitMQ
+import ServiceKit
+
+extension DashboardPages {
+    /// `/`
+    func flowPage(_ address: PageAddress, _ state: SystemMonitor.State) async -> Page {
+        let root = address.root
+        var regions = [region("flow", Flow(state, root: root, hasExamples: hasExamples && address.mayChange))]
+        let orders = try? await orders(limit: 8, [:], state, root: root)
+        if let id = address.query["order"], let order = try? await order(id) {
+            regions.append(region("latest", OrderSummary(order, state, root: root)))
+        }
+        regions.append(region("newest", orders ?? OrderList([], next: nil, root: root)))
+        return Page(title: "Flow", section: "", regions: regions)
+    }
+}
+
+/// The path of an order through the system.
+struct Flow {
+    struct Service {
+        let name: String
+        let waiting: Int
+        let workers: String
+        let retrying: Int
+        let dead: Int
+        let isRetrying: Bool
+        let hasDead: Bool
+        let rate: String
+    }
+
+    let root: String
+    let rate: String
+    let responseTime: String?
+    let outbox: Int
+    let services: [Service]
+    /// Whether the page has buttons that place example orders.
+    let hasExamples: Bool
+
+    init(_ state: SystemMonitor.State, root: String, hasExamples: Bool) {
+        self.root = root
+        rate = state.orderRate.shortText
+        responseTime = state.responseTime.map { "99% within \(Duration.seconds($0).shortText)" }
+        outbox = state.outbox
+        services = state.services.filter { $0.name != Topology.orderServiceName }
+            .map { service in
+                Service(
+                    name: service.name,
+                    waiting: service.waiting,
+                    workers: counted(service.workers, "worker"),
+                    retrying: service.retrying,
+                    dead: service.dead,
+                    isRetrying: service.retrying > 0,
+                    hasDead: service.dead > 0,
+                    rate: service.rate.shortText
+                )
+            }
+        self.hasExamples = hasExamples && state.location?.isUp == true
+    }
+}

@@ -1,0 +1,69 @@
+import HTTPTypes
+import Operations
+import ServiceKit
+
+extension DashboardPages {
+    /// `/failures/<service>/<group>`
+    func groupPage(_ address: PageAddress) async throws -> Page {
+        let service = address.path[1]
+        let group = try await group(address.path[2], of: service)
+        let details = GroupDetails(group, service, root: address.root, mayChange: address.mayChange)
+        return Page(title: "Failures in \(service)", section: "failures", regions: [region("group", details)])
+    }
+
+    func group(_ id: String, of service: String) async throws -> FailureGroup {
+        let groups = try await monitor.failures(of: service)
+        guard let group = groups.first(where: { $0.id == id }) else {
+            throw HTTPProblem(.notFound, "These messages are no longer in the dead-letter queue.")
+        }
+        return group
+    }
+}
+
+/// One group with its first messages, and the forms that repair it.
+struct GroupDetails {
+    struct Letter {
+        let key: String
+        let path: String
+        let at: String
+        let error: String
+        let attempts: Int
+        let order: String?
+    }
+
+    private static let shown = 100
+
+    let root: String
+    let service: String
+    let summary: GroupSummary
+    /// The newest failure that the page shows.
+    let seen: String
+    let letters: [Letter]
+    let hidden: String?
+    /// The product to add, if the error is an unknown product.
+    let product: String?
+    let back: String
+    let mayChange: Bool
+
+    init(_ group: FailureGroup, _ service: String, root: String, mayChange: Bool) {
+        self.mayChange = mayChange
+        self.root = root
+        self.service = service
+        summary = GroupSummary(group, service)
+        seen = group.letters.last?.lastFailedAt ?? ""
+        letters = group.letters.prefix(Self.shown)
+            .map { letter in
+                Letter(
+                    key: letter.key,
+                    path: letter.key.percentEncoded,
+                    at: (letter.lastFailedAt ?? "").readableTime,
+                    error: letter.error ?? "",
+                    attempts: letter.attempts,
+                    order: letter.orderID
+                )
+            }
+        hidden = group.letters.count > Self.shown ? "\(group.letters.count - Self.shown) more" : nil
+        product = group.cause == FailureGroup.unknownProduct ? group.values.first?.text : nil
+        back = "failures/\(service)/\(group.id)"
+    }
+}

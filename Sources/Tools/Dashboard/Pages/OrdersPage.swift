@@ -1,0 +1,86 @@
+import Operations
+import OrderEvents
+
+extension DashboardPages {
+    /// `/orders`
+    func ordersPage(_ address: PageAddress, _ state: SystemMonitor.State) async throws -> Page {
+        let list = try await orders(limit: 50, address.query, state, root: address.root)
+        return Page(title: "Orders", section: "orders", regions: [region("orders", list)])
+    }
+
+    func orders(
+        limit: Int,
+        _ query: [String: String],
+        _ state: SystemMonitor.State,
+        root: String
+    ) async throws -> OrderList {
+        let client = ServiceClient(try await location(), http: monitor.http)
+        let filter = OrderList.filter(in: query)
+        let (orders, next) = try await client.orders("journey=true&limit=\(limit)\(filter)", after: query["after"])
+        return OrderList(orders.map { OrderSummary($0, state, root: root) }, next: next, query: query, root: root)
+    }
+
+    /// The path of the page for the id of an order or an event, for a reference, or for a customer id.
+    func searchResult(for text: String) async throws -> String {
+        guard !text.isEmpty else { return "orders" }
+        let client = ServiceClient(try await location(), http: monitor.http)
+        if let id = UUIDv7(text) {
+            if try await client.json("/orders/\(id)") != nil { return "orders/\(id)" }
+            if let order = try await client.json("/events/\(id)")?.object?["subject"]?.string {
+                return "orders/\(order.percentEncoded)"
+            }
+        }
+        let (reference, customer) = ("reference=\(text.percentEncoded)", "customer_id=\(text.percentEncoded)")
+        let (matches, next) = try await client.orders("limit=1&\(reference)")
+        let isCustomer = try await !client.orders("limit=1&\(customer)").orders.isEmpty
+        if let match = matches.first, next == nil, !isCustomer { return "orders/\(match.order.id)" }
+        return "orders?\(matches.isEmpty && isCustomer ? customer : reference)"
+    }
+}
+
+/// A page of orders with its filters, for the templates `orders` and `newest`.
+struct OrderList {
+    struct StatusLink {
+        let name: String
+        let query: String
+        let isCurrent: Bool
+    }
+
+    let orders: [OrderSummary]
+    let next: String?
+    let root: String
+    /// The query parameters that the link to the next page repeats.
+    let filter: String
+    let statusLinks: [StatusLink]
+    let searchedCustomer: String?
+    let searchedReference: String?
+    /// The same text may be a customer id, too.
+    let encodedReference: String?
+
+    init(_ orders: [OrderSummary], next: String?, query: [String: String] = [:], root: String) {
+        self.orders = orders
+        self.next = next
+        self.root = root
+        filter = Self.filter(in: query)
+        searchedCustomer = query["customer_id"] ?? query["user_id"]
+        searchedReference = query["reference"]
+        encodedReference = searchedReference?.percentEncoded
+        let links: [(name: String, status: String?)] = [
+            ("All", nil), ("Accepted", "accepted"), ("Reserved", "reserved"), ("Rejected", "rejected"),
+            ("Canceled", "canceled"), ("With a failure", "failing"),
+        ]
+        statusLinks = links.map { name, status in
+            var linked = query
+            linked["status"] = status
+            let text = String(Self.filter(in: linked).dropFirst())
+            return StatusLink(name: name, query: text, isCurrent: status == query["status"])
+        }
+    }
+
+    /// The parameters that are filters of `GET /orders`, each after an `&`.
+    static func filter(in query: [String: String]) -> String {
+        ["user_id", "customer_id", "reference", "status"]
+            .compactMap { name in query[name].map { "&\(name)=\($0.percentEncoded)" } }
+            .joined()
+    }
+}

@@ -1,0 +1,77 @@
+import Operations
+
+/// All problems, most important first, or one sentence that says that everything is working.
+struct Problems {
+    struct Problem {
+        /// `error` or `warning`, also as a symbol for those who cannot see the color.
+        let level: String
+        let symbol: String
+        let text: String
+        let link: String?
+
+        init(_ text: String, isError: Bool = true, link: String? = nil) {
+            level = isError ? "error" : "warning"
+            symbol = isError ? "✗" : "!"
+            self.text = text
+            self.link = link
+        }
+    }
+
+    var problems: [Problem] = []
+    let isHealthy: Bool
+    let root: String
+
+    init(_ state: SystemMonitor.State, root: String) {
+        self.root = root
+        if let problem = state.problem { problems.append(Problem(problem)) }
+        if let problem = state.orderServiceProblem {
+            problems.append(Problem("The order service is unavailable, so no orders are accepted: \(problem)"))
+        }
+        if let problem = state.brokerProblem {
+            problems.append(
+                Problem(
+                    "No connection to RabbitMQ (\(problem)). Orders are still accepted. Events in the outbox: \(state.outbox)"
+                )
+            )
+        } else if state.outbox > 1_000 {
+            problems.append(Problem("\(state.outbox) events in the outbox are waiting for RabbitMQ", isError: false))
+        }
+        for service in state.services {
+            if service.dead > 0 {
+                problems.append(
+                    Problem(
+                        "\(service.name): \(counted(service.dead, "dead letter"))",
+                        link: "failures"
+                    )
+                )
+            }
+            if service.isQueueMissing {
+                problems.append(
+                    Problem("\(service.name): its queue does not exist; `orderctl topology apply` creates it")
+                )
+            } else if service.workers == 0, state.brokerProblem == nil, state.location != nil {
+                let waiting = service.waiting
+                let consequence =
+                    waiting > 0 ? "; \(counted(waiting, "event")) waiting" : ""
+                problems.append(Problem("\(service.name): no worker is running\(consequence)", isError: waiting > 0))
+            }
+            for outage in service.outages {
+                problems.append(
+                    Problem(
+                        "\(service.name): \(outage) is unavailable; events are waiting and will be retried",
+                        isError: false
+                    )
+                )
+            }
+            if let oldest = service.oldest, oldest > .seconds(60) {
+                problems.append(
+                    Problem(
+                        "\(service.name): the oldest event has been waiting for \(oldest.shortText)",
+                        isError: false
+                    )
+                )
+            }
+        }
+        isHealthy = problems.isEmpty
+    }
+}

@@ -1,0 +1,25 @@
+extension Duration {
+    /// Rounded for display: `13 ms`, `2.4 s`, `3 min`, `5 h`.
+    var shortText: String {
+        let seconds = self / .seconds(1)
+        return switch seconds {
+        case ..<1: "\(Int((seconds * 1_000).rounded())) ms"
+        case ..<10: "\((seconds * 10).rounded() / 10) s"
+        case ..<120: "\(Int(seconds.rounded())) s"
+        case ..<7_200: "\(Int((seconds / 60).rounded())) min"
+        default: "\(Int((seconds / 3_600).rounded())) h"
+        }
+    }
+}
+
+extension Double {
+    /// At most one decimal.
+    var shortText: String { self < 10 ? "\((self * 10).rounded() / 10)" : "\(Int(rounded()))" }
+}
+
+extension String {
+    /// An RFC 3339 time without its milliseconds: `2026-01-02 03:04:05`.
+    var readableTime: String {
+        count >= 19 ? String(prefix(19)).replacing("T", with: " ") : self
+    }
+}

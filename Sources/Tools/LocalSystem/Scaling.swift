@@ -1,0 +1,103 @@
+import Curl
+import FoundationEssentials
+import Operations
+import ServiceKit
+package import SystemPackage
+
+/// Asks the running `up` for other numbers of workers, and waits until they apply.
+package struct Scaling {
+    package struct Row: Encodable {
+        package var service: String
+        package var workers: Int
+        package var startedByHand: Int
+    }
+
+    private let requests: [WorkerCount]
+    private let directory: FilePath
+    /// In seconds.
+    private let timeout: Int
+
+    package init(_ requests: [WorkerCount], in directory: FilePath, timeout: Int) {
+        (self.requests, self.directory, self.timeout) = (requests, directory, timeout)
+    }
+
+    /// Returns the numbers of workers after the change.
+    package func run() async throws -> [Row] {
+        let before = try runningSystem()
+        guard let services = before.scalableServices else {
+            throw CommandError.settings("Another version of `orderctl up` runs in \(directory); restart it.")
+        }
+        for request in requests where !services.contains(request.service) {
+            throw CommandError.usage(
+                "unknown service \(request.service); the system in \(directory) has \(services.joined(separator: ", "))"
+            )
+        }
+        // These workers need not be ready, so that scaling down works during an outage.
+        let staying = before.processes.filter { process in
+            guard let service = process.service, let count = ScaleRequests(in: directory).count(of: service) else {
+                return true
+            }
+            return WorkerCount.names(of: service, count: count).contains(process.name)
+        }
+        do {
+            for request in requests { try ScaleRequests(in: directory).save(request) }
+        } catch {
+            throw CommandError.unavailable("Cannot write to \(directory): \(error).")
+        }
+        let after = try await waitForChange(staying: staying)
+        let others = RunningSystem.instances(in: directory.string).map(\.service)
+        return Set(services + others).sorted()
+            .map { service in
+                Row(
+                    service: service,
+                    workers: after.workers[service]?.count ?? 0,
+                    startedByHand: others.count { $0 == service }
+                )
+            }
+    }
+
+    private func runningSystem() throws(CommandError) -> UpFile {
+        if let file = try UpFile.running(in: directory) { return file }
+        try UpDirectory.checkSettingsFallback(in: directory, isNamed: false)
+        guard ProcessInfo.processInfo.isContainer else {
+            throw .unavailable("No system is running in \(directory); start `orderctl up`, or set --directory.")
+        }
+        let flags = requests.map { "--scale \($0.service)-worker=\($0.count)" }.joined(separator: " ")
+        throw .unavailable(
+            "Docker Compose runs the workers of this system. On the host, run `docker compose up --detach "
+                + "\(flags.isEmpty ? "--scale inventory-worker=3" : flags)`."
+        )
+    }
+
+    private func waitForChange(staying: [UpFile.Process]) async throws -> UpFile {
+        let deadline = ContinuousClock.now + .seconds(timeout)
+        let http = HTTPClient(connections: 1)
+        var settled = Set(staying.map(\.pid))
+        while true {
+            let file = try runningSystem()
+            var pending: [String] = []
+            for request in requests {
+                guard ScaleRequests(in: directory).count(of: request.service) == request.count else {
+                    throw CommandError.negativeResult("Another command has changed the number for \(request.service).")
+                }
+                let names = WorkerCount.names(of: request.service, count: request.count)
+                let running = file.processes.filter { $0.service == request.service }
+                for process in running where !settled.contains(process.pid) && .now < deadline {
+                    let check = HTTPRequest("GET", "\(process.admin ?? "")/health/ready", timeout: .seconds(1))
+                    if (try? await http.send(check))?.status == 200 { settled.insert(process.pid) }
+                }
+                let ready = running.filter { settled.contains($0.pid) }.map(\.name)
+                pending += names.filter { !ready.contains($0) }.map { "\($0) is not ready" }
+                pending += running.filter { !names.contains($0.name) }.map { "\($0.name) has not ended" }
+            }
+            if pending.isEmpty { return file }
+            guard .now < deadline else {
+                throw CommandError.unavailable(
+                    "After \(timeout) s, \(pending.joined(separator: ", ")). "
+                        + "`orderctl up` continues with the change; see its log."
+                )
+            }
+            try await Task.sleep(for: .milliseconds(100))
+        }
+    }
+}

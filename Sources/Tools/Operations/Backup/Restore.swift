@@ -1,0 +1,114 @@
+import Glibc
+import RabbitMQ
+import ServiceKit
+package import SystemPackage
+
+/// Checks everything first, then replaces the databases, then fills the queues.
+package enum Restore {
+    package struct Report: Encodable {
+        package var startedAt: String
+        package var databases: [String]
+        /// The number of messages by queue.
+        package var messages: [String: Int]
+        package var notes: [String]
+    }
+
+    package static func run(
+        from path: FilePath,
+        directory named: String?,
+        force: Bool
+    ) async throws -> (Report, SystemData) {
+        umask(0o077)
+        let folder = BackupFolder(path: path)
+        let manifest = try folder.verify()
+        let system = try SystemData(directory: named)
+        let databases = try Self.databases(in: manifest, of: system)
+        let directory = system.followsUp || system.directory.exists ? RestoredDirectory(system.directory) : nil
+        let lock: UpLock? = try directory?.lock()
+        let queues = RestoredQueues(of: manifest.services, environment: system.environment)
+        try await check(databases, queues, of: system, from: folder, force: force)
+
+        let repeatIt = "The restore is incomplete. Repeat it with --force before you start any program."
+        let messages = try await untilInterrupted(repeatIt) {
+            do {
+                try directory?.begin()
+                for database in databases { try await database.restore(from: folder) }
+                let catchUp = CatchUp(folder, manifest, databases: databases)
+                let messages =
+                    if let directory, !system.hasBrokerSetting {
+                        try await directory.store(catchUp, for: manifest.services)
+                    } else {
+                        try await queues.replace(with: catchUp, at: system.location.broker)
+                    }
+                try directory?.finish()
+                return messages
+            } catch let error as CommandError {
+                throw error.adding(repeatIt)
+            } catch {
+                throw CommandError.failure("\(error)\n\(repeatIt)")
+            }
+        }
+        _ = consume lock
+        let names = databases.map(\.service)
+        let report = Report(startedAt: manifest.startedAt, databases: names, messages: messages, notes: manifest.notes)
+        return (report, system)
+    }
+
+    private static func databases(
+        in manifest: BackupFolder.Manifest,
+        of system: SystemData
+    ) throws -> [DatabaseSnapshot] {
+        try manifest.services.compactMap { service in
+            guard let file = service.file else { return nil }
+            let database = try DatabaseSnapshot(of: service.name, in: system)
+            guard database.file == file else {
+                let remedy =
+                    file.hasSuffix(".db")
+                    ? "restore it to SQLite, then use `orderctl database copy`"
+                    : "set DATABASE_URL or \(SystemData.variable(of: service.name)) to a PostgreSQL database"
+                throw CommandError.settings("\(file) is from another engine than \(database.location); \(remedy).")
+            }
+            return database
+        }
+    }
+
+    private static func check(
+        _ databases: [DatabaseSnapshot],
+        _ queues: RestoredQueues,
+        of system: SystemData,
+        from folder: BackupFolder,
+        force: Bool
+    ) async throws {
+        var existing = try databases.filter { try $0.hasData() }.map { "\($0.location)" }
+        if system.hasBrokerSetting {
+            existing += try await queues.withMessages(at: system.location.broker).map { "queue \($0)" }
+        } else if case let broker = RestoredDirectory(system.directory).broker, broker.exists {
+            existing.append("the broker in \(broker)")
+        }
+        guard existing.isEmpty || force else {
+            let list = existing.map { "\n  \($0)" }.joined()
+            throw CommandError.negativeResult("Nothing was restored, because data exists. --force replaces:\(list)")
+        }
+        for database in databases { try await database.checkBeforeRestore(from: folder) }
+        if let orders = databases.first(where: { $0.service == Topology.orderServiceName }) {
+            try await Self.checkHeartbeat(of: orders)
+        }
+    }
+
+    /// Finds an order service that uses the same PostgreSQL database with another broker or directory.
+    private static func checkHeartbeat(of orders: DatabaseSnapshot) async throws {
+        guard case .postgres = orders.location, try orders.hasData() else { return }
+        let database = try Database.open(orders.location, migrations: [])
+        defer { database.close() }
+        // The table is missing if the data is damaged.
+        let read = { try? await database.read { try $0.query("SELECT MAX(seen_ms) FROM instances").first?.values } }
+        guard let before = await read(), before != [.null] else { return }
+        // Each instance updates its row every second.
+        try await Task.sleep(for: .seconds(3))
+        guard await read() == before else {
+            throw CommandError.negativeResult(
+                "A running order service uses \(orders.location); stop all programs first."
+            )
+        }
+    }
+}

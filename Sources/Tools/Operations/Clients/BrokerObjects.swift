@@ -1,0 +1,56 @@
+package import RabbitMQ
+
+/// The exchanges, queues and bindings of a virtual host.
+package struct BrokerObjects: Sendable {
+    package struct Exchange: Decodable, Sendable {
+        var name: String
+        var type = "fanout"
+        var durable = true
+        var arguments: Arguments = [:]
+        var policy: String?
+    }
+
+    package struct Queue: Decodable, Sendable {
+        var name: String
+        var durable = true
+        var arguments: Arguments = [:]
+        /// Includes messages that a consumer has not acknowledged yet. The broker updates this number every 5 s.
+        var messages: Int?
+        var policy: String?
+        var operatorPolicy: String?
+        /// Both policies, merged by the broker.
+        var effectivePolicyDefinition: Arguments?
+    }
+
+    package struct Binding: Decodable, Sendable {
+        var source: String
+        var destination: String
+        var destinationType: String
+        var routingKey: String
+        var arguments: Arguments
+    }
+
+    /// Arguments, policies, limits or client properties. Some versions of the API write an empty object as `[]`.
+    package struct Arguments: Decodable, Equatable, Sendable, ExpressibleByDictionaryLiteral {
+        var values: [String: FieldValue]
+
+        package init(from decoder: any Decoder) throws {
+            // Decoded as a dictionary, so that the names keep their underscores.
+            values = (try? decoder.singleValueContainer().decode([String: FieldValue].self)) ?? [:]
+        }
+
+        init(_ table: FieldTable) {
+            values = table.values
+        }
+
+        package init(dictionaryLiteral elements: (String, FieldValue)...) {
+            values = Dictionary(elements) { $1 }
+        }
+
+        subscript(name: String) -> FieldValue? { values[name] }
+    }
+
+    var exchanges: [Exchange] = []
+    var queues: [Queue] = []
+    var bindings: [Binding] = []
+}

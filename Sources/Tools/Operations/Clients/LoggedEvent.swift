@@ -1,0 +1,101 @@
+package import OrderEvents
+package import RabbitMQ
+import ServiceKit
+
+/// An event as the order service returns it. Its JSON is an entry of `events list`.
+package struct LoggedEvent: Encodable {
+    /// The maximum number of events in a response to `GET /events`.
+    package static let pageSize = 1_000
+
+    package var id: String
+    package var type: String
+    package var version: Int
+    var source: String
+    package var subject: String
+    package var time: String
+    /// `pending` or `published`.
+    package var state: String
+    var traceparent: String?
+    var orderStatus: OrderStatus?
+    package var data: JSONValue
+
+    private enum CodingKeys: CodingKey {
+        case id, type, version, source, subject, time, state
+    }
+
+    package init(_ json: JSONValue) throws(CommandError) {
+        do throws(UndecodableEvent) {
+            guard let object = json.object, let data = object["data"] else {
+                throw UndecodableEvent("data is missing")
+            }
+            id = try object.string("id")
+            type = try object.string("type")
+            version = Int(clamping: try object.integer("version"))
+            source = try object.string("source")
+            subject = try object.string("subject")
+            time = try object.string("time")
+            state = try object.string("state")
+            traceparent = try object.optionalString("traceparent")
+            orderStatus = try object.optionalString("order_status").flatMap(OrderStatus.init)
+            self.data = data
+        } catch {
+            throw .unavailable(
+                "The response of the order service cannot be decoded: \(error). Is the service a different version?"
+            )
+        }
+    }
+
+    package func message(exchange: String, routingKey: String? = nil) -> OutgoingMessage {
+        let event = StoredEvent(
+            id: id,
+            type: type,
+            version: version,
+            source: source,
+            subject: subject,
+            at: Timestamp(time) ?? .now,
+            traceparent: traceparent,
+            body: data.bytes
+        )
+        return event.message(exchange: exchange, routingKey: routingKey)
+    }
+}
+
+/// The filter of `GET /events`.
+package struct EventQuery: Codable, Equatable {
+    var type: String?
+    var subject: String?
+    var since: String?
+    package var until: String?
+
+    package init(type: String? = nil, subject: String? = nil, since: String? = nil, until: String? = nil) {
+        (self.type, self.subject, self.since, self.until) = (type, subject, since, until)
+    }
+
+    fileprivate var parameters: String {
+        [("type", type), ("subject", subject), ("since", since), ("until", until)]
+            .compactMap { name, value in value.map { "&\(name)=\($0.percentEncoded)" } }
+            .joined()
+    }
+}
+
+extension ServiceClient {
+    /// Reads events in the order of their ids.
+    ///
+    /// - Returns: At most ``LoggedEvent/pageSize`` events, and the id after which the next page begins, if there is
+    ///   one.
+    package func events(
+        _ query: EventQuery,
+        after id: String?,
+        limit: Int,
+        newestFirst: Bool = false
+    ) async throws(CommandError) -> (events: [LoggedEvent], next: String?) {
+        let after = id.map { "&after=\($0.percentEncoded)" } ?? ""
+        let path = "/events?limit=\(limit)\(newestFirst ? "&sort=desc" : "")\(after)\(query.parameters)"
+        guard let page = try await json(path)?.object else {
+            throw .unavailable("The order service has no /events. Is the service a different version?")
+        }
+        var events: [LoggedEvent] = []
+        for event in page["events"]?.array ?? [] { events.append(try LoggedEvent(event)) }
+        return (events, page["next"]?.string)
+    }
+}

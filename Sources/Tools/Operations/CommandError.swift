@@ -1,0 +1,35 @@
+import ServiceKit
+
+/// Ends a command: `orderctl` prints the message and exits with the code.
+package struct CommandError: Error, Equatable, CustomStringConvertible {
+    package let code: Int32
+    package let message: String
+
+    package var description: String { message }
+
+    /// The same error, with a further line that says what to do.
+    package func adding(_ remedy: String) -> CommandError { CommandError(code: code, message: "\(message)\n\(remedy)") }
+
+    /// A negative result: a check found a problem, or the requested object does not exist.
+    package static func negativeResult(_ message: String) -> CommandError { CommandError(code: 1, message: message) }
+
+    /// A negative result that the command has already printed.
+    package static let negativeResult = CommandError(code: 1, message: "")
+
+    package static func usage(_ message: String) -> CommandError {
+        CommandError(code: ExitCode.usage.rawValue, message: message)
+    }
+
+    /// A required server is unavailable.
+    package static func unavailable(_ message: String) -> CommandError {
+        CommandError(code: ExitCode.unavailable.rawValue, message: message)
+    }
+
+    package static func failure(_ message: String) -> CommandError {
+        CommandError(code: ServiceKit.ExitCode.failure.rawValue, message: message)
+    }
+
+    package static func settings(_ message: String) -> CommandError {
+        CommandError(code: ExitCode.settings.rawValue, message: message)
+    }
+}

@@ -1,0 +1,167 @@
+import Curl
+import RabbitMQ
+import ServiceKit
+
+/// What a broker's management API reports.
+package struct BrokerFacts: Sendable {
+    typealias Values = BrokerObjects.Arguments
+
+    struct Overview: Decodable, Sendable {
+        var rabbitmqVersion: String
+
+        /// Zero if the version cannot be parsed.
+        var version: (major: Int, minor: Int) {
+            let numbers = rabbitmqVersion.split(separator: ".").prefix(2).compactMap { Int($0) }
+            return numbers.count == 2 ? (numbers[0], numbers[1]) : (0, 0)
+        }
+    }
+
+    struct Node: Decodable, Sendable {
+        var name: String
+        var running: Bool
+        var memAlarm: Bool?
+        var diskFreeAlarm: Bool?
+        var partitions: [String]?
+        var enabledPlugins: [String]?
+    }
+
+    package struct VirtualHost: Decodable, Sendable {
+        /// `running` or `stopped` for each node.
+        var clusterState: Values?
+    }
+
+    struct Policy: Decodable, Sendable {
+        var name: String
+        var definition: Values
+    }
+
+    package struct User: Decodable, Sendable {
+        var name: String
+        /// `max-connections` and `max-channels`.
+        var limits: Values?
+    }
+
+    package struct Permissions: Decodable, Hashable, Sendable {
+        var user: String
+        var vhost = "/"
+        var configure = ""
+        var write = ""
+        var read = ""
+    }
+
+    /// A consumer with the properties of its connection.
+    package struct Consumer: Equatable, Sendable {
+        var queue: String
+        /// For example `inventory-worker consume`.
+        var name: String
+        /// Host and port of the client.
+        var address: String
+        var product: String?
+        /// The database of a worker, and its id.
+        var database: String?
+        var databaseID: String?
+    }
+
+    /// Facts that the API reports only to a login with a certain tag (RabbitMQ guide *Management Plugin*).
+    enum Restricted: String, CaseIterable, Sendable {
+        case nodes = "nodes, alarms, consumers"
+        case virtualHost = "the state and limits of the virtual host"
+        case policies
+        case logins = "logins and permissions"
+    }
+
+    var overview: Overview
+    var nodes: [Node] = []
+    /// Nil if the virtual host does not exist.
+    var objects: BrokerObjects?
+    var virtualHost = VirtualHost()
+    var virtualHostLimits: Values = [:]
+    var policies: [Policy] = []
+    var operatorPolicies: [Policy] = []
+    var users: [User] = []
+    /// The permissions on the virtual host, and users without any permissions.
+    var permissions: [Permissions] = []
+    var consumers: [Consumer] = []
+    /// The user of each connection to the virtual host.
+    var connectionUsers: [String] = []
+    /// The broker's time, as an HTTP date.
+    var date: String?
+    /// The facts that the login may not read.
+    var skipped: Set<Restricted> = []
+
+    static func read(_ location: SystemLocation) async throws(CommandError) -> BrokerFacts {
+        struct Limits: Decodable {
+            var value: Values
+        }
+        struct Entry: Decodable {
+            struct Queue: Decodable {
+                var name: String
+            }
+            var queue: Queue
+            var channelDetails: Values
+        }
+        struct Connection: Decodable {
+            var name: String
+            var user: String?
+            var clientProperties: Values?
+        }
+        let api = ManagementAPI(location)
+        let host = api.virtualHost
+        let date = try await api.response("overview").header("Date")
+        var skipped: Set<Restricted> = []
+        func get<Value: Decodable>(_ path: String, _ part: Restricted) async throws(CommandError) -> Value? {
+            do throws(CommandError) {
+                return try await api.get(Value.self, path)
+            } catch {
+                guard error.isRefusedLogin else { throw error }
+                skipped.insert(part)
+                return nil
+            }
+        }
+        let limits: [Limits] = try await get("vhost-limits/\(host)", .virtualHost) ?? []
+        var facts = BrokerFacts(
+            overview: try await api.get(Overview.self, "overview") ?? Overview(rabbitmqVersion: ""),
+            nodes: try await get("nodes", .nodes) ?? [],
+            objects: try await api.objects(),
+            virtualHost: try await get("vhosts/\(host)", .virtualHost) ?? VirtualHost(),
+            virtualHostLimits: limits.first?.value ?? [:],
+            policies: try await get("policies/\(host)", .policies) ?? [],
+            operatorPolicies: try await get("operator-policies/\(host)", .policies) ?? [],
+            users: try await get("users", .logins) ?? [],
+            date: date
+        )
+        let permissions: [Permissions] = try await get("permissions", .logins) ?? []
+        facts.skipped = skipped
+        let permitted = Set(permissions.map(\.user))
+        // Deleting a virtual host deletes the permissions on it, so its users may have none at all.
+        facts.permissions =
+            permissions.filter { $0.vhost == location.broker.endpoints[0].virtualHost }
+            + facts.users.filter { !permitted.contains($0.name) && $0.name != "guest" }
+            .map { Permissions(user: $0.name) }
+        // A login that may not list the nodes sees only its own connections.
+        guard !skipped.contains(.nodes) else { return facts }
+        // Consumers before connections, so that the connection of each consumer is in the list unless it has ended.
+        let consumers: [Entry] = try await api.list("consumers/\(host)")
+        let connections: [Connection] = try await api.list(
+            "vhosts/\(host)/connections?columns=name,user,client_properties"
+        )
+        facts.connectionUsers = connections.compactMap(\.user)
+        let byName = Dictionary(connections.map { ($0.name, $0) }) { $1 }
+        facts.consumers = consumers.compactMap { consumer in
+            guard let connection = byName[consumer.channelDetails["connection_name"]?.text ?? ""] else {
+                return nil
+            }
+            let properties = connection.clientProperties ?? [:]
+            let product = properties["product"]?.text
+            return Consumer(
+                queue: consumer.queue.name,
+                name: properties["connection_name"]?.text ?? product ?? "an unnamed client",
+                address: connection.name.split(separator: " ").first.map(String.init) ?? connection.name,
+                product: product,
+                database: properties["database"]?.text,
+                databaseID: properties[BrokerSettings.databaseIDProperty]?.text
+            )
+        }
+        return facts
+    }
+}

@@ -1,0 +1,220 @@
+import BrokerNode
+import Curl
+import FoundationEssentials
+import OrderEvents
+package import RabbitMQ
+import ServiceKit
+import SystemPackage
+
+/// Examines the services and the broker of a system, and changes nothing.
+package struct Doctor {
+    private let location: SystemLocation
+    private let topology: Topology
+    private let directory: FilePath
+    private let usesBrokerOfUp: Bool
+    /// The command that declares missing objects of the topology.
+    private let applyCommand: String
+
+    package init(
+        _ location: SystemLocation,
+        topology: Topology,
+        directory: String?,
+        usesBrokerOfUp: Bool,
+        applyCommand: String
+    ) {
+        (self.location, self.topology) = (location, topology)
+        (self.usesBrokerOfUp, self.applyCommand) = (usesBrokerOfUp, applyCommand)
+        self.directory = UpDirectory.choose(directory, environment: ProcessInfo.processInfo.environment)
+    }
+
+    package func findings() async -> [Finding] {
+        var findings = await services() + broker()
+        for index in findings.indices { findings[index].remedy = findings[index].remedy.map(adapted) }
+        return findings
+    }
+
+    private func services() async -> [Finding] {
+        let client = ServiceClient(location)
+        let http = HTTPClient(connections: 1)
+        var findings: [Finding] = []
+        var workers = 0
+        let services = Set(location.services + location.startedByHand.map(\.service)).sorted()
+        for service in [Topology.orderServiceName] + services {
+            let isOrderService = service == Topology.orderServiceName
+            let check = isOrderService ? "order service" : service
+            for address in client.addresses(of: service) {
+                let request = HTTPRequest("GET", "\(address)/health/ready", timeout: .seconds(5))
+                guard let response = try? await http.send(request) else {
+                    let remedy = "orderctl up  # or set \(ServiceClient.setting(of: service))"
+                    findings.problem(check, "no response at \(address)", remedy)
+                    continue
+                }
+                if response.status != 200 {
+                    let remedy = "curl \(address)/health/ready  # shows which check fails; the log has the reason"
+                    findings.problem(check, "not ready: \(response.text)", remedy)
+                } else if isOrderService {
+                    findings.append(.ok(check, "ready at \(address)"))
+                } else {
+                    workers += 1
+                }
+                findings += await databaseErrors(of: service, at: address, check: check, client, http)
+                guard isOrderService else { continue }
+                findings += Finding.clock(of: "the order service", date: response.header("Date"), now: .now)
+            }
+        }
+        return findings + (workers > 0 ? [.ok("workers", "\(workers) ready")] : [])
+    }
+
+    private func databaseErrors(
+        of service: String,
+        at address: String,
+        check: String,
+        _ client: ServiceClient,
+        _ http: HTTPClient
+    ) async -> [Finding] {
+        let instance = client.location.instance(of: service, at: address)
+        let request = HTTPRequest("GET", "\(address)/metrics", headers: client.authorization, timeout: .seconds(5))
+        guard let response = try? await http.send(request), response.status == 200 else {
+            let detail = "cannot read the metrics of \(instance), so its database errors are unknown"
+            return [.warning(check, detail, "curl \(address)/metrics  # if it requires a key, set ORDER_SERVICE_KEY")]
+        }
+        return Finding.databaseErrors(in: MetricSamples(response.text), of: instance, check: check)
+    }
+
+    private func broker() async -> [Finding] {
+        let endpoint = location.broker.endpoints[0]
+        let refusal = await LoginChecks.refusal(of: location.broker)
+        var findings: [Finding] = []
+        var queues: [String] = []
+        do {
+            let facts = try await BrokerFacts.read(location)
+            queues = facts.objects?.queues.map(\.name) ?? []
+            findings =
+                BrokerChecks(
+                    facts: facts,
+                    topology: topology,
+                    user: endpoint.user,
+                    virtualHost: endpoint.virtualHost,
+                    ownServices: Set(ProgramFolder.own.builtServices() + [Topology.orderServiceName])
+                )
+                .findings
+            findings += Finding.clock(of: "the broker", date: facts.date, now: .now)
+        } catch {
+            if !error.isRefusedLogin {
+                let remedy = "rabbitmq-plugins enable rabbitmq_management  # or set MANAGEMENT_URL"
+                findings = [.problem("management API", error.message, remedy)]
+            } else if refusal == nil {
+                // The broker accepts the password, so the login has no tag for the management API.
+                queues = topology.queues.map(\.name)
+                findings = [.skipped("everything that needs the management API", user: endpoint.user)]
+            }
+        }
+        if let refusal {
+            let remedy = LoginChecks.remedy(for: refusal, at: endpoint)
+            return [.problem("broker", "\(endpoint): \(refusal)", remedy)] + findings
+        }
+        if let logins = logins() {
+            findings += await LoginChecks.findings(
+                of: topology.queues.map(\.name),
+                at: location.broker,
+                with: logins
+            )
+        }
+        return await depths(of: queues) + findings
+    }
+
+    /// Counts the messages and consumers of each queue over AMQP, because the management API's numbers are a few seconds old.
+    private func depths(of queues: [String]) async -> [Finding] {
+        let known = Set(topology.queues.map(\.name))
+        // This includes the dead-letter queues of services that are not examined.
+        let names = queues.filter { known.contains($0) || $0.hasSuffix(".dead") }
+        let services = queues.filter { queues.contains("\($0).dead") && $0 != Topology.orderServiceName }
+        do {
+            let (findings, instances) = try await BrokerSession.withAdmin(location.broker) { broker in
+                var findings: [Finding] = []
+                var instances: [String] = []
+                for name in Set(names + services).sorted() {
+                    let status: BrokerAdmin.QueueStatus?
+                    do throws(RabbitMQError) {
+                        status = try await broker.queue(name, within: .seconds(10))
+                    } catch {
+                        guard error.kind == .refused(.accessRefused) else { throw error }
+                        let remedy = "export RABBITMQ_URL=$(orderctl broker url)"
+                        findings.append(
+                            .warning("queue \(name)", "skipped: the login has no permission for it", remedy)
+                        )
+                        continue
+                    }
+                    guard let status else {
+                        if known.contains(name) {
+                            findings.problem("queue \(name)", "is missing", "orderctl topology apply")
+                        }
+                        continue
+                    }
+                    if services.contains(name) { instances.append("\(name) \(status.consumers)") }
+                    guard names.contains(name) else { continue }
+                    findings += Finding.depth(
+                        of: name,
+                        messages: status.messages,
+                        consumers: status.consumers,
+                        isScalable: location.scalableServices.contains(name)
+                    )
+                }
+                return (findings, instances)
+            }
+            let address = location.broker.endpoints.map(\.description).joined(separator: ", ")
+            let none = Finding.ok("queues", "no dead letters, and no messages without a consumer")
+            return [.ok("broker", "accepts connections at \(address)")]
+                + (instances.isEmpty ? [] : [.ok("instances", instances.joined(separator: ", "))])
+                + (findings.isEmpty ? [none] : findings)
+        } catch {
+            return [
+                .problem(
+                    "queues",
+                    "cannot count messages: \(error)",
+                    "orderctl doctor  # if it fails again, see the log of the broker"
+                )
+            ]
+        }
+    }
+
+    /// The passwords of the services, if `up` or the container `logins` of `compose.yaml` created them for this broker.
+    private func logins() -> BrokerLogins? {
+        let url = ProcessInfo.processInfo.environment["RABBITMQ_URL_FILE"]
+        let file =
+            usesBrokerOfUp
+            ? UpDirectory.logins(in: directory)
+            : url.map { FilePath($0).removingLastComponent().appending("logins.json") }
+        guard let file, let logins = try? BrokerLogins.read(file),
+            logins.password(of: BrokerLogins.operatorName) == location.broker.endpoints[0].password
+        else { return nil }
+        return logins
+    }
+
+    /// Adapts the commands to the services, the virtual host and the node that are examined, so that they can be
+    /// pasted.
+    private func adapted(_ remedy: String) -> String {
+        var remedy = remedy.replacing("orderctl topology apply", with: applyCommand)
+        let host = location.broker.endpoints[0].virtualHost
+        if host != "/" {
+            for command in [
+                "set_permissions", "set_policy", "clear_policy", "clear_operator_policy", "clear_vhost_limits",
+                "restart_vhost",
+            ] {
+                remedy = remedy.replacing(
+                    "rabbitmqctl \(command)",
+                    with: "rabbitmqctl \(command) -p \(host.shellQuoted)"
+                )
+            }
+        }
+        if ProcessInfo.processInfo.isContainer {
+            return remedy.replacing("rabbitmqctl ", with: "docker compose exec rabbitmq rabbitmqctl ")
+                .replacing("sudo systemctl start rabbitmq-server", with: "docker compose --profile cluster up --detach")
+                .replacing("orderctl up ", with: "docker compose up --detach ")
+                .replacing("orderctl ", with: "docker compose exec operator orderctl ")
+        }
+        // The installed `rabbitmqctl` does not find the node of `up`, which has its own cookie and ports.
+        guard usesBrokerOfUp, logins() != nil else { return remedy }
+        return remedy.replacing("rabbitmqctl ", with: "\(directory.appending("rabbitmq/rabbitmqctl")) ")
+    }
+}

@@ -1,0 +1,82 @@
+import OrderEvents
+
+/// The result of one check.
+package struct Finding: Codable, Equatable, Sendable {
+    package enum State: String, Codable, Sendable {
+        case ok
+        /// Everything works, but an operator should look at it.
+        case warning
+        /// Something does not work, or will fail.
+        case problem
+    }
+
+    /// What was examined, for example `alarms` or `queue inventory`.
+    package var check: String
+    package var state: State
+    package var detail: String
+    /// A command that can be pasted into a shell, with a comment if it is not the only possibility.
+    package var remedy: String?
+
+    static func ok(_ check: String, _ detail: String) -> Finding {
+        Finding(check: check, state: .ok, detail: detail)
+    }
+
+    static func warning(_ check: String, _ detail: String, _ remedy: String) -> Finding {
+        Finding(check: check, state: .warning, detail: detail, remedy: remedy)
+    }
+
+    static func problem(_ check: String, _ detail: String, _ remedy: String) -> Finding {
+        Finding(check: check, state: .problem, detail: detail, remedy: remedy)
+    }
+}
+
+extension Finding {
+    /// Names the checks for which the login lacks a tag.
+    static func skipped(_ checks: String, user: String) -> Finding {
+        .warning(
+            "skipped",
+            "\(user) lacks the tag administrator, so these were not checked: \(checks)",
+            "export RABBITMQ_URL=$(orderctl broker url)  # or use another login with that tag"
+        )
+    }
+
+    /// Messages without a consumer are a problem, and dead letters are a warning. Messages in retry queues are normal.
+    static func depth(of queue: String, messages: Int, consumers: Int, isScalable: Bool = false) -> [Finding] {
+        guard messages > 0 else { return [] }
+        if queue.hasSuffix(".dead") {
+            return [
+                .warning(
+                    "queue \(queue)",
+                    counted(messages, "dead letter"),
+                    "orderctl dead-letters list \(queue.dropLast(".dead".count))"
+                )
+            ]
+        }
+        guard !queue.contains(".retry."), consumers == 0 else { return [] }
+        let detail = "\(counted(messages, "message")), but no consumer"
+        let command = isScalable ? "orderctl scale \(queue)=1" : "orderctl up"
+        let remedy = "\(command)  # starts the workers; if one is running, its log shows why it does not consume"
+        return [.problem("queue \(queue)", detail, remedy)]
+    }
+
+    /// Compares a server's clock, as the `Date` of its HTTP response shows it, with the local clock.
+    static func clock(of name: String, date: String?, now: Timestamp) -> [Finding] {
+        // Sun, 06 Nov 1994 08:49:37 GMT
+        let parts = (date ?? "").split(separator: " ")
+        let months = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"]
+        guard parts.count == 6, let month = months.firstIndex(of: String(parts[2])),
+            let time = Timestamp("\(parts[3])-\(month < 9 ? "0" : "")\(month + 1)-\(parts[1])T\(parts[4])Z")
+        else { return [] }
+        let seconds = (time.milliseconds - now.milliseconds) / 1_000
+        // HTTP dates have whole seconds. With a larger difference, logs, journeys and statistics are misleading.
+        guard abs(seconds) > 3 else { return [.ok("clock of \(name)", "agrees with the local clock")] }
+        let detail = "\(abs(seconds)) s \(seconds > 0 ? "ahead of" : "behind") the local clock"
+        return [.warning("clock of \(name)", detail, "sudo timedatectl set-ntp true  # on both hosts")]
+    }
+}
+
+extension [Finding] {
+    mutating func problem(_ check: String, _ detail: String, _ remedy: String) {
+        append(.problem(check, detail, remedy))
+    }
+}

@@ -1,0 +1,55 @@
+import FoundationEssentials
+package import RabbitMQ
+import ServiceKit
+import SystemPackage
+
+/// The topology of a service with the retry delays of its own settings.
+package struct ConfiguredTopology {
+    let retry: RetrySchedule
+    package let topology: Topology
+
+    /// Reads the settings in the same way as the service's program, which reports invalid ones when it starts.
+    package init(of service: String, environment: [String: String], flags: [String] = []) {
+        let program = service == Topology.orderServiceName ? service : "\(service)-worker"
+        var reader = SettingsReader(
+            SettingsSources(program: program, arguments: flags, environment: environment)
+        )
+        retry = RetrySchedule(reading: &reader)
+        topology = .service(service, retry: retry)
+    }
+}
+
+extension Topology {
+    /// The topology of the services; without any, that of all services that `orderctl up` starts.
+    package static func expected(
+        of services: [String],
+        retryDelays: String?,
+        at location: SystemLocation
+    ) throws -> Topology {
+        var environment = ProcessInfo.processInfo.environment
+        let current = FilePath(FileManager.default.currentDirectoryPath)
+        var services = services
+        if services.isEmpty {
+            let folder = try ProgramFolder.own.configuration(environment: environment, current: current)
+            let configured = ProgramFolder.own.services(configuredIn: folder)
+            // The order service is also a consumer: of outcomes, and of events from other services.
+            services = Set(configured + location.services).sorted() + [Topology.orderServiceName]
+        }
+        if let folder = try? ProgramFolder.own.configuration(environment: environment, current: current) {
+            environment["CONFIG_DIRECTORY"] = folder.string
+        }
+        let flags = retryDelays.map { ["--retry-delays=\($0)"] } ?? []
+        var topology = Topology.sharedExchanges
+        for service in services {
+            let own = ConfiguredTopology(of: service, environment: environment, flags: flags).retry
+            topology = topology + .service(service, retry: own == .standard ? location.retry : own)
+        }
+        return topology
+    }
+
+    /// Everything that a worker's service, or the order service, needs.
+    fileprivate static func service(_ name: String, retry: RetrySchedule) -> Topology {
+        name == Topology.orderServiceName
+            ? .orderService(retry: retry) : ServiceTopology(name).topology(retry: retry)
+    }
+}

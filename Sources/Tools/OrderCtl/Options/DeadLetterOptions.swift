@@ -1,0 +1,102 @@
+import ArgumentParser
+import Operations
+import RabbitMQ
+import ServiceKit
+
+struct DeadLetterOptions: ParsableArguments {
+    @Argument(help: "The service, for example inventory.") var service: String
+    @Option(help: "Only the event with this id.") var id: String?
+    @Option(help: "Only events of this type.") var type: String?
+    @Option(help: "Only messages with this reason: exhausted, permanent, undecodable or delivery-limit.")
+    var reason: String?
+    @Option(help: "Only messages whose error contains this text.") var error: String?
+    @Option(help: "Only messages whose last failure was at least this long ago: 30s, 5m, 2h.") var olderThan: String?
+    @Option(help: "Maximum number of messages.") var limit: Int?
+    @OptionGroup var location: LocationOptions
+
+    func validate() throws {
+        guard service.isServiceName else {
+            throw ValidationError("\"\(service)\" is not the name of a service")
+        }
+        if let limit, limit < 1 { throw ValidationError("--limit must be a positive integer") }
+        if let olderThan, Duration(text: olderThan) == nil {
+            throw ValidationError("--older-than \(Duration.textRule)")
+        }
+    }
+
+    var filter: DeadLetterFilter {
+        DeadLetterFilter(
+            id: id,
+            type: type,
+            reason: reason,
+            error: error,
+            olderThan: olderThan.flatMap { Duration(text: $0) }
+        )
+    }
+
+    /// Reads the matching dead letters, and leaves them in their queue.
+    func read() async throws -> [DeadLetter] {
+        let filter = filter
+        let letters = try await withQueue { queue, location in
+            try await queue.read(limit: 200_000, with: location.broker, logger: BrokerSession.silent)
+        }
+        return Array(
+            letters.filter { filter.selects($0) }.sorted { ($0.lastFailedAt ?? "") < ($1.lastFailedAt ?? "") }
+                .prefix(limit ?? .max)
+        )
+    }
+
+    /// Connects to the broker and waits for other readers. Messages that the body takes but does not settle return to the queue.
+    private func withQueue<Result: Sendable>(
+        _ body: (DeadLetterQueue, SystemLocation) async throws -> Result
+    ) async throws -> Result {
+        let location = try await location.locate()
+        do {
+            return try await DeadLetterQueue.withLock(of: service, at: location.broker) { queue, _ in
+                try await body(queue, location)
+            }
+        } catch let error as RabbitMQError where error.kind == .refused(.notFound) {
+            throw CommandError.negativeResult("Queue \(service).dead does not exist. Has \(service) ever been started?")
+        }
+    }
+
+    /// Replays or discards the matching dead letters, or lists them, and reports the result.
+    func settle(
+        as verb: String,
+        dryRun: Bool,
+        _ work: ([DeadLetter], DeadLetterQueue, SystemLocation) async throws -> DeadLetterQueue.Result
+    ) async throws {
+        let (letters, result) = try await withQueue { queue, location in
+            var progress = Progress("dead letters read", total: try await queue.count() ?? 0)
+            let letters = try await queue.take(where: { filter.selects($0) }, limit: limit ?? .max) {
+                progress.advance(to: $0)
+            }
+            if dryRun { queue.putBack(letters) }
+            let result = dryRun ? nil : try await work(letters, queue, location)
+            return (letters.map(DeadLetterSummary.init), result)
+        }
+        let (done, failed) = (result?.done ?? 0, result?.failed ?? 0)
+        if location.json {
+            let ids = letters.map(\.id)
+            try Console.json(Outcome(verb: verb, dryRun: dryRun, done: done, failed: failed, ids: ids))
+        } else if dryRun {
+            try DeadLetterSummary.print(letters, asJSON: false)
+            Console.line("\(letters.count) would be \(verb).")
+        } else {
+            Console.line("\(done) \(verb).")
+        }
+        guard failed == 0 else {
+            throw CommandError.negativeResult(
+                "\(counted(failed, "dead letter")) could not be \(verb): \(result?.lastFailure ?? "unknown reason")"
+            )
+        }
+    }
+
+    private struct Outcome: Encodable {
+        var verb: String
+        var dryRun: Bool
+        var done: Int
+        var failed: Int
+        var ids: [String?]
+    }
+}

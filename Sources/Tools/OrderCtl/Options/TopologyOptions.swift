@@ -1,0 +1,22 @@
+import ArgumentParser
+import Operations
+import RabbitMQ
+
+struct TopologyOptions: ParsableArguments {
+    @Argument(help: "Services. The default is all services that `orderctl up` starts.")
+    var services: [String] = []
+    @Option(help: "Retry delays (RETRY_DELAYS; default 1s,5s,30s,2m,10m).") var retryDelays: String?
+    @OptionGroup var location: LocationOptions
+
+    /// The expected topology of the services, and the addresses of the system.
+    func resolve() async throws -> (Topology, SystemLocation) {
+        let location = try await location.locate(retryDelays: retryDelays)
+        for service in services where !service.isServiceName {
+            throw CommandError.usage("\"\(service)\" is not the name of a service.")
+        }
+        return (try .expected(of: services, retryDelays: retryDelays, at: location), location)
+    }
+
+    /// The command that declares missing objects of the same services.
+    var applyCommand: String { (["orderctl topology apply"] + services).joined(separator: " ") }
+}

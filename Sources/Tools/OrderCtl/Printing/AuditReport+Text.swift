@@ -1,0 +1,31 @@
+import Operations
+import ServiceKit
+
+extension AuditReport {
+    var text: String {
+        let states = State.allCases.filter { $0 != .repeated }
+        var table = Table(["SERVICE"] + states.map { $0.rawValue.uppercased() })
+        for (service, counts) in services.sorted(by: { $0.key < $1.key }) {
+            table.add([service] + states.map { "\(counts[$0.rawValue] ?? 0)" })
+        }
+        var list = findings.prefix(Self.maxListed)
+            .map { finding in
+                "\(finding.order ?? "-")  \(finding.service): \(finding.kind.rawValue): \(finding.detail)"
+            }
+        if findings.count > list.count { list.append("… \(findings.count) in total; see --json") }
+        let total = { (kind: State) in findings.count { $0.kind == kind } }
+        let result =
+            "\(clean ? "" : "NOT ")CLEAN: \(total(.missing)) missing, \(total(.double)) double"
+            + (total(.repeated) > 0 ? ", \(total(.repeated)) repeated" : "")
+        let summary = [period?.text, result].compactMap(\.self)
+        let lines = [notJudged.map { "Inconclusive: \($0)" }, hints.map { "Hint: \($0)" }, unfinished, list, summary]
+        return ([table.text] + lines.filter { !$0.isEmpty }.map { $0.map(LogText.escaped).joined(separator: "\n") })
+            .joined(separator: "\n\n")
+    }
+}
+
+extension AuditReport.Period {
+    fileprivate var text: String {
+        "Checked from \(from ?? "the first order") to \(to)\(from == nil ? "" : "; retention has deleted earlier data")."
+    }
+}

@@ -1,0 +1,17 @@
+import Operations
+import ServiceKit
+
+extension ErasureReport {
+    var text: String {
+        let changes =
+            [counted(orders.count, "order")] + (dryRun ? [] : [counted(events, "event")])
+            + [counted(deadLetters, "dead letter"), counted(discardedEvents, "discarded event")]
+        var lines = ["\(dryRun ? "Would erase" : "Erased") personal data in \(changes.joined(separator: ", "))."]
+        if mentions > 0 { lines.append("Mentions in the data of other orders: \(mentions).") }
+        lines += orders.prefix(20).map { "  \($0)" }
+        if orders.count > 20 { lines.append("  … see --json") }
+        lines += ["", "Not reached:"] + notReached.map { "  \($0)" }
+        if !failures.isEmpty { lines += ["", "Failed:"] + failures.map { "  \($0)" } }
+        return lines.map(LogText.escaped).joined(separator: "\n")
+    }
+}

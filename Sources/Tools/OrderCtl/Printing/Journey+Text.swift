@@ -1,0 +1,30 @@
+import Operations
+import ServiceKit
+
+extension Journey {
+    var text: String {
+        guard !entries.isEmpty else { return "No service has reported an outcome yet." }
+        var table = Table("TIME", "SERVICE", "STATE", "ATTEMPT", "EVENT", "NEXT ATTEMPT", "DETAIL")
+        for entry in entries {
+            table.add(
+                entry.at,
+                entry.service,
+                entry.state,
+                "\(entry.attempt)",
+                entry.eventType ?? "-",
+                entry.nextAt ?? "-",
+                String((entry.detail ?? "-").prefix(80))
+            )
+        }
+        return table.text
+    }
+}
+
+extension Journey.Entry {
+    var line: String {
+        let next = nextAt.map { ", next attempt at \($0)" } ?? ""
+        let detail = detail.map { ": \($0)" } ?? ""
+        let text = "\(at)  \(service)  \(state)  \(eventType ?? "-")  attempt \(attempt)\(next)\(detail)"
+        return LogText.escaped(text)
+    }
+}
