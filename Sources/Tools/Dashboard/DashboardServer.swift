@@ -15,15 +15,10 @@ package enum DashboardServer {
     ) async throws {
         let environment = ProcessInfo.processInfo.environment
         let flags = port.map { ["--dashboard-port=\($0)"] } ?? []
-        var reader = SettingsReader(
-            SettingsSources(program: "orderctl", arguments: flags, environment: environment)
-        )
+        var reader = SettingsReader(of: "orderctl", flags: flags, environment: environment)
         let settings = SystemLocation(reading: &reader)
         try reader.finish()
-        let configuration = try ProgramFolder.own.configuration(
-            environment: environment,
-            current: FilePath(FileManager.default.currentDirectoryPath)
-        )
+        let configuration = try ProgramFolder.own.configuration(environment: environment)
         // If a system is running, its address is in up.json. If it is starting, the pages say so.
         let isStartedByUp = environment[OrphanedProcesses.variable] != nil
         let running = isStartedByUp ? nil : try await locate()

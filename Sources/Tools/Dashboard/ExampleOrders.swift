@@ -1,4 +1,5 @@
 import FoundationEssentials
+import Operations
 import ProductCatalog
 import ServiceKit
 
@@ -11,14 +12,12 @@ enum ExampleOrders {
     /// Whether workers with this environment use the sample catalog and send no messages to other servers.
     static func areHarmless(environment: [String: String]) -> Bool {
         func setting(_ key: String, of program: String, default value: String) -> String {
-            var reader = SettingsReader(SettingsSources(program: program, arguments: [], environment: environment))
+            var reader = SettingsReader(of: program, environment: environment)
             return reader.text(key, default: value, "")
         }
         let transports = ["notification.transport", "notification.sms.transport"]
             .map { setting($0, of: "notification-worker", default: "log") }
-        var reader: SettingsReader = SettingsReader(
-            SettingsSources(program: "inventory-worker", arguments: [], environment: environment)
-        )
+        var reader = SettingsReader(of: "inventory-worker", environment: environment)
         let file: String = Catalog.file(reading: &reader)
         let catalog: [UInt8]? =
             file == Catalog.sampleName ? Catalog.sampleText : FileManager.default.contents(atPath: file).map(Array.init)

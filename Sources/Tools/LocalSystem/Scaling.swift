@@ -83,8 +83,7 @@ package struct Scaling {
                 let names = WorkerCount.names(of: request.service, count: request.count)
                 let running = file.processes.filter { $0.service == request.service }
                 for process in running where !settled.contains(process.pid) && .now < deadline {
-                    let check = HTTPRequest("GET", "\(process.admin ?? "")/health/ready", timeout: .seconds(1))
-                    if (try? await http.send(check))?.status == 200 { settled.insert(process.pid) }
+                    if await http.isReady(at: process.admin ?? "") { settled.insert(process.pid) }
                 }
                 let ready = running.filter { settled.contains($0.pid) }.map(\.name)
                 pending += names.filter { !ready.contains($0) }.map { "\($0) is not ready" }

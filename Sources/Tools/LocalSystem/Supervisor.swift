@@ -50,8 +50,7 @@ package actor Supervisor {
         announce: @escaping @Sendable (UpPlan, UpFile, _ missing: [String]) async -> String?
     ) async throws {
         let environment = ProcessInfo.processInfo.environment
-        let current = FilePath(FileManager.default.currentDirectoryPath)
-        let directory = current.pushing(UpDirectory.choose(named, environment: environment))
+        let directory = FilePath.current.pushing(UpDirectory.choose(named, environment: environment))
         do {
             try PrivateFile.createDirectory(directory)
         } catch {
@@ -64,7 +63,7 @@ package actor Supervisor {
         let orphans = await OrphanedProcesses.end(in: directory)
         try RestoredDirectory(directory).prepareStart()
 
-        var plan = try UpPlan(in: directory, workers: counts, environment: environment, current: current)
+        var plan = try UpPlan(in: directory, workers: counts, environment: environment, current: .current)
         let printer = LogPrinter(names: plan.programs.map(\.name), file: output, isColored: isColored)
         if !orphans.isEmpty {
             printer.print("Stopped the processes of an earlier `up`: \(orphans.joined(separator: ", ")).")
@@ -265,8 +264,7 @@ package actor Supervisor {
 
     private func isReady(_ name: String) async -> Bool {
         guard let port = programs[name]?.port else { return false }
-        let check = HTTPRequest("GET", "http://127.0.0.1:\(port)/health/ready", timeout: .seconds(1))
-        return (try? await http.send(check))?.status == 200
+        return await http.isReady(at: "http://127.0.0.1:\(port)")
     }
 
     // MARK: - Scaling
@@ -380,5 +378,11 @@ struct RestartDelay {
     mutating func next(after run: Duration, jitter: Double = .random(in: 0..<1)) -> Duration {
         failures = run >= Self.healthyDuration ? 1 : failures + 1
         return Backoff(base: .milliseconds(500), limit: .seconds(30)).delay(attempt: failures, jitter: jitter)
+    }
+}
+
+extension HTTPClient {
+    func isReady(at address: String) async -> Bool {
+        (try? await send(HTTPRequest("GET", "\(address)/health/ready", timeout: .seconds(1))))?.status == 200
     }
 }

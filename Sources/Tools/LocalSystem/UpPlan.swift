@@ -106,9 +106,7 @@ package struct UpPlan: Sendable {
             "--order-service-url=http://127.0.0.1:\(httpPort)", "--order-service-key=\(logins.operatorKey)",
         ]
         if let node { flags += ["--rabbitmq-url=\(node.url)", "--management-url=\(node.managementURL)"] }
-        var reader = SettingsReader(
-            SettingsSources(program: "orderctl", arguments: flags, environment: environment)
-        )
+        var reader = SettingsReader(of: "orderctl", flags: flags, environment: environment)
         location = SystemLocation(reading: &reader)
         try reader.finish()
         let dashboardPort = try port(UInt16(clamping: location.dashboard.port), for: "the dashboard")
@@ -156,9 +154,7 @@ package struct UpPlan: Sendable {
         environment: [String: String]
     ) -> Bool {
         let flags: [String] = ["--config-directory=\(configuration)"]
-        var reader: SettingsReader = SettingsReader(
-            SettingsSources(program: "inventory-worker", arguments: flags, environment: environment)
-        )
+        var reader = SettingsReader(of: "inventory-worker", flags: flags, environment: environment)
         return Catalog.file(reading: &reader) == Catalog.defaultFile && !ProgramFolder.isFullCopy(configuration)
             && !FileManager.default.fileExists(atPath: workingDirectory.appending(Catalog.defaultFile).string)
     }
@@ -313,9 +309,7 @@ package struct UpPlan: Sendable {
         _ environment: [String: String],
         adding entry: String
     ) -> String? {
-        var reader = SettingsReader(
-            SettingsSources(program: program, arguments: [], environment: environment)
-        )
+        var reader = SettingsReader(of: program, environment: environment)
         let host = reader.text("http.host", default: "127.0.0.1", "")
         let keys = reader.text("http.keys", default: "none", isSecret: true, "")
         if keys == "none" || keys == "open" {

@@ -1,9 +1,11 @@
 import FoundationEssentials
 import Glibc
-import SystemPackage
+package import SystemPackage
 
 extension FilePath {
-    var exists: Bool { FileManager.default.fileExists(atPath: string) }
+    package static var current: FilePath { FilePath(FileManager.default.currentDirectoryPath) }
+
+    package var exists: Bool { FileManager.default.fileExists(atPath: string) }
 
     func removeIfPresent() throws {
         if exists { try FileManager.default.removeItem(atPath: string) }

@@ -208,14 +208,7 @@ actor SystemMonitor {
     private func metrics(of service: String, _ client: ServiceClient) async -> [MetricSamples] {
         var instances: [MetricSamples] = []
         for address in client.addresses(of: service) {
-            let request = HTTPRequest(
-                "GET",
-                "\(address)/metrics",
-                headers: client.authorization,
-                timeout: .seconds(2)
-            )
-            guard let response = try? await http.send(request), response.status == 200 else { continue }
-            instances.append(MetricSamples(response.text))
+            if let samples = await client.metrics(at: address, timeout: .seconds(2)) { instances.append(samples) }
         }
         return instances
     }

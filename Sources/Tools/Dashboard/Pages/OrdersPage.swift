@@ -26,9 +26,7 @@ extension DashboardPages {
         let client = ServiceClient(try await location(), http: monitor.http)
         if let id = UUIDv7(text) {
             if try await client.json("/orders/\(id)") != nil { return "orders/\(id)" }
-            if let order = try await client.json("/events/\(id)")?.object?["subject"]?.string {
-                return "orders/\(order.percentEncoded)"
-            }
+            if let event = try await client.event(id.description) { return "orders/\(event.subject.percentEncoded)" }
         }
         let (reference, customer) = ("reference=\(text.percentEncoded)", "customer_id=\(text.percentEncoded)")
         let (matches, next) = try await client.orders("limit=1&\(reference)")

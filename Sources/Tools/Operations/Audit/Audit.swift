@@ -144,7 +144,7 @@ package struct Audit {
     private func missingEvents(among ids: Set<String>) async throws -> Set<String> {
         var missing = ids
         guard ids.count > LoggedEvent.pageSize else {
-            for id in ids where try await client.json("/events/\(id.percentEncoded)") != nil { missing.remove(id) }
+            for id in ids where try await client.event(id) != nil { missing.remove(id) }
             return missing
         }
         let last = ids.max() ?? ""
@@ -204,14 +204,7 @@ package struct Audit {
     }
 
     private func reader(of service: String, after id: String?) -> ReceiptReader {
-        ReceiptReader(after: id) { [client] id in
-            let after = id.map { "&after=\($0.percentEncoded)" } ?? ""
-            return try await client.get(
-                ReceiptReader.Page.self,
-                "/receipts?limit=10000\(after)",
-                from: service
-            )
-        }
+        ReceiptReader(after: id) { [client] in try await client.receipts(of: service, after: $0) }
     }
 
     private mutating func recordOrder(_ event: LoggedEvent) {

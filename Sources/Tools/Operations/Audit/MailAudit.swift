@@ -17,7 +17,7 @@ package struct MailAudit {
         let events = try await eventsWithMessage()
         let counts = try mailsByEvent()
         for event in events where counts[event] != 1 {
-            let order = try await client.json("/events/\(event)")?.object?["subject"]?.string
+            let order = try await client.event(event.description)?.subject
             if let count = counts[event] {
                 let detail = "\(count) emails have the Message-ID of event \(event)"
                 report.add(.repeated, "notification", order, detail, isAllowed: allowsRepeats)
@@ -30,14 +30,12 @@ package struct MailAudit {
     private func eventsWithMessage() async throws -> [UUIDv7] {
         var (events, next): ([UUIDv7], String?) = ([], nil)
         repeat {
-            let path = "/receipts?limit=10000" + (next.map { "&after=\($0.percentEncoded)" } ?? "")
-            let page = try await client.json(path, from: "notification")?.object
-            for receipt in (page?["receipts"]?.array ?? []).compactMap(\.object) {
-                let detail = receipt["detail"]?.string ?? ""
-                guard !detail.hasPrefix("No message"), !detail.hasPrefix("Not sent") else { continue }
-                if let id = receipt["event_id"]?.string.flatMap({ UUIDv7($0) }) { events.append(id) }
+            let page = try await client.receipts(of: "notification", after: next)
+            for receipt in page.receipts {
+                let isSent = !["No message", "Not sent"].contains(where: (receipt.detail ?? "").hasPrefix)
+                if isSent, let id = UUIDv7(receipt.eventId) { events.append(id) }
             }
-            next = page?["next"]?.string
+            next = page.next
         } while next != nil
         return events
     }

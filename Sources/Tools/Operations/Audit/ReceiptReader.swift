@@ -4,6 +4,7 @@ struct ReceiptReader {
         var eventId: String
         /// `done` or `rejected`.
         var state: String
+        var detail: String?
     }
 
     struct Page: Decodable {
@@ -34,5 +35,12 @@ struct ReceiptReader {
             let page = try await read(next)
             (receipts, next, isLast) = (page.receipts[...], page.next, page.next == nil)
         }
+    }
+}
+
+extension ServiceClient {
+    func receipts(of service: String, after id: String?) async throws(CommandError) -> ReceiptReader.Page {
+        let after = id.map { "&after=\($0.percentEncoded)" } ?? ""
+        return try await get(ReceiptReader.Page.self, "/receipts?limit=10000\(after)", from: service)
     }
 }

@@ -123,12 +123,7 @@ package enum Backup {
                 properties: letter.message.properties,
                 body: letter.message.body
             )
-            // If the broker dead-lettered the message, the reason is in `x-death`, which cannot be published again.
-            if copy.properties.headers[RetryHeaders.reason] == nil, copy.properties.headers["x-death"] != nil {
-                copy.properties.headers[RetryHeaders.reason] = .string(letter.reason)
-                copy.properties.headers[RetryHeaders.error] = letter.error.map { .string($0) }
-                copy.properties.headers[RetryHeaders.lastFailedAt] = letter.lastFailedAt.map { .string($0) }
-            }
+            letter.recordBrokerReason(in: &copy.properties.headers, error: letter.error)
             return copy
         }
     }

@@ -21,7 +21,7 @@ package struct SystemData: Sendable {
     init(directory named: String?) throws {
         var environment = ProcessInfo.processInfo.environment.filter { !$0.value.isEmpty }
         directory = UpDirectory.choose(named, environment: environment)
-        var reader = SettingsReader(SettingsSources(program: "orderctl", arguments: [], environment: environment))
+        var reader = SettingsReader(of: "orderctl", environment: environment)
         let configured = SystemLocation(reading: &reader)
         try reader.finish()
         environment = try SecretFile.resolve(["database.url"], in: environment)
@@ -51,8 +51,7 @@ package struct SystemData: Sendable {
         let own = try SecretFile.resolve(["\(service).database"], in: environment)[variable]
         var url = own ?? environment["DATABASE_URL"]
         if url == nil, !followsUp {
-            let program = service == Topology.orderServiceName ? service : "\(service)-worker"
-            var reader = SettingsReader(SettingsSources(program: program, arguments: [], environment: environment))
+            var reader = SettingsReader(of: Topology.program(of: service), environment: environment)
             if reader.isSet("database.url") { url = reader.text("database.url", default: "", isSecret: true, "") }
         }
         do throws(DatabaseError) {
@@ -72,8 +71,7 @@ package struct SystemData: Sendable {
             names.formUnion(try PostgreSQLCatalog(url: url).workerSchemas())
         }
         // Only this shows a service in another language. The login may lack the tag for it.
-        let queues = (try? await ManagementAPI(location).objects())?.queues.map(\.name) ?? []
-        names.formUnion(queues.filter { $0.hasSuffix(".dead") }.map { String($0.dropLast(".dead".count)) })
+        names.formUnion((try? await ManagementAPI(location).services()) ?? [])
         return names.filter(\.isServiceName).subtracting([Topology.orderServiceName, Self.dashboard])
     }
 }

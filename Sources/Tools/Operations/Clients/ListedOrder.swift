@@ -13,9 +13,7 @@ package struct ListedOrder: Sendable {
         do {
             order = try Order(fields)
         } catch {
-            throw .unavailable(
-                "The response of the order service cannot be decoded: \(error). Is the service a different version?"
-            )
+            throw ServiceClient.undecodable(error)
         }
         status = fields["status"]?.string.flatMap { OrderStatus(rawValue: $0) } ?? .unknown
         statusReason = fields["status_reason"]?.string

@@ -23,7 +23,7 @@ package struct LoggedEvent: Encodable {
         case id, type, version, source, subject, time, state
     }
 
-    package init(_ json: JSONValue) throws(CommandError) {
+    init(_ json: JSONValue) throws(CommandError) {
         do throws(UndecodableEvent) {
             guard let object = json.object, let data = object["data"] else {
                 throw UndecodableEvent("data is missing")
@@ -39,9 +39,7 @@ package struct LoggedEvent: Encodable {
             orderStatus = try object.optionalString("order_status").flatMap(OrderStatus.init)
             self.data = data
         } catch {
-            throw .unavailable(
-                "The response of the order service cannot be decoded: \(error). Is the service a different version?"
-            )
+            throw ServiceClient.undecodable(error)
         }
     }
 
@@ -79,6 +77,11 @@ package struct EventQuery: Codable, Equatable {
 }
 
 extension ServiceClient {
+    /// Nil if the event does not exist, or retention has deleted it.
+    package func event(_ id: String) async throws(CommandError) -> LoggedEvent? {
+        try await json("/events/\(id.percentEncoded)").map(LoggedEvent.init)
+    }
+
     /// Reads events in the order of their ids.
     ///
     /// - Returns: At most ``LoggedEvent/pageSize`` events, and the id after which the next page begins, if there is

@@ -5,7 +5,7 @@ package struct MetricSamples: Sendable {
     package init() {}
 
     /// Parses the Prometheus text format; lines that it cannot parse are ignored.
-    package init(_ text: String) {
+    init(_ text: String) {
         for line in text.split(separator: "\n") where !line.hasPrefix("#") {
             guard let space = line.lastIndex(of: " "), let value = Double(line[line.index(after: space)...]) else {
                 continue
@@ -23,27 +23,27 @@ package struct MetricSamples: Sendable {
 
     /// The sum of all series whose labels contain a string, such as `outcome="done"`.
     package func sum(_ name: String, where label: String = "") -> Double {
-        matching(name, label).reduce(0) { $0 + $1.value }
+        (values[name[...]] ?? []).filter { label.isEmpty || $0.labels.contains(label) }.reduce(0) { $0 + $1.value }
     }
 
     package func max(_ name: String) -> Double? { (values[name[...]] ?? []).map(\.value).max() }
 
     /// The value of each series, by the value of one of its labels.
     func values(of name: String, by label: String) -> [String: Double] {
-        (values[name[...]] ?? [])
-            .reduce(into: [:]) { found, sample in
-                for pair in sample.labels.split(separator: ",") where pair.hasPrefix("\(label)=\"") {
-                    found[String(pair.dropFirst(label.count + 2).dropLast())] = sample.value
-                }
-            }
+        Dictionary(series(of: name, by: label)) { $1 }
     }
 
     /// The values of a label in the series that are not zero.
     package func labels(_ label: String, of name: String) -> [String] {
-        (values[name[...]] ?? []).filter { $0.value > 0 }
-            .flatMap { $0.labels.split(separator: ",") }
-            .filter { $0.hasPrefix("\(label)=\"") }
-            .map { String($0.dropFirst(label.count + 2).dropLast()) }
+        series(of: name, by: label).filter { $0.1 > 0 }.map(\.0)
+    }
+
+    private func series(of name: String, by label: String) -> [(String, Double)] {
+        (values[name[...]] ?? [])
+            .flatMap { sample in
+                sample.labels.split(separator: ",").filter { $0.hasPrefix("\(label)=\"") }
+                    .map { (String($0.dropFirst(label.count + 2).dropLast()), sample.value) }
+            }
     }
 
     /// The upper bound of the bucket of a histogram that contains the quantile of the values since an earlier response.
@@ -59,9 +59,5 @@ package struct MetricSamples: Sendable {
         let buckets = counts(self).map { ($0.key, $0.value - (before[$0.key] ?? 0)) }.sorted { $0.0 < $1.0 }
         guard let total = buckets.last?.1, total > 0 else { return nil }
         return buckets.first { $0.1 >= total * quantile }.flatMap { $0.0.isFinite ? $0.0 : nil }
-    }
-
-    private func matching(_ name: String, _ label: String) -> [(labels: Substring, value: Double)] {
-        (values[name[...]] ?? []).filter { label.isEmpty || $0.labels.contains(label) }
     }
 }

@@ -141,6 +141,13 @@ package struct ServiceClient: Sendable {
         throw .unavailable("\(problem); \(remedy)\(reason)")
     }
 
+    /// The metrics of one instance; nil if it does not respond, or refuses the request.
+    package func metrics(at address: String, timeout: Duration) async -> MetricSamples? {
+        let request = HTTPRequest("GET", "\(address)/metrics", headers: authorization, timeout: timeout)
+        guard let response = try? await http.send(request), response.status == 200 else { return nil }
+        return MetricSamples(response.text)
+    }
+
     /// The base URLs of all instances.
     package func addresses(of service: String) -> [String] {
         service == Topology.orderServiceName ? [location.orderService] : location.workers(of: service)
@@ -149,6 +156,12 @@ package struct ServiceClient: Sendable {
     /// The environment variable with the address of a service.
     static func setting(of service: String) -> String {
         service.uppercased().replacing("-", with: "_") + "_URL"
+    }
+
+    static func undecodable(_ error: any Error) -> CommandError {
+        .unavailable(
+            "The response of the order service cannot be decoded: \(error). Is the service a different version?"
+        )
     }
 
     /// The texts of a problem document, with one element of `fields` for each invalid member.

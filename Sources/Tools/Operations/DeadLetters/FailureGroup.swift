@@ -86,6 +86,14 @@ package struct FailureGroup: Sendable {
 }
 
 extension DeadLetter {
+    /// If the broker dead-lettered the message, the reason is in `x-death`, which cannot be published again.
+    func recordBrokerReason(in headers: inout FieldTable, error: String?) {
+        guard headers[RetryHeaders.reason] == nil, message.properties.headers["x-death"] != nil else { return }
+        headers[RetryHeaders.reason] = .string(reason)
+        headers[RetryHeaders.error] = error.map { .string($0) }
+        headers[RetryHeaders.lastFailedAt] = lastFailedAt.map { .string($0) }
+    }
+
     /// Identifies the message in its queue: its id, or a digest of its body if it has none.
     package var key: String { id ?? "body-\(Hex.text(Digest.sha256(message.body)).prefix(32))" }
 

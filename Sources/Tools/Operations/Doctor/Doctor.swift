@@ -9,6 +9,7 @@ import SystemPackage
 /// Examines the services and the broker of a system, and changes nothing.
 package struct Doctor {
     private let location: SystemLocation
+    private let client: ServiceClient
     private let topology: Topology
     private let directory: FilePath
     private let usesBrokerOfUp: Bool
@@ -22,7 +23,7 @@ package struct Doctor {
         usesBrokerOfUp: Bool,
         applyCommand: String
     ) {
-        (self.location, self.topology) = (location, topology)
+        (self.location, client, self.topology) = (location, ServiceClient(location), topology)
         (self.usesBrokerOfUp, self.applyCommand) = (usesBrokerOfUp, applyCommand)
         self.directory = UpDirectory.choose(directory, environment: ProcessInfo.processInfo.environment)
     }
@@ -34,7 +35,6 @@ package struct Doctor {
     }
 
     private func services() async -> [Finding] {
-        let client = ServiceClient(location)
         let http = HTTPClient(connections: 1)
         var findings: [Finding] = []
         var workers = 0
@@ -57,7 +57,7 @@ package struct Doctor {
                 } else {
                     workers += 1
                 }
-                findings += await databaseErrors(of: service, at: address, check: check, client, http)
+                findings += await databaseErrors(of: service, at: address, check: check)
                 guard isOrderService else { continue }
                 findings += Finding.clock(of: "the order service", date: response.header("Date"), now: .now)
             }
@@ -65,20 +65,13 @@ package struct Doctor {
         return findings + (workers > 0 ? [.ok("workers", "\(workers) ready")] : [])
     }
 
-    private func databaseErrors(
-        of service: String,
-        at address: String,
-        check: String,
-        _ client: ServiceClient,
-        _ http: HTTPClient
-    ) async -> [Finding] {
-        let instance = client.location.instance(of: service, at: address)
-        let request = HTTPRequest("GET", "\(address)/metrics", headers: client.authorization, timeout: .seconds(5))
-        guard let response = try? await http.send(request), response.status == 200 else {
+    private func databaseErrors(of service: String, at address: String, check: String) async -> [Finding] {
+        let instance = location.instance(of: service, at: address)
+        guard let metrics = await client.metrics(at: address, timeout: .seconds(5)) else {
             let detail = "cannot read the metrics of \(instance), so its database errors are unknown"
             return [.warning(check, detail, "curl \(address)/metrics  # if it requires a key, set ORDER_SERVICE_KEY")]
         }
-        return Finding.databaseErrors(in: MetricSamples(response.text), of: instance, check: check)
+        return Finding.databaseErrors(in: metrics, of: instance, check: check)
     }
 
     private func broker() async -> [Finding] {

@@ -36,12 +36,7 @@ struct MessageEraser: Sendable {
             if erased != error { copy.properties.headers[RetryHeaders.error] = .string(erased) }
         }
         guard copy != original else { return nil }
-        // A copy has no `x-death`, which contains the reason if the broker dead-lettered the message.
-        if copy.properties.headers[RetryHeaders.reason] == nil, letter.message.properties.headers["x-death"] != nil {
-            copy.properties.headers[RetryHeaders.reason] = .string(letter.reason)
-            copy.properties.headers[RetryHeaders.error] = letter.error.map { .string(erasure.redacted($0)) }
-            copy.properties.headers[RetryHeaders.lastFailedAt] = letter.lastFailedAt.map { .string($0) }
-        }
+        letter.recordBrokerReason(in: &copy.properties.headers, error: letter.error.map { erasure.redacted($0) })
         return copy
     }
 

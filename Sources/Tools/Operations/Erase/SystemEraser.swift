@@ -78,8 +78,7 @@ package struct SystemEraser {
     /// Includes services without a running worker, and those in other languages.
     private mutating func servicesWithDeadLetters() async -> [String] {
         do {
-            let queues = try await ManagementAPI(client.location).objects()?.queues ?? []
-            return queues.map(\.name).filter { $0.hasSuffix(".dead") }.map { String($0.dropLast(5)) }.sorted()
+            return try await ManagementAPI(client.location).services()
         } catch {
             let known = Set(client.location.services + ["analytics", "inventory", "notification", "order-service"])
             report.notReached.append("Dead letters of services that the settings do not name. \(error)")

@@ -10,10 +10,7 @@ package struct ConfiguredTopology {
 
     /// Reads the settings in the same way as the service's program, which reports invalid ones when it starts.
     package init(of service: String, environment: [String: String], flags: [String] = []) {
-        let program = service == Topology.orderServiceName ? service : "\(service)-worker"
-        var reader = SettingsReader(
-            SettingsSources(program: program, arguments: flags, environment: environment)
-        )
+        var reader = SettingsReader(of: Topology.program(of: service), flags: flags, environment: environment)
         retry = RetrySchedule(reading: &reader)
         topology = .service(service, retry: retry)
     }
@@ -27,15 +24,14 @@ extension Topology {
         at location: SystemLocation
     ) throws -> Topology {
         var environment = ProcessInfo.processInfo.environment
-        let current = FilePath(FileManager.default.currentDirectoryPath)
         var services = services
         if services.isEmpty {
-            let folder = try ProgramFolder.own.configuration(environment: environment, current: current)
+            let folder = try ProgramFolder.own.configuration(environment: environment)
             let configured = ProgramFolder.own.services(configuredIn: folder)
             // The order service is also a consumer: of outcomes, and of events from other services.
             services = Set(configured + location.services).sorted() + [Topology.orderServiceName]
         }
-        if let folder = try? ProgramFolder.own.configuration(environment: environment, current: current) {
+        if let folder = try? ProgramFolder.own.configuration(environment: environment) {
             environment["CONFIG_DIRECTORY"] = folder.string
         }
         let flags = retryDelays.map { ["--retry-delays=\($0)"] } ?? []
@@ -46,6 +42,8 @@ extension Topology {
         }
         return topology
     }
+
+    static func program(of service: String) -> String { service == orderServiceName ? service : "\(service)-worker" }
 
     /// Everything that a worker's service, or the order service, needs.
     fileprivate static func service(_ name: String, retry: RetrySchedule) -> Topology {

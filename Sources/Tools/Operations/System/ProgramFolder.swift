@@ -29,7 +29,7 @@ package struct ProgramFolder {
         builtServices()
             .filter { service in
                 let file: String = "\(service)-worker.yaml"
-                return FileManager.default.fileExists(atPath: configuration.appending(file).string)
+                return configuration.appending(file).exists
                     || (DefaultFiles.all[file] != nil && !Self.isFullCopy(configuration))
             }
     }
@@ -58,16 +58,19 @@ package struct ProgramFolder {
 
     /// The configuration directory: `CONFIG_DIRECTORY`, or `Config` in the current directory, or that of the checkout
     /// that contains the programs. If there is none, the result is a path that does not exist, and the defaults apply.
-    package func configuration(environment: [String: String], current: FilePath) throws(CommandError) -> FilePath {
+    package func configuration(
+        environment: [String: String],
+        current: FilePath = .current
+    ) throws(CommandError) -> FilePath {
         let own: FilePath = current.appending("Config")
         if let given = environment["CONFIG_DIRECTORY"], !given.isEmpty {
             let directory: FilePath = current.pushing(FilePath(given))
-            guard directory == own || FileManager.default.fileExists(atPath: directory.string) else {
+            guard directory == own || directory.exists else {
                 throw .settings("CONFIG_DIRECTORY: \(directory) does not exist; `orderctl init` creates it.")
             }
             return directory
         }
-        if FileManager.default.fileExists(atPath: own.string) { return own }
+        if own.exists { return own }
         return ancestors.map { $0.appending("Config") }.first(where: Self.isFullCopy) ?? own
     }
 

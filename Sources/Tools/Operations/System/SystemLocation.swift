@@ -148,3 +148,10 @@ extension SystemLocation {
         return location
     }
 }
+
+extension SettingsReader {
+    /// Reads the settings of a program as that program does.
+    package init(of program: String, flags: [String] = [], environment: [String: String]) {
+        self.init(SettingsSources(program: program, arguments: flags, environment: environment))
+    }
+}

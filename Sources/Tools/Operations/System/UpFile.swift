@@ -51,13 +51,7 @@ package struct UpFile: Codable, Equatable, Sendable {
 
     enum CodingKeys: String, CodingKey {
         case orderService = "order_service"
-        case rabbitmq
-        case management
-        case dashboard
-        case key
-        case processes
-        case settings
-        case environments
+        case rabbitmq, management, dashboard, key, processes, settings, environments
     }
 
     /// The admin addresses of the workers, by service.

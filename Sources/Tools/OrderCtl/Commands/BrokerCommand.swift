@@ -59,16 +59,9 @@ struct BrokerCommand: AsyncParsableCommand {
         @Flag(help: "Print JSON.") var json = false
 
         func run() async throws {
-            let current = FilePath(FileManager.default.currentDirectoryPath)
-            let environment = ProcessInfo.processInfo.environment
-            let users = try LoginFolder(path: current.pushing(FilePath(into)), address: address, database: database)
-                .write(
-                    configuration: ProgramFolder.own.configuration(
-                        environment: environment,
-                        current: current
-                    ),
-                    services: ProgramFolder.own.builtServices()
-                )
+            let configuration = try ProgramFolder.own.configuration(environment: ProcessInfo.processInfo.environment)
+            let folder = LoginFolder(path: .current.pushing(FilePath(into)), address: address, database: database)
+            let users = try folder.write(configuration: configuration, services: ProgramFolder.own.builtServices())
             guard !json else { return try Console.json(["users": users]) }
             Console.line("Created logins for \(users.joined(separator: ", ")) in \(into).")
         }

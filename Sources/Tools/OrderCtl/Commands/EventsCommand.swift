@@ -67,11 +67,9 @@ struct EventsCommand: AsyncParsableCommand {
 
         func run() async throws {
             let client = ServiceClient(try await location.locate())
-            let path = "/events/\(id.percentEncoded)"
-            guard let json = try await client.json(path) else {
+            guard let event = try await client.event(id) else {
                 throw CommandError.negativeResult("Event \(id) does not exist, or is older than event.retention.")
             }
-            let event = try LoggedEvent(json)
             let message = MessageDetails(event.message(exchange: OrderEvents.exchange))
             guard !location.json else { return try Console.json(Output(event: event, message: message)) }
             var table = Table("FIELD", "VALUE")

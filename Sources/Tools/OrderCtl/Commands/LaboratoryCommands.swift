@@ -87,7 +87,7 @@ private func warnIgnored(_ flags: KeyValuePairs<String, String?>) {
 
 /// Finds a script of `Config` in the current directory, or in the checkout that contains this program.
 private func findScript(_ name: String) throws(CommandError) -> FilePath {
-    let folders: [FilePath] = [FilePath(FileManager.default.currentDirectoryPath)] + ProgramFolder.own.ancestors
+    let folders: [FilePath] = [.current] + ProgramFolder.own.ancestors
     for script in folders.map({ $0.appending("Config/\(name)") })
     where FileManager.default.isExecutableFile(atPath: script.string) {
         return script

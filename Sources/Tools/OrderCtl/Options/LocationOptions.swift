@@ -47,9 +47,8 @@ struct LocationOptions: ParsableArguments {
         let chosen = UpDirectory.choose(directory, environment: environment)
         let directory = try UpFile.running(in: chosen).map { _ in chosen }
         func isOwn(_ path: FilePath) -> Bool {
-            let current = FilePath(FileManager.default.currentDirectoryPath)
-            return directory.map { current.pushing($0).lexicallyNormalized() }
-                == current.pushing(path).lexicallyNormalized()
+            directory.map { FilePath.current.pushing($0).lexicallyNormalized() }
+                == FilePath.current.pushing(path).lexicallyNormalized()
         }
         let isOwnURL = databaseURL.map { url in
             url.hasPrefix("sqlite:")
