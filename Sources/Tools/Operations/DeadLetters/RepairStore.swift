@@ -9,7 +9,7 @@ package struct RepairStore: Sendable {
     static let retention = Duration.seconds(7 * 86_400)
 
     package struct Replay: Sendable, Hashable {
-        package enum State: String, Sendable {
+        package enum State: String, Sendable, SQLConvertible {
             /// Performed by the dashboard.
             case running
             /// Performed by `orderctl dead-letters replay`.
@@ -119,41 +119,29 @@ package struct RepairStore: Sendable {
     package func add(_ replay: Replay, _ messages: [ReplayMessage]) async throws {
         try await database.write { tx in
             try tx.execute(
-                """
-                INSERT INTO replays (id, service, cause, rate, user_name, state, note)
-                VALUES ($1, $2, $3, $4, $5, $6, $7)
-                """,
-                [
-                    .text(replay.id), .text(replay.service), .text(replay.cause), .integer(Int64(replay.rate)),
-                    .text(replay.user), .text(replay.state.rawValue), .text(replay.note),
-                ]
+                sql: """
+                    INSERT INTO replays (id, service, cause, rate, user_name, state, note)
+                    VALUES (\(replay.id), \(replay.service), \(replay.cause), \(replay.rate), \(replay.user),
+                        \(replay.state), \(replay.note))
+                    """
             )
             for (number, message) in messages.enumerated() {
                 try tx.enqueue(
-                    """
-                    INSERT INTO replay_messages (replay_id, number, message_key, order_id, failed_at, is_done)
-                    VALUES ($1, $2, $3, $4, $5, 0)
-                    """,
-                    [
-                        .text(replay.id), .integer(Int64(number)), .text(message.key),
-                        .text(ifPresent: message.orderID), .text(message.failedAt),
-                    ]
+                    sql: """
+                        INSERT INTO replay_messages (replay_id, number, message_key, order_id, failed_at, is_done)
+                        VALUES (\(replay.id), \(number), \(message.key), \(message.orderID), \(message.failedAt), 0)
+                        """
                 )
             }
-            try Self.record(
-                replay.user,
-                "started a replay of \(counted(messages.count, "message")) to \(replay.service): \(replay.cause)",
-                in: tx
-            )
+            let count = counted(messages.count, "message")
+            try Self.record(replay.user, "started a replay of \(count) to \(replay.service): \(replay.cause)", in: tx)
         }
     }
 
     /// The newest replays, newest first.
     package func replays(limit: Int = 5) async throws -> [Replay] {
-        try await database.read { tx in
-            try tx.query("SELECT * FROM replays ORDER BY id DESC LIMIT $1", [.integer(Int64(limit))])
-                .map { try Replay(row: $0) }
-        }
+        try await database.read { try $0.query(sql: "SELECT * FROM replays ORDER BY id DESC LIMIT \(limit)") }
+            .map { try Replay(row: $0) }
     }
 
     /// The oldest replay that the dashboard has to perform.
@@ -161,19 +149,15 @@ package struct RepairStore: Sendable {
         try await database.read { tx in
             let running = "SELECT * FROM replays WHERE state = 'running' ORDER BY id LIMIT 1"
             guard let replay = try tx.queryOne(running).map({ try Replay(row: $0) }) else { return nil }
-            let messages = try tx.query(
-                "SELECT * FROM replay_messages WHERE replay_id = $1 ORDER BY number",
-                [.text(replay.id)]
-            )
-            return (replay, try messages.map { try ReplayMessage(row: $0) })
+            let rows = try tx.query(sql: "SELECT * FROM replay_messages WHERE replay_id = \(replay.id) ORDER BY number")
+            return (replay, try rows.map { try ReplayMessage(row: $0) })
         }
     }
 
     /// Whether the replay is still running: an operator may have stopped it.
     func isRunning(_ replay: Replay) async throws -> Bool {
-        try await database.read { tx in
-            try tx.queryOne("SELECT state FROM replays WHERE id = $1", [.text(replay.id)])
-                .map { ["running", "foreground"].contains(try $0.text("state")) } ?? false
+        try await database.read {
+            try !$0.query(sql: "SELECT id FROM replays WHERE \(sql: Self.active(replay.id))").isEmpty
         }
     }
 
@@ -181,26 +165,21 @@ package struct RepairStore: Sendable {
         try await database.write { tx in
             for number in numbers {
                 try tx.enqueue(
-                    "UPDATE replay_messages SET is_done = 1 WHERE replay_id = $1 AND number = $2",
-                    [.text(replay.id), .integer(Int64(number))]
+                    sql: "UPDATE replay_messages SET is_done = 1 WHERE replay_id = \(replay.id) AND number = \(number)"
                 )
             }
             // If the replay has ended, its note contains the reason and must remain.
-            try tx.execute(
-                "UPDATE replays SET note = $2 WHERE id = $1 AND state IN ('running', 'foreground')",
-                [.text(replay.id), .text(note)]
-            )
+            try tx.execute(sql: "UPDATE replays SET note = \(note) WHERE \(sql: Self.active(replay.id))")
         }
     }
 
     package func end(_ id: String, _ state: Replay.State, note: String) async throws {
         try await database.write { tx in
-            _ = try tx.execute(
-                "UPDATE replays SET state = $2, note = $3 WHERE id = $1 AND state IN ('running', 'foreground')",
-                [.text(id), .text(state.rawValue), .text(note)]
-            )
+            try tx.enqueue(sql: "UPDATE replays SET state = \(state), note = \(note) WHERE \(sql: Self.active(id))")
         }
     }
+
+    private static func active(_ id: String) -> SQLStatement { "id = \(id) AND state IN ('running', 'foreground')" }
 
     // MARK: - Discarded messages and actions
 
@@ -211,10 +190,7 @@ package struct RepairStore: Sendable {
         }
         try await database.write { tx in
             for (id, message) in messages {
-                try tx.enqueue(
-                    "INSERT INTO discarded_messages (id, service, message) VALUES ($1, $2, $3)",
-                    [.text(id), .text(service), .text(message)]
-                )
+                try tx.enqueue(sql: "INSERT INTO discarded_messages VALUES (\(id), \(service), \(message))")
             }
             try Self.record(user, "discarded \(counted(letters.count, "dead letter")) of \(service)", in: tx)
         }
@@ -246,7 +222,7 @@ package struct RepairStore: Sendable {
 
     func forget(_ message: Discarded, restoredBy user: String) async throws {
         try await database.write { tx in
-            try tx.execute("DELETE FROM discarded_messages WHERE id = $1", [.text(message.id)])
+            try tx.execute(sql: "DELETE FROM discarded_messages WHERE id = \(message.id)")
             try Self.record(user, "restored a dead letter of \(message.service)", in: tx)
         }
     }
@@ -270,10 +246,7 @@ package struct RepairStore: Sendable {
     }
 
     private static func record(_ user: String, _ text: String, in tx: Transaction) throws {
-        try tx.execute(
-            "INSERT INTO actions (id, user_name, text) VALUES ($1, $2, $3)",
-            [.text(UUIDv7.next().description), .text(user), .text(text)]
-        )
+        try tx.execute(sql: "INSERT INTO actions (id, user_name, text) VALUES (\(UUIDv7.next()), \(user), \(text))")
     }
 }
 
