@@ -29,12 +29,12 @@ struct GroupSummary {
     }
 
     private static func explanation(of reason: String) -> String {
-        switch reason {
-        case "permanent": "cannot succeed"
-        case "exhausted": "failed on every attempt"
-        case "undecodable": "could not be decoded"
-        case "delivery-limit": "crashed its worker"
-        default: reason
+        switch DeadLetterReason(rawValue: reason) {
+        case .permanent: "cannot succeed"
+        case .exhausted: "failed on every attempt"
+        case .undecodable: "could not be decoded"
+        case .deliveryLimit: "crashed its worker"
+        case nil: reason
         }
     }
 }

@@ -76,19 +76,19 @@ struct OrderSummary {
         results = state.services.map(\.name).filter { $0 != Topology.orderServiceName }
             .map { service in
                 let last = Self.result(in: entries.filter { $0.service == service })
-                let (symbol, word) = Self.description(of: last?.state)
+                let (symbol, word) = Self.description(of: last?.outcome)
                 let delay = last.flatMap { Timestamp($0.at) }.map { Duration.milliseconds($0.milliseconds - accepted) }
                 return Result(
                     service: service,
                     state: last?.state ?? "waiting",
                     symbol: symbol,
                     word: word,
-                    reason: last?.state == "done" ? nil : last?.detail?.shortened(to: 100),
+                    reason: last?.outcome == .done ? nil : last?.detail?.shortened(to: 100),
                     delay: delay.map { "+\(max($0, .zero).shortText)" }
                 )
             }
         steps = entries.map { entry in
-            let (symbol, word) = Self.description(of: entry.state)
+            let (symbol, word) = Self.description(of: entry.outcome)
             return Step(
                 at: String(entry.at.dropFirst(11).dropLast()),
                 service: entry.service,
@@ -107,18 +107,18 @@ struct OrderSummary {
     private static func result(in entries: [Journey.Entry]) -> Journey.Entry? {
         let types = [Order.Created.eventType, Order.Rejected.eventType, Order.Canceled.eventType]
         let results = types.map { type in entries.last { $0.eventType == type } }
-        return results.compactMap { $0 }.first { ["retrying", "dead-lettered"].contains($0.state) } ?? results[0]
+        return results.compactMap { $0 }.first(where: \.isFailure) ?? results[0]
     }
 
     /// A symbol and a word for each state of a journey.
-    private static func description(of state: String?) -> (symbol: String, word: String) {
+    private static func description(of state: Outcome.State?) -> (symbol: String, word: String) {
         switch state {
-        case "done": ("✓", "done")
-        case "rejected": ("–", "rejected")
-        case "retrying": ("↻", "will be retried")
-        case "dead-lettered": ("✗", "failed")
-        case "skipped": ("·", "skipped")
-        default: ("…", "waiting")
+        case .done: ("✓", "done")
+        case .rejected: ("–", "rejected")
+        case .retrying: ("↻", "will be retried")
+        case .deadLettered: ("✗", "failed")
+        case .skipped: ("·", "skipped")
+        case nil: ("…", "waiting")
         }
     }
 }

@@ -209,7 +209,7 @@ package struct Audit {
 
     private mutating func recordOrder(_ event: LoggedEvent) {
         let service = Topology.orderServiceName
-        if event.state == "pending" {
+        if event.isPending {
             report.count(.waiting, service, event.subject, "not published yet")
         } else {
             report.count(.done, service)
@@ -269,7 +269,7 @@ package struct Audit {
                 guard attempt == 7 else { continue }
                 var rest: [OpenEvent] = []
                 for (event, place) in zip(events, places) {
-                    let mayBeExplained = place.state != .dead && event.event.state != "pending"
+                    let mayBeExplained = place.state != .dead && !event.event.isPending
                     if unexplained > 0, mayBeExplained, try await isExplained(event.event, service, queues) {
                         unexplained -= 1
                     } else {
@@ -310,14 +310,14 @@ package struct Audit {
         _ queues: ServiceQueues
     ) async throws -> Bool {
         guard let last = try await reports(about: event, service).last else { return false }
-        if last.state == "skipped" {
+        if last.outcome == .skipped {
             report.count(.skipped, service)
             return true
         }
         guard let copy = last.eventId, copy != event.id else { return false }
-        switch last.state {
-        case "done": report.count(.done, service)
-        case "rejected": report.count(.refused, service)
+        switch last.outcome {
+        case .done: report.count(.done, service)
+        case .rejected: report.count(.refused, service)
         default:
             guard let reason = queues.dead[copy] else { return false }
             report.count(.dead, service, event.subject, reason)

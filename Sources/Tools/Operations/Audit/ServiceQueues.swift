@@ -58,7 +58,7 @@ struct ServiceQueues {
     }
 
     func places(of events: [Audit.OpenEvent]) -> [(state: AuditReport.State, detail: String)] {
-        places(of: events.map { ($0.event.id, $0.event.state == "pending") })
+        places(of: events.map { ($0.event.id, $0.event.isPending) })
     }
 
     /// Locates events without a receipt. Queues are first in, first out, so the newest events are still in the queue.

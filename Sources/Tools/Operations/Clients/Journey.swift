@@ -1,9 +1,11 @@
 package import OrderEvents
+package import ServiceKit
 
 /// What each service did with the events of an order.
 package struct Journey {
     package struct Entry: Decodable, Equatable {
         package var service: String
+        /// As the order service wrote it; a newer one may have states that ``outcome`` does not know.
         package var state: String
         package var attempt: Int
         package var at: String
@@ -11,6 +13,9 @@ package struct Journey {
         package var eventType: String?
         var eventId: String?
         package var nextAt: String?
+
+        package var outcome: Outcome.State? { Outcome.State(rawValue: state) }
+        package var isFailure: Bool { outcome == .retrying || outcome == .deadLettered }
     }
 
     /// Sorted by time.

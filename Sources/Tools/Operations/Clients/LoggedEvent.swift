@@ -19,6 +19,8 @@ package struct LoggedEvent: Encodable {
     var orderStatus: OrderStatus?
     package var data: JSONValue
 
+    var isPending: Bool { state == "pending" }
+
     private enum CodingKeys: CodingKey {
         case id, type, version, source, subject, time, state
     }

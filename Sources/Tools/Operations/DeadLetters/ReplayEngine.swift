@@ -168,9 +168,7 @@ package struct ReplayEngine: Sendable {
                 let own = results.filter { $0.eventId == nil || $0.eventId == message.key }
                 guard let result = own.last(where: { $0.at > message.failedAt }) else { continue }
                 waiting.removeAll { $0 == message }
-                if ["retrying", "dead-lettered"].contains(result.state) {
-                    failures.append(result.detail ?? "no reason")
-                }
+                if result.isFailure { failures.append(result.detail ?? "no reason") }
             }
             try await Task.sleep(for: .milliseconds(200))
         }
