@@ -1,6 +1,5 @@
 package import BrokerNode
 import Curl
-import FoundationEssentials
 package import Operations
 import ProductCatalog
 import RabbitMQ
@@ -39,6 +38,7 @@ package struct UpPlan: Sendable {
     private(set) var notes: [String] = []
     private let logins: BrokerLogins
     private let folder: ProgramFolder
+    private let configuration: FilePath
     /// The environment of the workers of each service that is built, even if none of them starts with the system.
     private var workerEnvironments: [String: [String: String]] = [:]
     /// The environment of `up` itself.
@@ -57,12 +57,11 @@ package struct UpPlan: Sendable {
             ["rabbitmq.url", "database.url", "http.keys"],
             in: environment.filter { !$0.value.isEmpty }
         )
-        let configuration = try folder.configuration(environment: environment, current: current)
+        configuration = try folder.configuration(environment: environment, current: current)
         self.directory = directory
         self.folder = folder
         workingDirectory =
             configuration.lastComponent == "Config" ? configuration.removingLastComponent() : current
-        var notes: [String] = []
         if Self.lacksCatalog(configuration, workingDirectory: workingDirectory, environment: environment) {
             environment["CATALOG_FILE"] = Catalog.sampleName
             notes.append("Inventory starts with the sample catalog. To use your own, run `orderctl init`, and edit it.")
@@ -71,35 +70,28 @@ package struct UpPlan: Sendable {
         let services = folder.builtServices()
         let configured = folder.services(configuredIn: configuration)
         let workers = try Self.workers(counts, configured: configured, built: services)
-        func port(_ preferred: UInt16, for user: String) throws(NodeError) -> UInt16 {
-            if preferred == 0 { return try FreePort.reserve() }
-            let port = try FreePort.reserve(preferring: preferred)
-            if port != preferred { notes.append("Port \(preferred) is taken; \(user) uses \(port).") }
-            return port
-        }
 
-        var users = [Topology.orderServiceName] + services
-        if environment["RABBITMQ_URL"] == nil {
-            users += try BrokerDefinitions(inFolder: configuration.appending("rabbitmq")).users
-        }
+        let brokerFiles = environment["RABBITMQ_URL"] == nil ? configuration.appending("rabbitmq") : nil
+        let users =
+            try [Topology.orderServiceName] + services
+            + (brokerFiles.map(BrokerDefinitions.init(inFolder:))?.users ?? [])
         logins = try BrokerLogins.loadOrCreate(in: UpDirectory.logins(in: directory), for: users)
-        if environment["RABBITMQ_URL"] == nil {
-            var node = NodeSettings(
+        if let brokerFiles {
+            node = NodeSettings(
                 directory: directory.appending("rabbitmq"),
-                configuration: configuration.appending("rabbitmq"),
+                configuration: brokerFiles,
                 ports: try .free(
-                    amqp: port(5_672, for: "RabbitMQ"),
-                    management: port(15_672, for: "the management UI")
+                    amqp: Self.port(5_672, for: "RabbitMQ", &notes),
+                    management: Self.port(15_672, for: "the management UI", &notes)
                 ),
                 logins: logins,
                 additionalUsers: services
             )
-            node.marks = OrphanedProcesses.mark("rabbitmq", in: directory)
-            self.node = node
+            node?.marks = OrphanedProcesses.mark("rabbitmq", in: directory)
         }
         // The settings check reports a value that is not a port.
         let wantedPort = environment["HTTP_PORT"].flatMap { UInt16($0) } ?? 8_001
-        let httpPort = try port(wantedPort, for: "the order service")
+        let httpPort = try Self.port(wantedPort, for: "the order service", &notes)
 
         rabbitmq = node?.url ?? environment["RABBITMQ_URL"] ?? ""
         var flags = [
@@ -109,43 +101,57 @@ package struct UpPlan: Sendable {
         var reader = SettingsReader(of: "orderctl", flags: flags, environment: environment)
         location = SystemLocation(reading: &reader)
         try reader.finish()
-        let dashboardPort = try port(UInt16(clamping: location.dashboard.port), for: "the dashboard")
+        let dashboardPort = try Self.port(UInt16(clamping: location.dashboard.port), for: "the dashboard", &notes)
         dashboard = "http://127.0.0.1:\(dashboardPort)/?token=\(DashboardSettings.token(for: logins.operatorKey))"
 
+        try addPrograms(workers, of: services, configured: configured, httpPort: httpPort)
+        programs.append(try dashboardProgram(port: dashboardPort))
+    }
+
+    private mutating func addPrograms(
+        _ workers: [(service: String, name: String)],
+        of services: [String],
+        configured: [String],
+        httpPort: UInt16
+    ) throws {
         for service in services {
-            var variables = self.environment(of: service, configuration: configuration)
+            var variables = environment(of: service)
             variables["HTTP_KEYS"] = Self.keys(of: "\(service)-worker", variables, adding: logins.operatorKeyEntry)
             workerEnvironments[service] = variables
         }
-        programs = try [orderService(port: httpPort, configuration: configuration)] + workers.map(worker)
-        for program in programs {
-            topology = topology + ConfiguredTopology(of: program.service, environment: program.environment).topology
+        programs = try [orderService(port: httpPort)] + workers.map(worker)
+        // If the workers of a service are started later, its queue already contains the events published before.
+        let later = configured.filter { service in !workers.contains { $0.service == service } }
+        for service in programs.map(\.service) + later {
+            topology = topology + ConfiguredTopology(of: service, environment: environment(of: service)).topology
         }
-        var variables = environment
+    }
+
+    private static func port(_ preferred: UInt16, for user: String, _ notes: inout [String]) throws -> UInt16 {
+        if preferred == 0 { return try FreePort.reserve() }
+        let port = try FreePort.reserve(preferring: preferred)
+        if port != preferred { notes.append("Port \(preferred) is taken; \(user) uses \(port).") }
+        return port
+    }
+
+    private func dashboardProgram(port: UInt16) throws -> Program {
+        var variables = inherited
         variables["CONFIG_DIRECTORY"] = configuration.string
         variables["UP_DIRECTORY"] = directory.string
         variables["ORDER_SERVICE_KEY"] = logins.operatorKey
-        variables["DASHBOARD_PORT"] = "\(dashboardPort)"
+        variables["DASHBOARD_PORT"] = "\(port)"
         // `up` checks at 127.0.0.1 whether the dashboard is ready.
         if variables["DASHBOARD_HOST"] != "0.0.0.0" { variables["DASHBOARD_HOST"] = nil }
         variables["DASHBOARD_DATABASE"] = DashboardSettings.database(in: directory)
         variables.merge(OrphanedProcesses.mark("dashboard", in: directory)) { $1 }
-        programs.append(
-            Program(
-                name: "dashboard",
-                service: "dashboard",
-                executable: try folder.program("orderctl"),
-                arguments: ["dashboard"],
-                environment: variables,
-                port: dashboardPort
-            )
+        return Program(
+            name: "dashboard",
+            service: "dashboard",
+            executable: try folder.program("orderctl"),
+            arguments: ["dashboard"],
+            environment: variables,
+            port: port
         )
-        // If the workers of a service are started later, its queue already contains the events published before.
-        for service in configured where !workers.contains(where: { $0.service == service }) {
-            let variables = self.environment(of: service, configuration: configuration)
-            topology = topology + ConfiguredTopology(of: service, environment: variables).topology
-        }
-        self.notes = notes
     }
 
     private static func lacksCatalog(
@@ -156,12 +162,12 @@ package struct UpPlan: Sendable {
         let flags: [String] = ["--config-directory=\(configuration)"]
         var reader = SettingsReader(of: "inventory-worker", flags: flags, environment: environment)
         return Catalog.file(reading: &reader) == Catalog.defaultFile && !ProgramFolder.isFullCopy(configuration)
-            && !FileManager.default.fileExists(atPath: workingDirectory.appending(Catalog.defaultFile).string)
+            && !workingDirectory.appending(Catalog.defaultFile).exists
     }
 
-    private func orderService(port: UInt16, configuration: FilePath) throws -> Program {
+    private func orderService(port: UInt16) throws -> Program {
         let name = Topology.orderServiceName
-        var variables = environment(of: name, configuration: configuration)
+        var variables = environment(of: name)
         variables["HTTP_KEYS"] = Self.keys(of: name, variables, adding: logins.operatorKeyEntry)
         variables["HTTP_PORT"] = "\(port)"
         variables.merge(OrphanedProcesses.mark(name, in: directory)) { $1 }
@@ -267,7 +273,7 @@ package struct UpPlan: Sendable {
     }
 
     /// The environment of `up`, with the variables that it sets for the service.
-    private func environment(of service: String, configuration: FilePath) -> [String: String] {
+    private func environment(of service: String) -> [String: String] {
         var variables = inherited
         variables["CONFIG_DIRECTORY"] = configuration.string
         // One name for all programs would make traces useless.
