@@ -1,5 +1,6 @@
 import BrokerNode
 import FoundationEssentials
+import ServiceKit
 package import SystemPackage
 
 /// The logins for a system that `orderctl up` does not start, such as the one in `compose.yaml`. Each user has a
@@ -45,14 +46,9 @@ package struct LoginFolder {
             guard let password = logins.password(of: user) else { continue }
             try put("postgres://\(user):\(password)@\(database)\n", "database", in: path.appending(user))
             let schema = user == BrokerLogins.operatorName ? "dashboard" : user
-            // Only its owner can use a schema. `orderctl database copy` may have created it with another login.
             script += """
-                DO $$ BEGIN CREATE ROLE "\(user)"; EXCEPTION WHEN duplicate_object THEN NULL; END $$;
+                \(Database.ownershipScript(for: schema, owner: "'\(user)'"));
                 ALTER ROLE "\(user)" LOGIN PASSWORD '\(password)';
-                CREATE SCHEMA IF NOT EXISTS "\(schema)";
-                ALTER SCHEMA "\(schema)" OWNER TO "\(user)";
-                SELECT format('ALTER TABLE %I.%I OWNER TO "\(user)"', schemaname, tablename) FROM pg_tables
-                    WHERE schemaname = '\(schema)' AND tableowner <> '\(user)' \\gexec
 
                 """
         }

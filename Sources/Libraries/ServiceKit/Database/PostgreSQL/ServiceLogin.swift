@@ -30,34 +30,13 @@ extension Database {
             )
         }
         let login = "\(service)_\(Hex.text(Digest.sha256(Array(password.utf8)).prefix(4)))"
+        let owner = "left('\(service)_' || current_database(), 63)"
+        try connection.run(ownershipScript(for: service, owner: owner), during: .open)
         try connection.run(
             """
             DO $do$
-            DECLARE
-                owner TEXT := left('\(service)_' || current_database(), 63);
-                relation RECORD;
+            DECLARE owner TEXT := \(owner);
             BEGIN
-                IF NOT EXISTS (SELECT FROM pg_roles WHERE rolname = owner) THEN
-                    EXECUTE format('CREATE ROLE %I', owner);
-                    -- Only a member can give tables to the role.
-                    EXECUTE format('GRANT %I TO CURRENT_USER', owner);
-                END IF;
-                IF to_regnamespace('"\(service)"') IS NULL THEN CREATE SCHEMA "\(service)"; END IF;
-                EXECUTE format('GRANT ALL ON SCHEMA "\(service)" TO %I', owner);
-                -- pg_restore restores grants last. Before that, only a superuser can give tables to a role that does
-                -- not own their schema.
-                BEGIN
-                    EXECUTE format('ALTER SCHEMA "\(service)" OWNER TO %I', owner);
-                EXCEPTION WHEN insufficient_privilege THEN NULL;
-                END;
-                -- Tables that were created with another login, for example by `orderctl database copy`.
-                FOR relation IN SELECT oid::regclass AS name, relowner::regrole AS owner FROM pg_class
-                    WHERE relnamespace = '"\(service)"'::regnamespace AND relkind = 'r'
-                        AND relowner <> quote_ident(owner)::regrole
-                LOOP
-                    EXECUTE format('GRANT %I TO %s', owner, relation.owner);
-                    EXECUTE format('ALTER TABLE %s OWNER TO %I', relation.name, owner);
-                END LOOP;
                 IF NOT EXISTS (SELECT FROM pg_roles WHERE rolname = '\(login)') THEN
                     CREATE ROLE "\(login)" LOGIN PASSWORD '\(try connection.hash(password, of: login))';
                 END IF;
@@ -79,5 +58,41 @@ extension Database {
             throw DatabaseError(.unsupported, during: .open, error.detail)
         }
         return own
+    }
+
+    /// A repeatable statement that creates a role and a schema, and gives the schema and its tables to the role.
+    ///
+    /// - Parameter owner: A SQL expression for the name of the role.
+    package static func ownershipScript(for schema: String, owner: String) -> String {
+        """
+        DO $do$
+        DECLARE
+            owner TEXT := \(owner);
+            relation RECORD;
+        BEGIN
+            IF NOT EXISTS (SELECT FROM pg_roles WHERE rolname = owner) THEN
+                EXECUTE format('CREATE ROLE %I', owner);
+                -- Only a member can give tables to the role.
+                EXECUTE format('GRANT %I TO CURRENT_USER', owner);
+            END IF;
+            IF to_regnamespace('"\(schema)"') IS NULL THEN CREATE SCHEMA "\(schema)"; END IF;
+            EXECUTE format('GRANT ALL ON SCHEMA "\(schema)" TO %I', owner);
+            -- pg_restore restores grants last. Before that, only a superuser can give tables to a role that does
+            -- not own their schema.
+            BEGIN
+                EXECUTE format('ALTER SCHEMA "\(schema)" OWNER TO %I', owner);
+            EXCEPTION WHEN insufficient_privilege THEN NULL;
+            END;
+            -- Tables that were created with another login, for example by `orderctl database copy`.
+            FOR relation IN SELECT oid::regclass AS name, relowner::regrole AS owner FROM pg_class
+                WHERE relnamespace = '"\(schema)"'::regnamespace AND relkind IN ('r', 'p')
+                    AND relowner <> quote_ident(owner)::regrole
+            LOOP
+                EXECUTE format('GRANT %I TO %s', owner, relation.owner);
+                EXECUTE format('ALTER TABLE %s OWNER TO %I', relation.name, owner);
+            END LOOP;
+        END
+        $do$
+        """
     }
 }
