@@ -33,6 +33,9 @@ dashboard:
   # keys: none          # API keys in the format of http.keys; they are secrets, so set DASHBOARD_KEYS instead
   # database: sqlite:.run/dashboard.db   # replays, discarded events, and a log of actions
 
+backup:
+  # timeout: 24h        # for the backup or restore of one PostgreSQL database; 1s to 30d
+
 retry:
   # The retry delays of the services, for `orderctl topology`.
   # delays: 1s,5s,30s,2m,10m

@@ -48,7 +48,7 @@ package enum Backup {
         return try await BrokerSession.withAdmin(system.location.broker) { broker in
             var parts: [Part] = []
             for name in workers + ["inventory", SystemData.dashboard, Topology.orderServiceName] {
-                let database = try DatabaseSnapshot(of: name, in: system)
+                let database = try system.snapshot(of: name)
                 let hasData = try database.hasData()
                 let hasQueues = try await DeadLetterQueue(service: name, broker: broker).count() != nil
                 let consumers = try await broker.queue(name, within: .seconds(10))?.consumers ?? 0

@@ -7,11 +7,8 @@ import SystemPackage
 struct DatabaseSnapshot: Sendable {
     let service: String
     let location: DatabaseLocation
-
-    init(of service: String, in system: SystemData) throws {
-        self.service = service
-        location = try system.database(of: service)
-    }
+    /// For each run of PostgreSQL's client programs.
+    let timeout: Duration
 
     /// The name of the file in a backup. Its extension shows the engine.
     var file: String {
@@ -34,7 +31,7 @@ struct DatabaseSnapshot: Sendable {
         guard case .postgres(let url, _) = location else { return }
         let server = try PostgreSQLCatalog(url: url).majorVersion()
         let remedy = "install the package postgresql-client-\(server), or put its programs first in the PATH"
-        let output = try await Self.run(#"exec pg_dump --version"#, [], failing: "pg_dump cannot be run; \(remedy)")
+        let output = try await run(#"exec pg_dump --version"#, [], failing: "pg_dump cannot be run; \(remedy)")
         let version = output.firstMatch(of: /\(PostgreSQL\) ([0-9]+)/).flatMap { Int($0.1) } ?? 0
         guard version >= server else {
             throw CommandError.settings("pg_dump has version \(version), but the server has \(server); \(remedy).")
@@ -51,7 +48,7 @@ struct DatabaseSnapshot: Sendable {
                 throw CommandError.unavailable("Cannot copy \(path) to \(target): \(error.detail)")
             }
         case .postgres(let url, let schema):
-            try await Self.run(
+            try await run(
                 #"exec pg_dump --no-password --format=custom --lock-wait-timeout=60000 "$@" --dbname="$database""#,
                 ["--schema=\"\(schema)\"", "--strict-names", "--file=\(target)"],
                 at: url,
@@ -74,7 +71,7 @@ struct DatabaseSnapshot: Sendable {
                     "The login may not create tables in \(location); set \(SystemData.variable(of: service))."
                 )
             }
-            try await Self.run(
+            try await run(
                 #"command -v psql && exec pg_restore --list "$1""#,
                 [folder.path.appending(file).string],
                 failing:
@@ -103,7 +100,7 @@ struct DatabaseSnapshot: Sendable {
             let owner = try PostgreSQLCatalog(url: url).clear(schema)
             // Through psql, because pg_restore 17 sets a parameter that older servers refuse. The script of pg_restore
             // ends with the only COMMIT, so a part of it has no effect. Terse errors contain no rows.
-            try await Self.run(
+            try await run(
                 #"""
                 pg_restore --single-transaction --clean --if-exists --no-owner --no-privileges --no-tablespaces \
                     --file=- "$@" |
@@ -121,7 +118,7 @@ struct DatabaseSnapshot: Sendable {
     /// Runs a script with PostgreSQL's client programs, and returns its output. In the script, `$database` is the URL
     /// without the password, because all users can read the arguments of a process.
     @discardableResult
-    private static func run(
+    private func run(
         _ script: String,
         _ arguments: [String],
         at url: String? = nil,
@@ -146,13 +143,14 @@ struct DatabaseSnapshot: Sendable {
                 output: .streams(output: { output.append($0) }, error: { errors.append($0) })
             )
         )
-        let exit = await process.waitForExit(within: .seconds(86_400))
+        let exit = await process.waitForExit(within: timeout)
         if exit == nil { await process.kill() }
         try Task.checkCancellation()
         guard exit == .code(0) else {
             // Some errors quote a long statement.
             let details = errors.all.prefix(5).map { "\n  \($0.shortened(to: 300))" }.joined()
-            throw CommandError.unavailable("\(problem) (\(exit?.description ?? "not finished after 24 h")).\(details)")
+            let ending = exit?.description ?? "not finished after \(timeout.text); to wait longer, set BACKUP_TIMEOUT"
+            throw CommandError.unavailable("\(problem) (\(ending)).\(details)")
         }
         return output.all.joined(separator: "\n")
     }

@@ -60,7 +60,7 @@ package enum Restore {
     ) throws -> [DatabaseSnapshot] {
         try manifest.services.compactMap { service in
             guard let file = service.file else { return nil }
-            let database = try DatabaseSnapshot(of: service.name, in: system)
+            let database = try system.snapshot(of: service.name)
             guard database.file == file else {
                 let remedy =
                     file.hasSuffix(".db")

@@ -62,6 +62,10 @@ package struct SystemData: Sendable {
         }
     }
 
+    func snapshot(of service: String) throws -> DatabaseSnapshot {
+        DatabaseSnapshot(service: service, location: try database(of: service), timeout: location.backupTimeout)
+    }
+
     /// The names that may belong to a worker's service, from programs, settings, databases and queues.
     func possibleServices() async throws -> Set<String> {
         var names = Set(ProgramFolder.own.builtServices() + location.services)

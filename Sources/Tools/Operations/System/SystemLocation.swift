@@ -16,6 +16,8 @@ package struct SystemLocation: Sendable {
     package var management: String
     var retry: RetrySchedule
     package var dashboard: DashboardSettings
+    /// The limit for each run of `pg_dump` or `pg_restore`.
+    var backupTimeout: Duration
     /// Whether `orderctl up` is running in the directory.
     package var isUp = false
     /// The services that `orderctl scale` accepts.
@@ -79,6 +81,12 @@ package struct SystemLocation: Sendable {
         ) { text throws(InvalidValue) in baseURL(try WebAddress(text)) }
         retry = RetrySchedule(reading: &reader)
         dashboard = DashboardSettings(reading: &reader)
+        backupTimeout = reader.duration(
+            "backup.timeout",
+            in: .seconds(1)...(.seconds(30 * 86_400)),
+            default: .seconds(86_400),
+            "time limit for the backup or restore of one PostgreSQL database"
+        )
         let services = Set(["analytics", "inventory", "notification"] + ProgramFolder.own.builtServices())
         for service in services where !reader.keys.contains("\(service).url") {
             workers[service] = reader.value(
