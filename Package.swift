@@ -257,7 +257,7 @@ let package = Package(
         tests(
             "ServiceKitTests",
             [
-                "CrashPoints", "OrderEvents", "RabbitMQ", "ServiceKit", coreMetrics, hummingbird,
+                "CrashPoints", "Operations", "OrderEvents", "RabbitMQ", "ServiceKit", coreMetrics, hummingbird,
                 inMemoryLogging, lifecycle, logging, nioCore, system,
             ]
         ),
@@ -290,7 +290,7 @@ let package = Package(
         ),
         tests(
             "BrokerTests",
-            ["BrokerNode", "Curl", "OrderEvents", "RabbitMQ", "ServiceKit", lifecycle, logging, system]
+            ["BrokerNode", "Curl", "Operations", "OrderEvents", "RabbitMQ", "ServiceKit", lifecycle, logging, system]
         ),
         tests(
             "FaultTests",
@@ -298,7 +298,7 @@ let package = Package(
         ),
         tests(
             "EndToEndTests",
-            ["BrokerNode", "Curl", "OrderEvents", "OrderPlan", "RabbitMQ", "ServiceKit", logging, system]
+            ["BrokerNode", "Curl", "Operations", "OrderEvents", "OrderPlan", "RabbitMQ", "ServiceKit", logging, system]
         ),
         .testTarget(
             name: "CompatibilityTests",

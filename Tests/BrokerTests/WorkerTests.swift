@@ -1,3 +1,4 @@
+import Operations
 import RabbitMQ
 import ServiceKit
 import ServiceLifecycle

@@ -1,6 +1,7 @@
 import BrokerNode
 import FoundationEssentials
 import Logging
+import Operations
 import RabbitMQ
 import ServiceKit
 import TestSupport
@@ -148,7 +149,7 @@ struct CrashingMessageRig {
         try await inspector.queue(queue, within: .seconds(30))?.messages
     }
 
-    func deadLetters() async throws -> [ServiceKit.DeadLetter] {
+    func deadLetters() async throws -> [Operations.DeadLetter] {
         let queue = DeadLetterQueue(service: "inventory", broker: inspector)
         let letters = try await queue.take()
         queue.putBack(letters)

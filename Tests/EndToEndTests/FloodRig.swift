@@ -2,6 +2,7 @@ import BrokerNode
 import Curl
 import FoundationEssentials
 import Logging
+import Operations
 import RabbitMQ
 import ServiceKit
 import TestSupport
@@ -124,7 +125,7 @@ final class FloodRig: Sendable {
     }
 
     /// Returns all dead letters, and leaves them in the queue.
-    func deadLetters() async throws -> [ServiceKit.DeadLetter] {
+    func deadLetters() async throws -> [Operations.DeadLetter] {
         // A message that the worker rejects reaches the dead-letter queue a moment later.
         let expected = try await outcomes()["dead_lettered"] ?? 0
         try await eventually("\(expected) dead letters") { [inspector, service] in

@@ -1,4 +1,5 @@
 import Logging
+import Operations
 import OrderEvents
 import RabbitMQ
 import Synchronization

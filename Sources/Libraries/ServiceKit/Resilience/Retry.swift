@@ -67,7 +67,7 @@ package enum RetryHeaders {
     }
 
     /// Removes the headers of earlier failures, so that a replayed message starts with the full retry schedule.
-    static func removeAll(from headers: inout FieldTable) {
+    package static func removeAll(from headers: inout FieldTable) {
         headers.removeAll { all.contains($0) }
     }
 

@@ -1,16 +1,16 @@
 internal import FoundationEssentials
 internal import OrderEvents
-internal import RabbitMQ
+package import RabbitMQ
 
 /// A CloudEvent in structured mode: the body is a JSON object with the attributes and the data
 /// (https://github.com/cloudevents/spec/blob/main/cloudevents/formats/json-format.md).
-struct StructuredEvent {
+package struct StructuredEvent {
     private static let maxMembers: Int = 256
 
     private let object: JSONObject
 
     /// Nil if the message is not in structured mode.
-    init?(_ properties: MessageProperties, body: [UInt8]) {
+    package init?(_ properties: MessageProperties, body: [UInt8]) {
         guard properties.contentType?.lowercased().hasPrefix("application/cloudevents") == true,
             let object = try? JSONValue(body).object, object["specversion"] != nil
         else { return nil }
@@ -36,7 +36,7 @@ struct StructuredEvent {
     }
 
     /// The body of a message with another id.
-    func body(withID id: String) -> [UInt8] {
+    package func body(withID id: String) -> [UInt8] {
         let others = object.members.filter { $0.name != "id" }
         return JSONValue.object(JSONObject(members: [("id", .string(id))] + others)).bytes
     }

@@ -1,7 +1,7 @@
 import FoundationEssentials
 import OrderEvents
 import RabbitMQ
-package import ServiceKit
+import ServiceKit
 
 /// Changes dead letters for the dashboard and for `orderctl dead-letters`.
 package struct DeadLetterRepair: Sendable {

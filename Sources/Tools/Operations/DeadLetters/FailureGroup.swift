@@ -1,6 +1,6 @@
 import OrderEvents
 import RabbitMQ
-package import ServiceKit
+import ServiceKit
 
 /// Dead letters of one service that have the same cause.
 package struct FailureGroup: Sendable {

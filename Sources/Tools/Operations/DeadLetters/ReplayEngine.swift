@@ -1,5 +1,5 @@
 import RabbitMQ
-package import ServiceKit
+import ServiceKit
 
 /// Replays the dead letters that an operator selected, in steps: one message, ten messages, then the rest.
 ///

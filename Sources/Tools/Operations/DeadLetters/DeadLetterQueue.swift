@@ -1,8 +1,9 @@
-internal import FoundationEssentials
+import FoundationEssentials
 package import Logging
 package import OrderEvents
 package import RabbitMQ
-internal import Synchronization
+import ServiceKit
+import Synchronization
 
 /// A message in a dead-letter queue.
 package struct DeadLetter: Hashable, Sendable {
