@@ -202,6 +202,30 @@ let package = Package(
             in: "Tools",
             ["Curl", "DefaultFiles", "OrderEvents", "RabbitMQ", "ServiceKit", subprocess, system]
         ),
+        library(
+            "Operations",
+            in: "Tools",
+            [
+                "BrokerNode", "Curl", "DefaultFiles", "OrderEvents", "ProductCatalog", "RabbitMQ", "ServiceKit",
+                logging, signals, system,
+            ]
+        ),
+        library(
+            "LocalSystem",
+            in: "Tools",
+            [
+                "BrokerNode", "Curl", "Operations", "OrderEvents", "ProductCatalog", "RabbitMQ", "ServiceKit", signals,
+                system,
+            ]
+        ),
+        library(
+            "Dashboard",
+            in: "Tools",
+            [
+                "Curl", "DefaultFiles", "Operations", "OrderEvents", "ProductCatalog", "RabbitMQ", "ServiceKit",
+                hummingbird, hummingbirdCore, lifecycle, mustache, signals, system,
+            ]
+        ),
 
         program(
             "OrderService",
@@ -226,8 +250,8 @@ let package = Package(
             "OrderCtl",
             path: "Sources/Tools/OrderCtl",
             [
-                "BrokerNode", "Curl", "DefaultFiles", "OrderEvents", "ProductCatalog", "RabbitMQ", "ServiceKit",
-                arguments, hummingbird, hummingbirdCore, lifecycle, logging, mustache, signals, subprocess, system,
+                "BrokerNode", "Curl", "Dashboard", "DefaultFiles", "LocalSystem", "Operations", "OrderEvents",
+                "ProductCatalog", "RabbitMQ", "ServiceKit", arguments, signals, system,
             ]
         ),
 
@@ -248,15 +272,15 @@ let package = Package(
             swiftSettings: settings
         ),
         fuzzers([
-            "Curl", "NotificationWorker", "OrderCtl", "OrderEvents", "OrderService", "RabbitMQ", "ServiceKit",
-            "DataFiles", "SMTP", system,
+            "Curl", "NotificationWorker", "Operations", "OrderCtl", "OrderEvents", "OrderService", "RabbitMQ",
+            "DataFiles", "ServiceKit", "SMTP", system,
         ]),
         tests("RabbitMQTests", ["RabbitMQ", deque]),
         tests("OrderEventsTests", ["OrderEvents"]),
         tests(
             "ServiceKitTests",
             [
-                "CrashPoints", "OrderEvents", "RabbitMQ", "ServiceKit", coreMetrics, hummingbird,
+                "CrashPoints", "Operations", "OrderEvents", "RabbitMQ", "ServiceKit", coreMetrics, hummingbird,
                 inMemoryLogging, lifecycle, logging, nioCore, system,
             ]
         ),
@@ -285,11 +309,14 @@ let package = Package(
         ),
         tests(
             "OrderCtlTests",
-            ["BrokerNode", "OrderCtl", "OrderEvents", "ProductCatalog", "RabbitMQ", "ServiceKit", arguments, system]
+            [
+                "BrokerNode", "Dashboard", "LocalSystem", "Operations", "OrderCtl", "OrderEvents", "ProductCatalog",
+                "RabbitMQ", "ServiceKit", arguments, system,
+            ]
         ),
         tests(
             "BrokerTests",
-            ["BrokerNode", "Curl", "OrderEvents", "RabbitMQ", "ServiceKit", lifecycle, logging, system]
+            ["BrokerNode", "Curl", "Operations", "OrderEvents", "RabbitMQ", "ServiceKit", lifecycle, logging, system]
         ),
         tests(
             "FaultTests",
@@ -297,7 +324,10 @@ let package = Package(
         ),
         tests(
             "EndToEndTests",
-            ["BrokerNode", "Curl", "OrderEvents", "OrderPlan", "RabbitMQ", "ServiceKit", "SMTP", logging, system]
+            [
+                "BrokerNode", "Curl", "Operations", "OrderEvents", "OrderPlan", "RabbitMQ", "ServiceKit", "SMTP",
+                logging, system,
+            ]
         ),
         .testTarget(
             name: "CompatibilityTests",

@@ -1,0 +1,100 @@
+import HummingbirdCore
+import Operations
+
+/// The pages of the dashboard.
+///
+/// A page consists of regions. The event stream renders them again every second, and sends those that have changed.
+/// The models of a page are inserted by the templates in `Config/dashboard`, which use the names of their properties.
+struct DashboardPages: Sendable {
+    struct Region: Sendable {
+        let id: String
+        let html: String
+    }
+
+    struct Page: Sendable {
+        let title: String
+        /// The first part of the path, to mark the link in the navigation.
+        let section: String
+        var regions: [Region]
+    }
+
+    let monitor: SystemMonitor
+    let store: RepairStore
+    let templates: DashboardTemplates
+    /// Whether users may place example orders.
+    let hasExamples: Bool
+
+    func location() async throws -> SystemLocation {
+        let state = await monitor.current()
+        guard let location = state.location else { throw CommandError.unavailable(state.problem ?? "") }
+        return location
+    }
+
+    func render(_ address: PageAddress) async throws -> String {
+        layout(try await page(address), address)
+    }
+
+    private func layout(_ page: Page, _ address: PageAddress, isLive: Bool = true) -> String {
+        struct Link {
+            let path: String
+            let name: String
+            let isCurrent: Bool
+        }
+        struct Layout {
+            let title: String
+            let root: String
+            let page: String
+            let isLive: Bool
+            let links: [Link]
+            let regions: [Region]
+        }
+        let links = [("", "Flow"), ("orders", "Orders"), ("failures", "Failures"), ("load", "Load")]
+            .map { Link(path: $0.0, name: $0.1, isCurrent: $0.0 == page.section) }
+        return templates.render(
+            "layout",
+            Layout(
+                title: page.title,
+                root: address.root,
+                page: address.text.percentEncoded,
+                isLive: isLive,
+                links: links,
+                regions: page.regions
+            )
+        )
+    }
+
+    func page(_ address: PageAddress) async throws -> Page {
+        let state = await monitor.current()
+        var page =
+            switch (address.path.first, address.path.count) {
+            case (nil, _): await flowPage(address, state)
+            case ("orders", 2): try await orderPage(address, state)
+            case ("orders", _): try await ordersPage(address, state)
+            case ("failures", 4): try await messagePage(address)
+            case ("failures", 3): try await groupPage(address)
+            case ("failures", _): try await failuresPage(address, state)
+            default: loadPage(state)
+            }
+        page.regions.insert(region("problems", Problems(state, root: address.root)), at: 0)
+        return page
+    }
+
+    /// A region has the name of its template.
+    func region(_ id: String, _ model: some Any) -> Region { Region(id: id, html: templates.render(id, model)) }
+
+    func error(_ text: String, at path: String) -> String {
+        struct Model { let text: String }
+        let region = region("error", Model(text: text))
+        return layout(Page(title: "Error", section: "-", regions: [region]), PageAddress(URI(path)), isLive: false)
+    }
+
+    func login(at path: String, isRefused: Bool = false) -> String {
+        struct Model {
+            let root: String
+            let isRefused: Bool
+        }
+        let address = PageAddress(URI(path))
+        let region = region("login", Model(root: address.root, isRefused: isRefused))
+        return layout(Page(title: "Log in", section: "-", regions: [region]), address, isLive: false)
+    }
+}

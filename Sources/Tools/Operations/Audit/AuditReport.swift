@@ -1,0 +1,51 @@
+package struct AuditReport: Encodable {
+    package enum State: String, CaseIterable, Encodable {
+        case done, refused, skipped, waiting, dead
+        /// An effect or an event does not exist, or a status is wrong.
+        case missing
+        /// An effect was applied more than once, or without an order.
+        case double
+        /// An email was sent more than once; only with `--mails`.
+        case repeated
+    }
+
+    /// The times of the orders that were checked.
+    package struct Period: Encodable {
+        /// Nil if no data was deleted.
+        package var from: String?
+        package var to: String
+    }
+
+    package struct Finding: Encodable {
+        package var kind: State
+        package var service: String
+        /// Nil if the finding is about a sum, not about one order.
+        package var order: String?
+        package var detail: String
+    }
+
+    package static let maxListed = 100
+
+    /// The number of events by service and state.
+    package private(set) var services: [String: [String: Int]] = [:]
+    package private(set) var findings: [Finding] = []
+    /// The first orders that are in a queue or are dead letters.
+    package private(set) var unfinished: [String] = []
+    package var period: Period?
+    package var notJudged: [String] = []
+    /// Steps that remain after an upgrade. They do not affect ``clean``.
+    package var hints: [String] = []
+    package private(set) var clean = true
+
+    mutating func count(_ state: State, _ service: String, _ order: String? = nil, _ detail: String = "") {
+        services[service, default: [:]][state.rawValue, default: 0] += 1
+        guard let order, unfinished.count < Self.maxListed else { return }
+        unfinished.append("\(order)  \(service): \(state.rawValue): \(detail)")
+    }
+
+    mutating func add(_ kind: State, _ service: String, _ order: String?, _ detail: String, isAllowed: Bool = false) {
+        count(kind, service)
+        findings.append(Finding(kind: kind, service: service, order: order, detail: detail))
+        clean = clean && isAllowed
+    }
+}

@@ -1,0 +1,104 @@
+import OrderEvents
+import RabbitMQ
+import ServiceKit
+
+/// Dead letters of one service that have the same cause.
+package struct FailureGroup: Sendable {
+    /// The cause of orders with one or more SKUs that inventory does not have.
+    package static let unknownProduct: String = "unknown product …"
+
+    /// Part of the URL. The same cause always has the same id.
+    package let id: String
+    package let reason: String
+    package let type: String
+    /// The error, with `…` in place of ids, numbers, quoted words, addresses and times.
+    package let cause: String
+    /// Sorted by the time of the last failure.
+    package let letters: [DeadLetter]
+    /// The values that `…` stands for, with their counts, most frequent first.
+    package let values: [(text: String, count: Int)]
+
+    /// The cause, or the exact error if all messages have the same one.
+    package var title: String {
+        let error = letters.first?.error
+        return letters.allSatisfy { $0.error == error } ? error ?? cause : cause
+    }
+
+    /// Groups messages by reason, type and error, largest group first.
+    package static func groups(_ letters: [DeadLetter]) -> [FailureGroup] {
+        struct Key: Hashable {
+            var reason: String
+            var type: String
+            var cause: String
+        }
+        var groups: [Key: (letters: [DeadLetter], values: [String: Int])] = [:]
+        // Messages with the same error are frequent, and replacing its values is slow.
+        var known: [String: (cause: String, values: [String])] = [:]
+        for letter in letters {
+            let error = letter.error ?? "no error was recorded"
+            let (cause, values) = known[error] ?? generalized(error)
+            known[error] = (cause, values)
+            let key = Key(reason: letter.reason, type: letter.type ?? "unknown type", cause: cause)
+            groups[key, default: ([], [:])].letters.append(letter)
+            for value in values { groups[key]?.values[value, default: 0] += 1 }
+        }
+        return
+            groups.map { key, group in
+                FailureGroup(
+                    id: String(Hex.text(Digest.sha256(Array("\(key)".utf8))).prefix(12)),
+                    reason: key.reason,
+                    type: key.type,
+                    cause: key.cause,
+                    letters: group.letters.sorted { ($0.lastFailedAt ?? "", $0.key) < ($1.lastFailedAt ?? "", $1.key) },
+                    values: group.values.sorted { ($1.value, $0.key) < ($0.value, $1.key) }
+                        .map { (text: $0.key, count: $0.value) }
+                )
+            }
+            .sorted { ($1.letters.count, $0.id) < ($0.letters.count, $1.id) }
+    }
+
+    /// Replaces the parts of an error that differ between messages with the same cause: quoted text, and words that
+    /// contain a digit or an @, such as an id, an address or a time.
+    static func generalized(_ error: String) -> (cause: String, values: [String]) {
+        // A SKU need not contain a digit.
+        if let match = error.wholeMatch(of: /unknown product(s?) (.+?)(?: and [0-9]+ more)?/) {
+            let skus = match.1.isEmpty ? [match.2] : match.2.split(separator: ", ")
+            return (unknownProduct, skus.map { String($0) })
+        }
+        var values: [String] = []
+        func placeholder(for value: some StringProtocol) -> String {
+            values.append(String(value))
+            return "…"
+        }
+        let parts = error.split(separator: "\"", omittingEmptySubsequences: false)
+        let cause = parts.enumerated()
+            .map { index, part in
+                if !index.isMultiple(of: 2), index < parts.count - 1 { return placeholder(for: part) }
+                return part.split(separator: " ", omittingEmptySubsequences: false)
+                    .map { word in
+                        let isValue = word.utf8.contains { (0x30...0x39).contains($0) || $0 == UInt8(ascii: "@") }
+                        return isValue ? placeholder(for: word) : String(word)
+                    }
+                    .joined(separator: " ")
+            }
+        return (cause.joined(), values)
+    }
+}
+
+extension DeadLetter {
+    /// If the broker dead-lettered the message, the reason is in `x-death`, which cannot be published again.
+    func recordBrokerReason(in headers: inout FieldTable, error: String?) {
+        guard headers[RetryHeaders.reason] == nil, message.properties.headers["x-death"] != nil else { return }
+        headers[RetryHeaders.reason] = .string(reason)
+        headers[RetryHeaders.error] = error.map { .string($0) }
+        headers[RetryHeaders.lastFailedAt] = lastFailedAt.map { .string($0) }
+    }
+
+    /// Identifies the message in its queue: its id, or a digest of its body if it has none.
+    package var key: String { id ?? "body-\(Hex.text(Digest.sha256(message.body)).prefix(32))" }
+
+    /// The id of the order that the event concerns.
+    package var orderID: String? {
+        ((try? EventEnvelope(message))?.subject ?? message.properties.subject).flatMap { UUIDv7($0) }?.description
+    }
+}

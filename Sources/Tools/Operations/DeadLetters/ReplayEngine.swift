@@ -1,0 +1,213 @@
+import RabbitMQ
+import ServiceKit
+
+/// Replays the dead letters that an operator selected, in steps: one message, ten messages, then the rest.
+///
+/// After the first and the second step, it waits for the results of the service. If more than 20% failed again, it
+/// stops. A service in another language may report no results, and a message may belong to no order. Then the engine
+/// looks for new dead letters.
+///
+/// The progress is in the database, so a replay continues after a crash. A message that was published before the crash
+/// but was still in the dead-letter queue is published again, and its service applies the event once.
+package struct ReplayEngine: Sendable {
+    private static let resultTimeout = Duration.seconds(20)
+
+    private let store: RepairStore
+    private let locate: @Sendable () async throws -> SystemLocation
+
+    package init(store: RepairStore, locate: @escaping @Sendable () async throws -> SystemLocation) {
+        (self.store, self.locate) = (store, locate)
+    }
+
+    /// Performs all replays of the dashboard, and waits for new ones, until the task is cancelled.
+    package func run() async {
+        var pruned: ContinuousClock.Instant?
+        while !Task.isCancelled {
+            if pruned.map({ $0.duration(to: .now) > .seconds(3_600) }) ?? true {
+                try? await store.prune()
+                pruned = .now
+            }
+            if let (replay, messages) = try? await store.nextReplay() {
+                do {
+                    try await perform(replay, messages)
+                    continue
+                } catch is CancellationError {
+                    // The replay continues after the next start.
+                    return
+                } catch let error as RabbitMQError where error.kind == .refused(.notFound) {
+                    try? await store.end(replay.id, .stopped, note: "stopped: \(error.detail)")
+                } catch {
+                    // The broker or a service is unavailable. The same replay continues later.
+                    try? await store.recordProgress(of: replay, note: "waiting: \(error)")
+                }
+            }
+            try? await Task.sleep(for: .seconds(1))
+        }
+    }
+
+    /// Replays messages, and returns when the replay has ended.
+    package func replay(
+        _ letters: [DeadLetter],
+        of service: String,
+        rate: Int,
+        by user: String
+    ) async throws -> RepairStore.Replay {
+        let replay = RepairStore.Replay(service, cause: "selected messages", rate: rate, by: user, state: .foreground)
+        let messages = letters.map(RepairStore.ReplayMessage.init)
+        try await store.add(replay, messages)
+        try await perform(replay, messages)
+        return try await store.replays(limit: 100).first { $0.id == replay.id } ?? replay
+    }
+
+    /// Replays the messages that are not done yet.
+    func perform(_ replay: RepairStore.Replay, _ messages: [RepairStore.ReplayMessage]) async throws {
+        let location = try await locate()
+        var messages = messages
+        var next = messages.firstIndex { !$0.isDone } ?? messages.count
+        while next < messages.count {
+            let step = Self.step(containing: next, of: messages.count)
+            if step.number > 1, next == step.messages.lowerBound {
+                let previous = Self.step(containing: next - 1, of: messages.count)
+                // After a crash, it is unknown whether the last messages were replayed.
+                let done = messages[previous.messages].filter(\.isDone)
+                let results = done.isEmpty ? Array(messages[previous.messages]) : done
+                if let problem = try await problem(in: results, of: replay.service, location, needsResults: true) {
+                    let note = "stopped after step \(previous.number): \(problem)"
+                    return try await store.end(replay.id, .stopped, note: note)
+                }
+            }
+            // Other readers wait for the end of a batch, so a batch takes about 10 s.
+            let batch = next..<min(step.messages.upperBound, next + replay.rate * 10)
+            for number in try await self.replay(messages, batch, of: replay, location, step: step.number) {
+                messages[number].isDone = true
+            }
+            // An operator may have stopped it.
+            guard try await store.isRunning(replay) else { return }
+            next = batch.upperBound
+            // Longer than the interval at which a waiting reader tries to take the lock.
+            if next < step.messages.upperBound { try await Task.sleep(for: .milliseconds(500)) }
+        }
+        let done = messages.filter(\.isDone)
+        let problem = try await problem(in: done.suffix(10), of: replay.service, location, needsResults: false)
+        var note = "\(done.count) of \(messages.count) replayed"
+        if done.count < messages.count { note += "; the others were no longer in the queue" }
+        if let problem { note += "; final check: \(problem)" }
+        try await store.end(replay.id, problem == nil ? .finished : .stopped, note: note)
+    }
+
+    /// The step to which a message belongs.
+    static func step(containing index: Int, of count: Int) -> (number: Int, messages: Range<Int>) {
+        switch index {
+        case 0: (1, 0..<1)
+        case 1...10: (2, 1..<min(11, count))
+        default: (3, 11..<count)
+        }
+    }
+
+    /// Replays the messages of a range that are still in the queue, and returns their numbers.
+    private func replay(
+        _ messages: [RepairStore.ReplayMessage],
+        _ range: Range<Int>,
+        of replay: RepairStore.Replay,
+        _ location: SystemLocation,
+        step: Int
+    ) async throws -> [Int] {
+        try await DeadLetterQueue.withLock(of: replay.service, at: location.broker) { queue, broker in
+            guard try await broker.queue(replay.service, within: .seconds(10)) != nil else {
+                throw RabbitMQError(.refused(.notFound), during: .publish, "queue \(replay.service) does not exist")
+            }
+            let pending = range.filter { !messages[$0].isDone }
+            // A message that is missing was replayed before a crash, or someone else has taken it.
+            var letters = Dictionary(grouping: try await queue.take(pending.map { messages[$0] })) {
+                RepairStore.ReplayMessage($0).identity
+            }
+            let found = pending.compactMap { number in
+                letters[messages[number].identity]?.popLast().map { (number: number, letter: $0) }
+            }
+            return try await BrokerSession.withPublisher(location.broker) { publisher in
+                var done: [Int] = []
+                var deadline = ContinuousClock.now
+                while done.count < found.count, try await store.isRunning(replay) {
+                    let part = found[done.count...].prefix(max(1, replay.rate / 10))
+                    let result = await queue.replay(part.map(\.letter), through: publisher)
+                    guard result.failed == 0 else {
+                        throw CommandError.unavailable(result.lastFailure ?? "the messages were not published")
+                    }
+                    done += part.map(\.number)
+                    let progress = "step \(step): \((done.last ?? 0) + 1) of \(messages.count)"
+                    try await store.recordProgress(of: replay, done: part.map(\.number), note: progress)
+                    deadline += .seconds(1) * part.count / replay.rate
+                    try await Task.sleep(until: deadline)
+                }
+                return done
+            }
+        }
+    }
+
+    /// Waits for the results of the messages; returns a description of the problem if more than 20% failed again.
+    ///
+    /// - Parameter needsResults: Whether a missing result is a problem, too.
+    private func problem(
+        in messages: [RepairStore.ReplayMessage],
+        of service: String,
+        _ location: SystemLocation,
+        needsResults: Bool
+    ) async throws -> String? {
+        let client = ServiceClient(location)
+        let deadline = ContinuousClock.now + Self.resultTimeout
+        var waiting = messages
+        var failures: [String] = []
+        var (hasReadOrder, reportsOutcomes) = (false, false)
+        while !waiting.isEmpty, .now < deadline {
+            for message in waiting {
+                guard let id = message.orderID, let order = try? await client.json("/orders/\(id)") else { continue }
+                hasReadOrder = true
+                let results = Journey(order).entries.filter { $0.service == service }
+                reportsOutcomes = reportsOutcomes || !results.isEmpty
+                // The result of a later cancellation is not the result of this message.
+                let own = results.filter { $0.eventId == nil || $0.eventId == message.key }
+                guard let result = own.last(where: { $0.at > message.failedAt }) else { continue }
+                waiting.removeAll { $0 == message }
+                if result.isFailure { failures.append(result.detail ?? "no reason") }
+            }
+            try await Task.sleep(for: .milliseconds(200))
+        }
+        let unreported = waiting.filter { $0.orderID == nil || (hasReadOrder && !reportsOutcomes) }
+        if !unreported.isEmpty {
+            let (letters, isIdle) = try await DeadLetterQueue.withLock(of: service, at: location.broker) {
+                queue,
+                broker in
+                let letters = try await queue.read(with: location.broker, logger: BrokerSession.silent)
+                return (letters, try await broker.queue(service, within: .seconds(10))?.messages == 0)
+            }
+            failures +=
+                letters.filter { letter in
+                    unreported.contains { $0.key == letter.key && $0.failedAt < letter.lastFailedAt ?? "" }
+                }
+                .map { $0.error ?? "no reason" }
+            if isIdle { waiting.removeAll(where: unreported.contains) }
+        }
+        if failures.count * 5 > messages.count, let reason = failures.last {
+            return "\(failures.count) of \(messages.count) failed again (\(reason))"
+        }
+        guard needsResults, !waiting.isEmpty else { return nil }
+        return "no result from \(service) within \(Self.resultTimeout.text); check that a worker is running"
+    }
+}
+
+extension DeadLetterQueue {
+    /// Takes exactly these messages out of the queue, each once.
+    func take(_ messages: [RepairStore.ReplayMessage]) async throws -> [DeadLetter] {
+        // Messages without an id can be equal.
+        var missing = messages.reduce(into: [:]) { $0[$1.identity, default: 0] += 1 }
+        return try await take(
+            where: { letter in
+                let identity = RepairStore.ReplayMessage(letter).identity
+                guard let count = missing[identity], count > 0 else { return false }
+                missing[identity] = count - 1
+                return true
+            },
+            limit: messages.count
+        )
+    }
+}

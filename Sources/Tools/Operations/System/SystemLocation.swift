@@ -1,0 +1,165 @@
+import FoundationEssentials
+package import RabbitMQ
+package import ServiceKit
+import SystemPackage
+
+/// The addresses of the system, and the login for each.
+package struct SystemLocation: Sendable {
+    /// The base URL, without a login.
+    package var orderService: String
+    /// The login in the URL of the order service, for a proxy.
+    var orderServiceLogin: URLLogin?
+    /// The API key for the order service and the workers, a secret.
+    package var key: String?
+    package var broker: BrokerSettings
+    /// The base URL of the management API, which accepts the login of the broker's URL.
+    package var management: String
+    var retry: RetrySchedule
+    package var dashboard: DashboardSettings
+    /// The limit for each run of `pg_dump` or `pg_restore`.
+    var backupTimeout: Duration
+    /// Whether `orderctl up` is running in the directory.
+    package var isUp = false
+    /// The services that `orderctl scale` accepts.
+    var scalableServices: [String] = []
+    private var workers: [String: [String]] = [:]
+    private var processes: [UpFile.Process] = []
+    private(set) var startedByHand: [RunningSystem.Instance] = []
+
+    /// The services whose workers `up` runs or the settings name, sorted.
+    package var services: [String] { workers.keys.sorted() }
+
+    /// The base URLs of a service's workers, including those that were started by hand.
+    func workers(of service: String) -> [String] {
+        let listed = workers[service] ?? []
+        return listed + startedByHand.filter { $0.service == service && !listed.contains($0.admin) }.map(\.admin)
+    }
+
+    /// Describes the instance with a base URL so that an operator can find its log.
+    func instance(of service: String, at address: String) -> String {
+        let name =
+            processes.first { $0.admin == address }?.name
+            ?? startedByHand.first { $0.admin == address }.map { "\(service)-worker (process \($0.pid))" }
+        return "\(name ?? service) at \(address)"
+    }
+
+    /// Reads the settings of `orderctl`.
+    package init(reading reader: inout SettingsReader) {
+        func baseURL(_ address: WebAddress) -> String {
+            address.url.hasSuffix("/") ? String(address.url.dropLast()) : address.url
+        }
+        let address = reader.value(
+            "order.service.url",
+            default: nil,
+            shownAs: "http://127.0.0.1:8001",
+            isSecret: true,
+            "the order service"
+        ) { text throws(InvalidValue) in try WebAddress(text) }
+        orderService = address.map(baseURL) ?? "http://127.0.0.1:8001"
+        orderServiceLogin = address?.login
+        key = reader.value(
+            "order.service.key",
+            default: nil,
+            shownAs: "none",
+            isSecret: true,
+            "the API key for all services"
+        ) { text throws(InvalidValue) in
+            guard text.wholeMatch(of: /[!-~]{1,256}/) != nil else {
+                throw InvalidValue("must be 1 to 256 visible ASCII characters")
+            }
+            return text
+        }
+        broker = BrokerSettings(reading: &reader, connectionName: "orderctl")
+        // A command waits 10 s for a connection, which must be enough to try another node.
+        if broker.endpoints.count > 1 { broker.connectTimeout = .seconds(3) }
+        management = reader.value(
+            "management.url",
+            default: Self.managementURL(of: broker.endpoints[0]),
+            shownAs: "port 15672 of the broker's host; for amqps, port 15671 with https",
+            isSecret: true,
+            "the broker's management API"
+        ) { text throws(InvalidValue) in baseURL(try WebAddress(text)) }
+        retry = RetrySchedule(reading: &reader)
+        dashboard = DashboardSettings(reading: &reader)
+        backupTimeout = reader.duration(
+            "backup.timeout",
+            in: .seconds(1)...(.seconds(30 * 86_400)),
+            default: .seconds(86_400),
+            "time limit for the backup or restore of one PostgreSQL database"
+        )
+        let services = Set(["analytics", "inventory", "notification"] + ProgramFolder.own.builtServices())
+        for service in services where !reader.keys.contains("\(service).url") {
+            workers[service] = reader.value(
+                "\(service).url",
+                default: nil,
+                shownAs: "none",
+                isSecret: true,
+                "the admin address of a worker"
+            ) { text throws(InvalidValue) in [baseURL(try WebAddress(text))] }
+        }
+    }
+
+    /// The default address of the management API.
+    static func managementURL(of endpoint: Endpoint) -> String {
+        let host = endpoint.host.contains(":") ? "[\(endpoint.host)]" : endpoint.host
+        // This address receives the same login as the AMQP port. If that uses TLS, this must use TLS, too.
+        return endpoint.usesTLS ? "https://\(host):15671" : "http://\(host):15672"
+    }
+}
+
+extension SystemLocation {
+    /// Finds the system. The order of priority is: flag, running `up`, environment variable, settings file, default.
+    ///
+    /// - Parameter flags: Their values by name, such as `rabbitmq-url`.
+    /// - Throws: `SettingsError` with all invalid settings, or ``CommandError`` if the user named a directory without a
+    ///   running system.
+    package static func find(directory named: String?, flags: [String: String] = [:]) throws -> SystemLocation {
+        let environment = ProcessInfo.processInfo.environment
+        let directory = UpDirectory.choose(named, environment: environment)
+        let up = try UpFile.running(in: directory)
+        let analyticsURL = flags["analytics-url"]
+        let isOwnAnalytics = analyticsURL.map { up?.workers["analytics"]?.contains($0) == true } ?? true
+        // The key and the management API of `up` belong to its own order service and broker.
+        let found = [
+            "order-service-url": up?.orderService,
+            "order-service-key": flags["order-service-url"] == nil && isOwnAnalytics ? up?.key : nil,
+            "rabbitmq-url": up?.rabbitmq, "management-url": flags["rabbitmq-url"] == nil ? up?.management : nil,
+            "retry-delays": up?.environments?.values.first?["RETRY_DELAYS"],
+            "dashboard-database": up.map { _ in DashboardSettings.database(in: directory) },
+        ]
+        .compactMapValues { $0 }.filter { flags[$0.key] == nil }
+
+        let sources = SettingsSources(
+            program: "orderctl",
+            arguments: flags.merging(found) { flag, _ in flag }.map { "--\($0.key)=\($0.value)" },
+            environment: environment,
+            origins: Dictionary(
+                uniqueKeysWithValues: found.keys.map { key in
+                    (key.replacing("-", with: "."), UpFile.path(in: directory).string)
+                }
+            )
+        )
+        var reader = SettingsReader(sources)
+        var location = SystemLocation(reading: &reader)
+        try reader.finish()
+        if let up {
+            location.isUp = true
+            location.workers.merge(up.workers.filter { $0.key != "analytics" || analyticsURL == nil }) { $1 }
+            location.startedByHand = RunningSystem.instances(in: directory.string)
+                .filter { $0.service != "analytics" || analyticsURL == nil }
+            location.processes = up.processes
+            location.scalableServices = up.scalableServices ?? []
+        } else {
+            let isNamed = UpDirectory.isNamed(named, environment: environment)
+            try UpDirectory.checkSettingsFallback(in: directory, isNamed: isNamed)
+        }
+        return location
+    }
+}
+
+extension SettingsReader {
+    /// Reads the settings of a program as that program does.
+    package init(of program: String, flags: [String] = [], environment: [String: String]) {
+        self.init(SettingsSources(program: program, arguments: flags, environment: environment))
+    }
+}

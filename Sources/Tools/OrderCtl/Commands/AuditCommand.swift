@@ -1,0 +1,47 @@
+import ArgumentParser
+import Operations
+
+struct AuditCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "audit",
+        abstract: "Reports lost and duplicated orders; exit code 1 if there are any.",
+        discussion: """
+            Compares the events of all orders with the receipts of each service. Receipts do not show whether an \
+            effect was applied twice, so the stock, the statistics and the statuses are compared, too. Orders in a \
+            queue and dead letters do not count as lost. If a service was added later, earlier orders are missing \
+            until they are replayed. Receipts without an order are reported, unless retention has deleted it. \
+            The last line is CLEAN or NOT CLEAN.
+            """
+    )
+
+    @Option(help: "File with the accepted orders: their ids or their JSON.")
+    var accepted: String?
+    @Flag(help: "The file contains all orders; report others as duplicates. Place no orders during the audit.")
+    var complete = false
+    @Option(help: .hidden) var databases: String?
+    @Flag(help: .hidden) var noBroker: Bool = false
+    @Option(help: .hidden) var mails: String?
+    @Flag(help: .hidden) var allowRepeats: Bool = false
+    @OptionGroup var location: LocationOptions
+
+    func validate() throws {
+        if complete, accepted == nil { throw ValidationError("--complete requires --accepted") }
+    }
+
+    func run() async throws {
+        let orders = try accepted.map(AcceptedOrders.read)
+        let location = try await location.locate(databases: databases)
+        guard !location.services.isEmpty else {
+            throw CommandError.unavailable(
+                "No worker address is configured; is `orderctl up` running? Without it, set INVENTORY_URL."
+            )
+        }
+        var audit = Audit(location, accepted: orders, isComplete: complete, readsQueues: !noBroker)
+        var report = try await audit.run()
+        if let mails {
+            try await MailAudit(client: ServiceClient(location), path: mails, allowsRepeats: allowRepeats).run(&report)
+        }
+        if self.location.json { try Console.json(report) } else { Console.line(report.text) }
+        if !report.clean { throw CommandError.negativeResult }
+    }
+}
