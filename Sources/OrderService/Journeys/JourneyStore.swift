@@ -30,7 +30,10 @@ struct JourneyStore: Sendable {
             batch.outcomes.map { (order: $0.subject.flatMap { UUIDv7($0) }?.description, batch.service, $0) }
         }
         let orders = Array(Set(outcomes.compactMap(\.order)))
-        let rows = try transaction.lookUp((SQL.orders, orders), (SQL.entriesOfOrders, orders))
+        let rows = try transaction.query(together: [
+            "SELECT id FROM orders WHERE id \(in: orders)",
+            "SELECT order_id, \(unescaped: SQL.columns) FROM journey WHERE order_id \(in: orders)",
+        ])
         var journeys = try rows[0].keyed(by: "id") { _ in Journey() }
         for row in rows[1] { try journeys[row.text("order_id")]?.add(row) }
         var summary = Summary()
@@ -130,16 +133,12 @@ extension JourneyStore {
         """
 
     private enum SQL {
-        private static let columns = "number, service, event_type, event_id, state, attempt, at_ms, next_ms, detail"
+        static let columns = "number, service, event_type, event_id, state, attempt, at_ms, next_ms, detail"
         static let store: String = """
             INSERT INTO journey (order_id, \(columns)) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)
             ON CONFLICT (order_id, service, event_id, attempt, state) DO UPDATE SET
                 number = excluded.number, at_ms = excluded.at_ms, next_ms = excluded.next_ms, detail = excluded.detail
             """
-        static let orders: BulkStatement = BulkStatement { "SELECT id FROM orders WHERE id \($0.isListed)" }
-        static let entriesOfOrders: BulkStatement = BulkStatement {
-            "SELECT order_id, \(columns) FROM journey WHERE order_id \($0.isListed)"
-        }
         static let entriesOfOrder = """
             SELECT \(columns) FROM journey WHERE order_id = $1 AND number > $2 ORDER BY number LIMIT $3
             """

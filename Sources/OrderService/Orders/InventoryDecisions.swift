@@ -6,9 +6,6 @@ import ServiceKit
 enum InventoryDecisions {
     // `NOT IN` keeps the database from searching the index on the status instead of the primary key.
     private static let undecided: String = "status NOT IN ('reserved', 'rejected', 'canceled')"
-    private static let update: BulkStatement = BulkStatement {
-        "UPDATE orders SET status = $2, status_reason = $3 WHERE id \($0.isListed) AND \(undecided)"
-    }
 
     static func record(_ batch: OutcomeBatch, in tx: Transaction) throws {
         guard batch.service == "inventory" else { return }
@@ -44,7 +41,12 @@ enum InventoryDecisions {
     }
 
     private static func set(_ status: OrderStatus, reason: String?, of ids: [String], in tx: Transaction) throws {
-        try tx.enqueue(update.sql(for: tx), [.list(ids), .text(status.rawValue), .text(ifPresent: reason)])
+        try tx.enqueue(
+            sql: """
+                UPDATE orders SET status = \(status.rawValue), status_reason = \(reason)
+                WHERE id \(in: ids) AND \(unescaped: undecided)
+                """
+        )
     }
 
     private static func reason(_ skus: [String]) -> String { "Out of stock: \(skus.joined(separator: ", "))" }

@@ -3,10 +3,6 @@ import ServiceKit
 
 /// An order that was placed with an idempotency key.
 struct KeyedOrder {
-    private static let select: BulkStatement = BulkStatement {
-        "SELECT key, order_id, requested_currency FROM idempotency_keys WHERE key \($0.isListed)"
-    }
-
     let stored: StoredOrder
     /// Empty if the request named none. Nil if the key is from a release that ignored `currency`.
     let requestedCurrency: String?
@@ -14,8 +10,10 @@ struct KeyedOrder {
     /// Finds orders by their keys. The same round trip reads the newest id that any instance has assigned.
     static func find(_ keys: [String], in tx: Transaction) throws -> (orders: [ExactText: KeyedOrder], newest: UUIDv7?)
     {
-        let newest: (String, [SQLValue]) = ("SELECT event_id FROM orders ORDER BY id DESC LIMIT 1", [])
-        let results = try tx.query(all: [newest] + (keys.isEmpty ? [] : [(select.sql(for: tx), [.list(keys)])]))
+        let newest: SQLStatement = "SELECT event_id FROM orders ORDER BY id DESC LIMIT 1"
+        let select: SQLStatement =
+            "SELECT key, order_id, requested_currency FROM idempotency_keys WHERE key \(in: keys)"
+        let results = try tx.query(together: keys.isEmpty ? [newest] : [newest, select])
         let rows = results.dropFirst().first ?? []
         let orders = try StoredOrder.find(rows.map { try $0.text("order_id") }, in: tx)
         let keyed = try rows.keyed(by: "key") { row in

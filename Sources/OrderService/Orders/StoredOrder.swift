@@ -26,11 +26,10 @@ extension StoredOrder {
         try tx.queryOne("\(select) WHERE orders.id = $1", [.text(id)]).map(StoredOrder.init(row:))
     }
 
-    private static let selectListed: BulkStatement = BulkStatement { "\(select) WHERE orders.id \($0.isListed)" }
-
     /// Those of the orders that exist, by id.
     static func find(_ ids: [String], in tx: Transaction) throws -> [ExactText: StoredOrder] {
-        try tx.lookUp((selectListed, ids))[0].keyed(by: "id", StoredOrder.init)
+        guard !ids.isEmpty else { return [:] }
+        return try tx.query(sql: "\(unescaped: select) WHERE orders.id \(in: ids)").keyed(by: "id", StoredOrder.init)
     }
 
     static func insert(_ order: Order, createdBy event: StoredEvent, in tx: Transaction) throws -> StoredOrder {

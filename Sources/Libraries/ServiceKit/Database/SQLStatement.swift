@@ -159,7 +159,7 @@ private struct RowList {
 
 extension SQLValue {
     /// Texts as a JSON array.
-    package static func list(_ keys: [String]) throws(DatabaseError) -> SQLValue {
+    fileprivate static func list(_ keys: [String]) throws(DatabaseError) -> SQLValue {
         guard !keys.contains(where: \.containsNUL) else { throw .textWithNUL }
         var writer = JSONWriter()
         writer.array { writer in for key in keys { writer.value(key) } }

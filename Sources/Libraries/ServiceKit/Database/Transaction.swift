@@ -50,7 +50,7 @@ public struct Transaction {
     }
 
     /// Runs a few statements in one round trip, and returns the rows of each.
-    package func query(all statements: [(String, [SQLValue])]) throws(DatabaseError) -> [[Row]] {
+    func query(all statements: [(String, [SQLValue])]) throws(DatabaseError) -> [[Row]] {
         try session.query(all: statements)
     }
 

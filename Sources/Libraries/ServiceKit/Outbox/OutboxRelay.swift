@@ -14,10 +14,6 @@ final class OutboxRelay: Sendable {
     /// A batch ends with the event that exceeds this size. One order can have 1 MiB.
     private static let batchBytes = 4 << 20
     private static let backoff = Backoff(base: .milliseconds(100), limit: .seconds(5))
-    private static let deleteFromOutbox: BulkStatement = BulkStatement {
-        "DELETE FROM outbox WHERE event_id \($0.isListed)"
-    }
-    private static let deleteEvents: BulkStatement = BulkStatement { "DELETE FROM events WHERE id \($0.isListed)" }
 
     private let database: Database
     private let publisher: Publisher
@@ -130,9 +126,8 @@ final class OutboxRelay: Sendable {
     private func nextBatch(removing confirmed: [String], _ onRemoved: (Int) -> Void) async throws -> [StoredEvent] {
         let batch = try await database.write(lock: .none) { [instance, keepsHistory] transaction in
             if !confirmed.isEmpty {
-                let ids = try SQLValue.list(confirmed)
-                try transaction.enqueue(Self.deleteFromOutbox.sql(for: transaction), [ids])
-                if !keepsHistory { try transaction.enqueue(Self.deleteEvents.sql(for: transaction), [ids]) }
+                try transaction.enqueue(sql: "DELETE FROM outbox WHERE event_id \(in: confirmed)")
+                if !keepsHistory { try transaction.enqueue(sql: "DELETE FROM events WHERE id \(in: confirmed)") }
             }
             return
                 try transaction.query(

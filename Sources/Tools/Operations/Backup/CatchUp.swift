@@ -63,9 +63,6 @@ private struct Reconciliation {
     private static let inventory: String = "inventory"
     /// An order can have a megabyte.
     private static let batchSize: Int = 100
-    private static let selectProducts: BulkStatement = BulkStatement {
-        "SELECT sku, name, stock FROM stock WHERE sku \($0.isListed)"
-    }
 
     let log: RestoredLog
     let workers: [String: Database]
@@ -224,7 +221,8 @@ private struct Reconciliation {
     private static func shortages(of order: Order, reason: String, in tx: Transaction) throws -> [Order.Shortage] {
         let named = order.products.filter { "\(reason),".contains(" \($0.sku),") }
         let products = named.isEmpty ? order.products : named
-        let rows = try tx.lookUp((selectProducts, products.map(\.sku)))[0].keyed(by: "sku") { $0 }
+        let rows = try tx.query(sql: "SELECT sku, name, stock FROM stock WHERE sku \(in: products.map(\.sku))")
+            .keyed(by: "sku") { $0 }
         return try products.map { product in
             Order.Shortage(
                 sku: product.sku,

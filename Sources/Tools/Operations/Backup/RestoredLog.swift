@@ -37,11 +37,15 @@ struct RestoredLog: Sendable {
     }
 
     func events(_ ids: [String]) async throws -> [ExactText: StoredEvent] {
-        try await database.read { try $0.lookUp((SQL.events, ids))[0].keyed(by: "id") { try StoredEvent(row: $0) } }
+        try await database.read { tx in
+            try tx.query(sql: "SELECT * FROM events WHERE id \(in: ids)").keyed(by: "id") { try StoredEvent(row: $0) }
+        }
     }
 
     func ordersWithRejection(among orders: [String]) async throws -> Set<String> {
-        try await database.read { Set(try $0.lookUp((SQL.rejections, orders))[0].map { try $0.text("subject") }) }
+        let select: SQLStatement =
+            "SELECT subject FROM events WHERE subject \(in: orders) AND type = \(Order.Rejected.eventType)"
+        return try await database.read { Set(try $0.query(sql: select, as: String.self)) }
     }
 
     /// The last entry of a service in the journey, by event id.
@@ -49,8 +53,12 @@ struct RestoredLog: Sendable {
         of service: String,
         about entries: [Entry]
     ) async throws -> [ExactText: (state: Outcome.State?, at: Timestamp)] {
-        try await database.read { tx in
-            try tx.lookUp((SQL.journeys, entries.map(\.subject)))[0].filter { try $0.text("service") == service }
+        let select: SQLStatement = """
+            SELECT service, event_id, state, at_ms FROM journey WHERE order_id \(in: entries.map(\.subject))
+            ORDER BY at_ms, number
+            """
+        return try await database.read { tx in
+            try tx.query(sql: select).filter { try $0.text("service") == service }
                 .keyed(by: "event_id") {
                     (Outcome.State(rawValue: try $0.text("state")), Timestamp(milliseconds: try $0.integer("at_ms")))
                 }
@@ -63,7 +71,8 @@ struct RestoredLog: Sendable {
         let queue = ServiceTopology("inventory").deadLetters
         let orders = letters.map { $0.routingKey == queue ? $0.properties.subject : nil }
         let statuses = try await database.read { tx in
-            try tx.lookUp((SQL.statuses, orders.compactMap(\.self)))[0].keyed(by: "id") { try $0.text("status") }
+            try tx.query(sql: "SELECT id, status FROM orders WHERE id \(in: orders.compactMap(\.self))")
+                .keyed(by: "id") { try $0.text("status") }
         }
         return zip(letters, orders)
             .map { letter, order in
@@ -79,13 +88,5 @@ struct RestoredLog: Sendable {
             FROM events LEFT JOIN outbox ON outbox.event_id = events.id LEFT JOIN orders ON orders.id = subject
             WHERE events.id > $1 ORDER BY events.id LIMIT 1000
             """
-        static let events: BulkStatement = BulkStatement { "SELECT * FROM events WHERE id \($0.isListed)" }
-        static let rejections: BulkStatement = BulkStatement {
-            "SELECT subject FROM events WHERE subject \($0.isListed) AND type = '\(Order.Rejected.eventType)'"
-        }
-        static let journeys: BulkStatement = BulkStatement {
-            "SELECT service, event_id, state, at_ms FROM journey WHERE order_id \($0.isListed) ORDER BY at_ms, number"
-        }
-        static let statuses: BulkStatement = BulkStatement { "SELECT id, status FROM orders WHERE id \($0.isListed)" }
     }
 }
