@@ -1,3 +1,4 @@
+import Operations
 import OrderEvents
 import RabbitMQ
 import Synchronization

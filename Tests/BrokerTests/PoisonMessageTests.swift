@@ -1,3 +1,4 @@
+import Operations
 import RabbitMQ
 import Synchronization
 import TestSupport

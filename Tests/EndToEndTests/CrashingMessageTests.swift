@@ -1,3 +1,4 @@
+import Operations
 import ServiceKit
 import TestSupport
 import Testing

@@ -1,6 +1,7 @@
 import BrokerNode
 import Curl
 import FoundationEssentials
+import Operations
 import RabbitMQ
 import ServiceKit
 import TestSupport
