@@ -66,10 +66,19 @@ func program(
     _ name: String,
     path: String? = nil,
     _ dependencies: [Target.Dependency],
+    exclude: [String] = [],
+    packageAccess: Bool = true,
     settings: [SwiftSetting] = settings
 ) -> Target {
     guard fuzzerLibrary != nil else {
-        return .executableTarget(name: name, dependencies: dependencies, path: path, swiftSettings: settings)
+        return .executableTarget(
+            name: name,
+            dependencies: dependencies,
+            path: path,
+            exclude: exclude,
+            packageAccess: packageAccess,
+            swiftSettings: settings
+        )
     }
     // The fuzzer links the programs and has a `main` of its own.
     let renamed = ["-Xfrontend", "-entry-point-function-name", "-Xfrontend", "\(name)_main"]
@@ -77,13 +86,15 @@ func program(
         name: name,
         dependencies: dependencies,
         path: path,
+        exclude: exclude,
+        packageAccess: packageAccess,
         swiftSettings: settings + [.unsafeFlags(["-parse-as-library"] + renamed)]
     )
 }
 
-/// A worker needs the same libraries as a service in a package of its own.
+/// A worker has the same libraries as a service in a package of its own, and can use only their public API.
 func worker(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
-    program(name, ["OrderEvents", "ServiceKit"] + dependencies)
+    program(name, ["OrderEvents", "ServiceKit"] + dependencies, packageAccess: false)
 }
 
 func tests(_ name: String, _ dependencies: [Target.Dependency]) -> Target {
@@ -114,6 +125,7 @@ func fuzzers(_ dependencies: [Target.Dependency]) -> Target {
 
 let products: [Product] = [
     // For services in packages of their own.
+    .library(name: "Curl", targets: ["Curl"]),
     .library(name: "OrderEvents", targets: ["OrderEvents"]),
     .library(name: "RabbitMQ", targets: ["RabbitMQ"]),
     .library(name: "ServiceKit", targets: ["ServiceKit"]),
@@ -180,22 +192,56 @@ let package = Package(
             ]
         ),
         library("ServiceKitTesting", ["OrderEvents", "ServiceKit", hummingbird, logging, nioCore]),
-        library("Curl", in: "Support", ["CCurl"]),
+        library("Curl", ["CCurl"]),
+        library("SMTP", in: "Support", ["CCurl", "Curl"]),
+        library("DataFiles", in: "Support", ["OrderEvents", "ServiceKit"]),
         library("DefaultFiles", in: "Support", ["CDefaultFiles"]),
-        library("ProductCatalog", in: "Support", ["DefaultFiles", "ServiceKit"]),
-        library("BrokerNode", in: "Tools", ["Curl", "DefaultFiles", "OrderEvents", "ServiceKit", subprocess, system]),
+        library("ProductCatalog", in: "Support", ["DataFiles", "DefaultFiles", "OrderEvents", "ServiceKit"]),
+        library(
+            "BrokerNode",
+            in: "Tools",
+            ["Curl", "DefaultFiles", "OrderEvents", "RabbitMQ", "ServiceKit", subprocess, system]
+        ),
+        library(
+            "Operations",
+            in: "Tools",
+            [
+                "BrokerNode", "Curl", "DefaultFiles", "OrderEvents", "ProductCatalog", "RabbitMQ", "ServiceKit",
+                logging, signals, system,
+            ]
+        ),
+        library(
+            "LocalSystem",
+            in: "Tools",
+            [
+                "BrokerNode", "Curl", "Operations", "OrderEvents", "ProductCatalog", "RabbitMQ", "ServiceKit", signals,
+                system,
+            ]
+        ),
+        library(
+            "Dashboard",
+            in: "Tools",
+            [
+                "Curl", "DefaultFiles", "Operations", "OrderEvents", "ProductCatalog", "RabbitMQ", "ServiceKit",
+                hummingbird, hummingbirdCore, lifecycle, mustache, signals, system,
+            ]
+        ),
 
         program(
             "OrderService",
             [
-                "CrashPoints", "OrderEvents", "RabbitMQ", "ServiceKit", hummingbird, lifecycle, logging, metrics,
-                tracing,
+                "CrashPoints", "DefaultFiles", "OrderEvents", "RabbitMQ", "ServiceKit", hummingbird, lifecycle, logging,
+                metrics, tracing,
             ],
+            exclude: ["asyncapi.yaml", "openapi.yaml"],
             settings: settings + crashPoints
         ),
         worker(
             "NotificationWorker",
-            ["CrashPoints", "Curl", "DefaultFiles", logging, lifecycle, metrics, mustache, system, tracing]
+            [
+                "CrashPoints", "Curl", "DataFiles", "DefaultFiles", "SMTP", logging, lifecycle, metrics, mustache,
+                system, tracing,
+            ]
         ),
         worker("InventoryWorker", ["CrashPoints", "ProductCatalog", "RabbitMQ", hummingbird, logging, metrics]),
         worker("AnalyticsWorker", ["CrashPoints", hummingbird, logging, metrics]),
@@ -204,8 +250,8 @@ let package = Package(
             "OrderCtl",
             path: "Sources/Tools/OrderCtl",
             [
-                "BrokerNode", "Curl", "DefaultFiles", "OrderEvents", "ProductCatalog", "RabbitMQ", "ServiceKit",
-                arguments, hummingbird, hummingbirdCore, lifecycle, logging, mustache, signals, subprocess, system,
+                "BrokerNode", "Curl", "Dashboard", "DefaultFiles", "LocalSystem", "Operations", "OrderEvents",
+                "ProductCatalog", "RabbitMQ", "ServiceKit", arguments, signals, system,
             ]
         ),
 
@@ -220,50 +266,57 @@ let package = Package(
         ),
         .executableTarget(
             name: "Examples",
-            dependencies: ["OrderEvents", "ServiceKit", hummingbird, metrics],
+            dependencies: ["Curl", "OrderEvents", "ServiceKit", hummingbird, metrics],
             exclude: ["shipping.py"],
+            packageAccess: false,
             swiftSettings: settings
         ),
         fuzzers([
-            "Curl", "NotificationWorker", "OrderCtl", "OrderEvents", "OrderService", "RabbitMQ", "ServiceKit",
-            system,
+            "Curl", "NotificationWorker", "Operations", "OrderCtl", "OrderEvents", "OrderService", "RabbitMQ",
+            "DataFiles", "ServiceKit", "SMTP", system,
         ]),
         tests("RabbitMQTests", ["RabbitMQ", deque]),
         tests("OrderEventsTests", ["OrderEvents"]),
         tests(
             "ServiceKitTests",
             [
-                "CrashPoints", "OrderEvents", "RabbitMQ", "ServiceKit", coreMetrics, hummingbird,
+                "CrashPoints", "Operations", "OrderEvents", "RabbitMQ", "ServiceKit", coreMetrics, hummingbird,
                 inMemoryLogging, lifecycle, logging, nioCore, system,
             ]
         ),
         tests(
             "ServiceKitTestingTests",
-            ["LoyaltyWorker", "OrderEvents", "ServiceKit", "ServiceKitTesting", hummingbird, metrics]
+            [
+                "Examples", "LoyaltyWorker", "OrderEvents", "ServiceKit", "ServiceKitTesting", hummingbird, metrics,
+                nioCore,
+            ]
         ),
-        tests("CurlTests", ["Curl"]),
+        tests("CurlTests", ["Curl", "SMTP"]),
         tests(
             "OrderServiceTests",
             [
-                "Curl", "OrderEvents", "OrderService", "RabbitMQ", "ServiceKit", hummingbird, inMemoryLogging,
-                lifecycle, logging, yams,
+                "Curl", "DefaultFiles", "OrderEvents", "OrderService", "RabbitMQ", "ServiceKit", hummingbird,
+                inMemoryLogging, lifecycle, logging, yams,
             ]
         ),
         tests(
             "WorkerTests",
             [
                 "AnalyticsWorker", "Curl", "InventoryWorker", "LoyaltyWorker", "NotificationWorker", "OrderEvents",
-                "OrderService", "ProductCatalog", "RabbitMQ", "ServiceKit", "ServiceKitTesting", lifecycle, logging,
-                system,
+                "OrderService", "ProductCatalog", "RabbitMQ", "ServiceKit", "ServiceKitTesting", "SMTP", lifecycle,
+                logging, system,
             ]
         ),
         tests(
             "OrderCtlTests",
-            ["BrokerNode", "OrderCtl", "OrderEvents", "ProductCatalog", "RabbitMQ", "ServiceKit", arguments, system]
+            [
+                "BrokerNode", "Dashboard", "LocalSystem", "Operations", "OrderCtl", "OrderEvents", "ProductCatalog",
+                "RabbitMQ", "ServiceKit", arguments, system,
+            ]
         ),
         tests(
             "BrokerTests",
-            ["BrokerNode", "Curl", "OrderEvents", "RabbitMQ", "ServiceKit", lifecycle, logging, system]
+            ["BrokerNode", "Curl", "Operations", "OrderEvents", "RabbitMQ", "ServiceKit", lifecycle, logging, system]
         ),
         tests(
             "FaultTests",
@@ -271,7 +324,10 @@ let package = Package(
         ),
         tests(
             "EndToEndTests",
-            ["BrokerNode", "Curl", "OrderEvents", "OrderPlan", "RabbitMQ", "ServiceKit", logging, system]
+            [
+                "BrokerNode", "Curl", "Operations", "OrderEvents", "OrderPlan", "RabbitMQ", "ServiceKit", "SMTP",
+                logging, system,
+            ]
         ),
         .testTarget(
             name: "CompatibilityTests",

@@ -1,9 +1,9 @@
 import Hummingbird
 import Logging
-import Metrics
 import OrderEvents
 import RabbitMQ
 import ServiceKit
+import ServiceLifecycle
 
 /// `order-service`: accepts orders over HTTP, stores them, publishes `order.created`, and records what the services
 /// report about each event.
@@ -17,85 +17,94 @@ enum OrderService {
             name: "order-service",
             summary: "accepts orders over HTTP, stores them and publishes order.created",
             settings: OrderServiceSettings.init(reading:)
-        ) { settings, context in
-            let logger = context.logger
-            let database = try await Database.openAtStart(
-                settings.database,
-                migrations: OrderSchema.migrations,
-                // A customer waits for the response.
-                lockTimeout: .seconds(2),
-                connections: settings.databaseConnections,
-                logger: logger
-            )
-            let databaseHealth = DatabaseHealth(logger: logger)
-            let outbox = Outbox(
-                database,
-                broker: settings.broker,
-                topology: .sharedExchanges,
-                limit: settings.outboxLimit,
-                keepsHistory: true,
-                logger: logger,
-                onPublished: { logPublished($0, logger) },
-                onDatabaseResult: databaseHealth.checked
-            )
-            do {
-                try await outbox.refresh()
-            } catch {
-                // `run` repeats it every second. Until then, the service refuses orders.
-                databaseHealth.checked(error as? DatabaseError)
-            }
-            registerHealth(context, outbox: outbox, database: database, health: databaseHealth)
-            context.metrics.describeOrderMetrics()
-            database.addMetrics(to: context.metrics)
-            Meter(label: "outbox_limit").set(settings.outboxLimit)
-            let pending = Meter(label: "outbox_pending")
-            let oldest = Meter(label: "outbox_oldest_event_seconds")
-            context.metrics.addCollector {
-                pending.set(outbox.backlog)
-                oldest.set(outbox.oldestAge / .seconds(1))
-            }
+        ) { try await services($0, $1) }
+        .main()
+    }
 
-            let journeys = JourneyStore(database)
-            // Clients that follow orders must leave connections for new orders.
-            let streams = JourneyStreams(database, limit: max(1, settings.limits.connections / 2))
-            let events = EventLog(database: database)
-            let router = Router(keys: settings.keys, rate: settings.rate)
-            OrderRoutes(
+    private static func services(
+        _ settings: OrderServiceSettings,
+        _ context: ProgramContext
+    ) async throws -> [any Service] {
+        let logger = context.logger
+        let database = try await Database.openAtStart(
+            settings.database,
+            migrations: OrderSchema.migrations,
+            // A customer waits for the response.
+            lockTimeout: .seconds(2),
+            connections: settings.databaseConnections,
+            logger: logger
+        )
+        let databaseHealth = DatabaseHealth(logger: logger)
+        let outbox = await openOutbox(settings, database: database, health: databaseHealth, logger)
+        context.health.addOrderChecks(outbox: outbox, database: database, health: databaseHealth)
+        context.metrics.addOrderMetrics(outbox: outbox, limit: settings.outboxLimit)
+        database.addMetrics(to: context.metrics)
+
+        let journeys = JourneyStore(database)
+        // Clients that follow orders must leave connections for new orders.
+        let streams = JourneyStreams(database, limit: max(1, settings.limits.connections / 2))
+        let router = Router.orderService(
+            orders: OrderRoutes(
                 store: OrderStore(database, outbox: outbox, health: databaseHealth),
                 journeys: journeys,
                 streams: streams,
                 defaultCurrency: settings.currency
-            )
-            .add(to: router)
-            EventRoutes(log: events).add(to: router)
-            ErasureRoutes(database: database).add(to: router)
-            RetentionRoute(database: database).add(to: router)
-            router.addDescriptions(keys: settings.keys, retry: settings.retry)
-            router.addOperatorRoutes(health: context.health, metrics: context.metrics)
-            router.addAcceptingRoute(health: context.health, outbox: outbox)
-            settings.keys.warnIfOpen(host: settings.host, logger)
-            let server = HTTPServer(
-                router: router,
-                host: settings.host,
-                port: settings.port,
-                portKey: "http.port",
-                limits: settings.limits,
+            ),
+            database: database,
+            outbox: outbox,
+            keys: settings.keys,
+            rate: settings.rate,
+            retry: settings.retry,
+            health: context.health,
+            metrics: context.metrics
+        )
+        let events = EventLog(database: database)
+        settings.keys.warnIfOpen(host: settings.host, logger)
+        let server = HTTPServer(
+            router: router,
+            host: settings.host,
+            port: settings.port,
+            portKey: "http.port",
+            limits: settings.limits,
+            logger: logger
+        )
+        // They stop in the reverse order: first the server, so that no order arrives without a database.
+        return [
+            DatabaseService(database: database), outbox,
+            Retention(events: events, journeys: journeys, period: settings.retention, logger: logger),
+            DataRetention(
+                database,
+                tables: [OrderSchema.expiringOrders],
+                period: settings.dataRetention,
                 logger: logger
-            )
-            // They stop in the reverse order: first the server, so that no order arrives without a database.
-            return [
-                DatabaseService(database: database), outbox,
-                Retention(events: events, journeys: journeys, period: settings.retention, logger: logger),
-                DataRetention(
-                    database,
-                    tables: [OrderSchema.expiringOrders],
-                    period: settings.dataRetention,
-                    logger: logger
-                ),
-                outcomesWorker(settings, database: database, journeys: journeys, context), server, streams,
-            ]
+            ),
+            outcomesWorker(settings, database: database, journeys: journeys, context), server, streams,
+        ]
+    }
+
+    private static func openOutbox(
+        _ settings: OrderServiceSettings,
+        database: Database,
+        health: DatabaseHealth,
+        _ logger: Logger
+    ) async -> Outbox {
+        let outbox = Outbox(
+            database,
+            broker: settings.broker,
+            topology: .sharedExchanges,
+            limit: settings.outboxLimit,
+            keepsHistory: true,
+            logger: logger,
+            onPublished: { logPublished($0, logger) },
+            onDatabaseResult: health.checked
+        )
+        do {
+            try await outbox.refresh()
+        } catch {
+            // `run` repeats it every second. Until then, the service refuses orders.
+            health.checked(error as? DatabaseError)
         }
-        .main()
+        return outbox
     }
 
     /// Logs each event that the broker has confirmed; without personal data.
@@ -154,102 +163,5 @@ enum OrderService {
             topology: .orderService(retry: settings.retry),
             logger: context.logger
         )
-    }
-
-    private static func registerHealth(
-        _ context: ProgramContext,
-        outbox: Outbox,
-        database: Database,
-        health: DatabaseHealth
-    ) {
-        context.health.register("broker") {
-            guard outbox.status.isOpen else { return .failing("\(outbox.status)") }
-            if case .broker(let reason) = outbox.failure { return .failing(reason) }
-            return .ok
-        }
-        context.health.register("database") {
-            if let problem = health.problem { return .failing("\(problem)") }
-            do {
-                // A stalled disk does not return an error, but the check has a timeout.
-                try await database.write(lock: .none) { _ in }
-                return .ok
-            } catch {
-                return .failing("\(error)")
-            }
-        }
-        context.health.register("outbox") {
-            let reason: String? =
-                switch outbox.failure {
-                case .unroutable: "no queue is bound to the exchange"
-                case .database(let reason): reason
-                case .broker(let reason) where outbox.isFull: reason
-                case .broker, nil: nil
-                }
-            let detail = reason.map { ": \($0)" } ?? ""
-            if outbox.isFull { return .failing("full; pending events: \(outbox.backlog)\(detail)") }
-            return reason == nil ? .ok : .failing("pending events: \(outbox.backlog)\(detail)")
-        }
-    }
-}
-
-struct OrderServiceSettings: Sendable {
-    let host: String
-    let port: Int
-    let keys: APIKeys
-    /// Requests per second and client; nil for no limit.
-    let rate: Double?
-    let limits: HTTPLimits
-    let database: DatabaseLocation
-    let databaseConnections: Int
-    /// The currency of orders that name none.
-    let currency: String
-    let outboxLimit: Int
-    /// Nil keeps all events.
-    let retention: Duration?
-    /// Nil keeps all orders.
-    let dataRetention: Duration?
-    let retry: RetrySchedule
-    let broker: BrokerSettings
-
-    init(reading reader: inout SettingsReader) {
-        host = reader.text("http.host", default: "127.0.0.1", "address to accept orders on")
-        port = reader.integer("http.port", in: 0...65_535, default: 8_001, "its port; 0 uses a free port and logs it")
-        keys = APIKeys(reading: &reader, host: host)
-        rate = reader.rate("http.rate", upTo: 100_000, "requests per second for each client")
-        let connections = reader.integer(
-            "http.connections",
-            in: 1...100_000,
-            default: 1_024,
-            "concurrent connections; others receive 503"
-        )
-        limits = HTTPLimits(connections: connections)
-        database = DatabaseLocation(reading: &reader, service: "order-service")
-        databaseConnections = reader.databaseConnections()
-        currency = reader.value(
-            "order.currency",
-            default: "USD",
-            shownAs: "USD",
-            "currency of orders that name none"
-        ) { text throws(InvalidValue) in
-            guard let code = Currency.code(text) else { throw InvalidValue(Currency.rule) }
-            return code
-        }
-        outboxLimit = reader.integer(
-            "outbox.limit",
-            in: 1...100_000_000,
-            default: 100_000,
-            "maximum number of events that wait for the broker; above it, orders receive 503"
-        )
-        retention = reader.retention(
-            "event.retention",
-            default: 30,
-            "how long published events and the journeys of orders are kept"
-        )
-        dataRetention = reader.dataRetention()
-        if let dataRetention, retention.map({ $0 > dataRetention }) ?? true {
-            reader.refuse("data.retention", because: "must be at least as long as event.retention, or off")
-        }
-        retry = RetrySchedule(reading: &reader)
-        broker = BrokerSettings(reading: &reader, connectionName: "order-service")
     }
 }

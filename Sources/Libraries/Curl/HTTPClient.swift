@@ -1,0 +1,271 @@
+import CCurl
+import Synchronization
+
+/// Sends HTTP requests, and keeps connections open for later ones.
+///
+/// ```swift
+/// let response = try await client.send(HTTPClient.Request("POST", url, headers: [("Idempotency-Key", id)], body: json))
+/// ```
+///
+/// Requests block threads of the client, not those of Swift concurrency. In a cancelled task, no request starts. A
+/// request that has started ends with its response or at its timeout.
+public final class HTTPClient: Sendable {
+    private let pool: ConnectionPool<HTTPConnection>
+    private let authorities: String?
+
+    /// Creates a client; it connects when it needs to. Use one for all requests to a server.
+    ///
+    /// - Parameters:
+    ///   - connections: Maximum number of simultaneous requests, at least 1; further ones wait.
+    ///   - authorities: PEM file of the authorities trusted for `https`; `nil` trusts those of the system.
+    public init(connections: Int = 8, authorities: String? = nil) {
+        pool = ConnectionPool((0..<connections).map { HTTPConnection("http-client-\($0)") })
+        self.authorities = authorities
+    }
+
+    /// Sends a request and returns the whole response, whatever its status.
+    ///
+    /// If an open connection turns out to be closed, the request is sent again on a new one, unless it is a `POST` or
+    /// `PATCH`: those fail with `outcomeUnknown`. Redirects are not followed.
+    ///
+    /// - Throws: An error whose `kind` shows whether the server may have processed the request.
+    public func send(_ request: Request) async throws(HTTPClientError) -> Response {
+        let deadline = ContinuousClock.now.advanced(by: request.timeout)
+        return try await pool.withConnection { [authorities] connection async throws(HTTPClientError) in
+            try await connection.send(request, trusting: authorities, by: deadline)
+        }
+    }
+}
+
+/// The reason why a request has no response.
+public struct HTTPClientError: Error, Equatable, CustomStringConvertible {
+    /// What happened to the request.
+    public enum Kind: Equatable, Sendable {
+        /// The URL or a header is invalid. Nothing was sent.
+        case badRequest
+        /// The connection failed. Nothing was sent.
+        case unreachable
+        /// The timeout expired, or the task was cancelled, before the request was sent.
+        case notSentInTime
+        /// The connection broke, or the timeout expired, after the request was sent: the server may have processed it.
+        case outcomeUnknown
+        /// The response is larger than the limit. The server has processed the request.
+        case tooLarge
+    }
+
+    /// Whether the server may have processed the request.
+    public let kind: Kind
+    /// The reason, without the URL.
+    public let reason: String
+    /// Method, URL without the login, and reason.
+    public let description: String
+
+    fileprivate init(_ kind: Kind, _ request: HTTPRequest, _ reason: String) {
+        self.kind = kind
+        self.reason = reason
+        description = "\(request.method) \(request.urlWithoutLogin): \(reason)"
+    }
+}
+
+/// A response that is read while it arrives and may never end, such as Server-Sent Events.
+package struct HTTPStream: Sendable {
+    package enum Part: Sendable {
+        /// Status and headers. Received once, before the body.
+        case head(HTTPResponse)
+        /// A piece of the body, cut anywhere.
+        case bytes([UInt8])
+    }
+
+    private let request: HTTPRequest
+    private let idleTimeout: Duration
+
+    /// - Parameters:
+    ///   - request: Its timeout limits only the connection setup.
+    ///   - idleTimeout: Maximum time without a byte from the server. It is checked once per second.
+    package init(_ request: HTTPRequest, idleTimeout: Duration = .seconds(60)) {
+        self.request = request
+        self.idleTimeout = idleTimeout
+    }
+
+    /// Reads until the response ends, `receive` returns false, or the task is cancelled, which takes up to a second.
+    ///
+    /// - Parameter receive: Called with each part in order, on a thread that may block.
+    /// - Throws: `unreachable`, or `outcomeUnknown` if the connection broke or the server was silent for too long.
+    package func read(_ receive: @escaping @Sendable (Part) -> Bool) async throws(HTTPClientError) {
+        let cancellation = Cancellation()
+        let connection = HTTPConnection("http-stream")
+        let result = await withTaskCancellationHandler {
+            await connection.read(request, idleTimeout: idleTimeout, cancellation, receive)
+        } onCancel: {
+            cancellation.isCancelled.store(true, ordering: .relaxed)
+        }
+        try result.get()
+    }
+}
+
+private final class Cancellation: Sendable {
+    let isCancelled = Atomic(false)
+}
+
+/// One connection, with the thread that blocks on it.
+private actor HTTPConnection {
+    private let executor: ThreadExecutor
+    private let handle = CurlHandle()
+
+    nonisolated var unownedExecutor: UnownedSerialExecutor { unsafe executor.asUnownedSerialExecutor() }
+
+    init(_ name: String) {
+        executor = ThreadExecutor(name)
+    }
+
+    func send(
+        _ request: HTTPRequest,
+        trusting authorities: String?,
+        by deadline: ContinuousClock.Instant
+    ) throws(HTTPClientError) -> HTTPResponse {
+        let timeout = ContinuousClock.now.duration(to: deadline)
+        guard timeout > .zero else {
+            throw HTTPClientError(.notSentInTime, request, "no free connection within \(request.timeout)")
+        }
+        guard !Task.isCancelled else { throw HTTPClientError(.notSentInTime, request, "cancelled before it was sent") }
+        handle.reset()
+        handle.set(CURLOPT_TIMEOUT_MS, timeout)
+        handle.trust(authorities)
+        let (limit, isTruncated) =
+            switch request.responseLimit {
+            case .refuse(let limit): (limit, false)
+            case .truncate(let limit): (limit, true)
+            }
+        let exchange = try HTTPExchange(request)
+        let code = exchange.perform(on: handle) { bytes in
+            let free = limit - exchange.response.body.count
+            exchange.response.body += bytes.prefix(free)
+            exchange.isTooLarge = bytes.count > free
+            return !exchange.isTooLarge
+        }
+        // An interim response (1xx) does not contain the result of the request.
+        let isComplete = code == CURLE_OK || exchange.isTooLarge && isTruncated && exchange.response.status >= 200
+        guard isComplete else { throw exchange.error(code) }
+        exchange.response.retryAfter = handle.retryAfter
+        return exchange.response
+    }
+
+    func read(
+        _ request: HTTPRequest,
+        idleTimeout: Duration,
+        _ cancellation: Cancellation,
+        _ receive: @escaping @Sendable (HTTPStream.Part) -> Bool
+    ) -> Result<Void, HTTPClientError> {
+        do throws(HTTPClientError) {
+            handle.reset()
+            handle.set(CURLOPT_CONNECTTIMEOUT_MS, request.timeout)
+            let exchange = try HTTPExchange(request)
+            var hasHead = false
+            var wantsMore = true
+            let isCancelled = { cancellation.isCancelled.load(ordering: .relaxed) }
+            // libcurl's own limit is an average of one byte per second, which rare heartbeats do not reach.
+            var idleDeadline = ContinuousClock.now + idleTimeout
+            let isIdle = { ContinuousClock.now > idleDeadline }
+            let code = exchange.perform(on: handle, isCancelled: { isCancelled() || isIdle() }) { bytes in
+                defer { idleDeadline = .now + idleTimeout }
+                if !hasHead { wantsMore = receive(.head(exchange.response)) }
+                hasHead = true
+                if wantsMore { wantsMore = receive(.bytes(bytes)) }
+                return wantsMore
+            }
+            if code == CURLE_OK, !hasHead { wantsMore = receive(.head(exchange.response)) }
+            guard code == CURLE_OK || !wantsMore || isCancelled() else {
+                throw exchange.error(isIdle() ? CURLE_OPERATION_TIMEDOUT : code)
+            }
+            return .success(())
+        } catch {
+            return .failure(error)
+        }
+    }
+}
+
+/// One request, and the part of its response that has arrived.
+private final class HTTPExchange {
+    private static let headerLimit = 256 << 10
+
+    private let request: HTTPRequest
+    var response = HTTPResponse()
+    var isTooLarge = false
+    /// The number of times that libcurl was about to send the request.
+    private var sendCount = 0
+    private var headerBytes = 0
+
+    init(_ request: HTTPRequest) throws(HTTPClientError) {
+        self.request = request
+        for (name, value) in request.headers
+        where (name + value).utf8.contains(where: { $0 < 0x20 && $0 != 9 }) {
+            throw HTTPClientError(.badRequest, request, "the header \(name) contains a control character")
+        }
+    }
+
+    func perform(
+        on handle: CurlHandle,
+        isCancelled: @escaping () -> Bool = { false },
+        receiveBody: @escaping ([UInt8]) -> Bool
+    ) -> CURLcode {
+        handle.set(CURLOPT_HTTP_VERSION, Int(CURL_HTTP_VERSION_1_1))
+        handle.set(CURLOPT_PROTOCOLS_STR, "http,https")
+        handle.set(CURLOPT_URL, request.url)
+        if request.isLocal { handle.set(CURLOPT_PROXY, "") }
+        if let body = request.body { handle.setBody(body) }
+        if request.method == "HEAD" { handle.set(CURLOPT_NOBODY, 1) }
+        handle.set(CURLOPT_CUSTOMREQUEST, request.method)
+        if let login = request.login {
+            handle.set(CURLOPT_USERNAME, login.user)
+            handle.set(CURLOPT_PASSWORD, login.password)
+        }
+        // With the header Expect, libcurl waits up to a second before it sends a body over 1 MiB.
+        let headers = request.headers.map { $0.value.isEmpty ? "\($0.name);" : "\($0.name): \($0.value)" }
+        handle.set(CURLOPT_HTTPHEADER, headers + ["Expect:"])
+        return handle.perform(
+            CurlHandle.Callbacks(
+                willSend: { [self] in
+                    // libcurl sends every request again if an open connection is closed before the response begins
+                    // (Curl_retry_request in lib/transfer.c). Only this callback can prevent it.
+                    sendCount += 1
+                    return sendCount == 1 || !["POST", "PATCH"].contains(request.method)
+                },
+                receiveHeader: { [self] in receiveHeader($0) },
+                receiveBody: receiveBody,
+                isCancelled: isCancelled
+            )
+        )
+    }
+
+    private func receiveHeader(_ line: String) -> Bool {
+        headerBytes += line.utf8.count
+        guard headerBytes <= Self.headerLimit else {
+            isTooLarge = true
+            return false
+        }
+        if line.hasPrefix("HTTP/") {
+            // After an interim response, a second status line begins the final response.
+            response.headers = []
+            response.status = line.split(separator: " ").dropFirst().first.flatMap { Int($0.prefix(3)) } ?? 0
+        } else if let colon = line.firstIndex(of: ":") {
+            var value = line[line.index(after: colon)...]
+            while value.first?.isWhitespace == true { value.removeFirst() }
+            while value.last?.isWhitespace == true { value.removeLast() }
+            response.headers.append((String(line[..<colon]), String(value)))
+        }
+        return true
+    }
+
+    func error(_ code: CURLcode) -> HTTPClientError {
+        let kind: HTTPClientError.Kind =
+            switch code {
+            case CURLE_WRITE_ERROR where isTooLarge: .tooLarge
+            case CURLE_URL_MALFORMAT, CURLE_UNSUPPORTED_PROTOCOL: .badRequest
+            case CURLE_OPERATION_TIMEDOUT where sendCount == 0: .notSentInTime
+            default: sendCount == 0 ? .unreachable : .outcomeUnknown
+            }
+        let wasAborted = code == CURLE_ABORTED_BY_CALLBACK
+        let reason = wasAborted ? "the connection was closed before the response" : CurlHandle.message(code)
+        return HTTPClientError(kind, request, reason)
+    }
+}

@@ -1,0 +1,121 @@
+import Hummingbird
+import Operations
+import OrderEvents
+import ServiceKit
+
+/// The forms of the dashboard.
+struct DashboardActions: Sendable {
+    let pages: DashboardPages
+
+    /// Places example orders, with the buttons on the first page.
+    func placeOrders(_ request: Request) async throws -> Response {
+        guard pages.hasExamples else {
+            throw HTTPProblem(
+                .forbidden,
+                "Example orders require `orderctl up` with the sample catalog and no mail server or webhook."
+            )
+        }
+        struct Form: Decodable { var example: String }
+        let example = try await request.form(Form.self).example
+        let client = ServiceClient(try await pages.location(), connections: 8)
+        // No one has added this product.
+        let product: Int64 = example == "failing" ? .random(in: 1_000_000...9_999_999) : 1
+        // A whole price is valid in every default currency.
+        let body = Array(#"{"user_id":123,"product_id":\#(product),"quantity":1,"price":999}"#.utf8)
+        guard example == "many" else {
+            let id = try await client.placeOrder(body).object?["id"]?.string
+            return .redirect(from: request, to: "?order=\(id ?? "")")
+        }
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            for _ in 0..<8 {
+                group.addTask { for _ in 0..<25 { _ = try await client.placeOrder(body) } }
+            }
+            try await group.waitForAll()
+        }
+        return .redirect(from: request, to: "")
+    }
+
+    func cancelOrder(_ request: Request, _ context: ServiceRequestContext, by user: String) async throws -> Response {
+        struct Form: Decodable { var reason: String? }
+        let reason = try await request.form(Form.self).reason?.withoutOuterSpaces
+        guard let id = context.parameters.get("id").flatMap({ UUIDv7($0) }),
+            let order = try await pages.order(id.description)
+        else { throw HTTPProblem(.notFound, "There is no order with this id.") }
+        guard order.status != .rejected else {
+            throw HTTPProblem(.conflict, "The order was rejected, so it cannot be canceled.")
+        }
+        let client = ServiceClient(try await pages.location())
+        _ = try await client.cancelOrder(id, reason: reason)
+        try await pages.store.record(user, "canceled order \(id)")
+        return .redirect(from: request, to: "orders/\(id)")
+    }
+
+    /// Adds a product, or a delivery of goods, so that orders for an unknown product can be replayed.
+    func addStock(_ request: Request) async throws -> Response {
+        struct Form: Decodable {
+            var product: String
+            var name: String
+            var count: Int64
+            var back: String
+        }
+        let form = try await request.form(Form.self)
+        let client = ServiceClient(try await pages.location())
+        let (sku, name) = (form.product.withoutOuterSpaces, form.name.isEmpty ? nil : form.name)
+        guard sku.isSKU else { throw HTTPProblem(.badRequest, "The SKU \(String.skuRule).") }
+        guard try await client.changeStock(of: sku, add: form.count, name: name) != nil else {
+            throw CommandError.negativeResult("Product \(form.product) does not exist. Enter a name to create it.")
+        }
+        return .redirect(from: request, to: String(form.back.drop { $0 == "/" }))
+    }
+
+    /// Replays, edits or discards one message, or all messages of a group that the page showed.
+    func change(_ request: Request, _ context: ServiceRequestContext, by user: String) async throws -> Response {
+        struct Form: Decodable {
+            var action: String
+            /// The last failure that the page showed. Later ones are not affected.
+            var seen: String?
+            var rate: Int?
+            var body: String?
+        }
+        // The largest event of an order has about 5 MiB, and percent encoding can triple that.
+        let form = try await request.form(Form.self, limit: 16 << 20)
+        let service = try context.parameters.require("service")
+        // The messages may have failed again since the page was shown.
+        await pages.monitor.forgetFailures(of: service)
+        let letters: [DeadLetter]
+        var cause = "one message"
+        if let key = context.parameters.get("key")?.percentDecoded {
+            letters = try await pages.monitor.failures(of: service).flatMap(\.letters).filter { $0.key == key }
+        } else {
+            let group = try await pages.group(context.parameters.require("group"), of: service)
+            letters = group.letters.filter { ($0.lastFailedAt ?? "") <= form.seen ?? "" }
+            cause = group.title
+        }
+        guard !letters.isEmpty else {
+            throw DeadLetterRepair.missing
+        }
+        switch form.action {
+        case "replay":
+            let replay = RepairStore.Replay(service, cause: cause, rate: min(max(form.rate ?? 50, 1), 1_000), by: user)
+            try await pages.store.add(replay, letters.map(RepairStore.ReplayMessage.init))
+        case "discard":
+            try await DeadLetterRepair(location: pages.location(), store: pages.store, user: user)
+                .discard(letters, of: service)
+        case "edit":
+            try await DeadLetterRepair(location: pages.location(), store: pages.store, user: user)
+                .replay(letters[0], of: service, withBody: Array((form.body ?? "").utf8))
+        default: throw HTTPProblem(.badRequest, "Unknown action.")
+        }
+        await pages.monitor.forgetFailures(of: service)
+        return .redirect(from: request, to: "failures")
+    }
+
+    func restore(_ request: Request, by user: String) async throws -> Response {
+        struct Form: Decodable { var id: String }
+        let id = try await request.form(Form.self).id
+        let discarded = try await pages.store.discarded(limit: 1_000).filter { $0.id == id }
+        try await DeadLetterRepair(location: pages.location(), store: pages.store, user: user).restore(discarded)
+        for message in discarded { await pages.monitor.forgetFailures(of: message.service) }
+        return .redirect(from: request, to: "failures")
+    }
+}

@@ -1,0 +1,174 @@
+import Hummingbird
+import HummingbirdCore
+import Operations
+import OrderEvents
+import ServiceKit
+import ServiceLifecycle
+
+/// The routes of the dashboard.
+struct DashboardRoutes: Sendable {
+    let pages: DashboardPages
+    let access: DashboardAccess
+    private let livePages: LivePages
+
+    init(pages: DashboardPages, access: DashboardAccess) {
+        self.pages = pages
+        self.access = access
+        livePages = LivePages(pages: pages)
+    }
+
+    func router() -> Router<ServiceRequestContext> {
+        let router = Router(context: ServiceRequestContext.self)
+        router.add(middleware: AccessMiddleware(access: access, pages: pages))
+        for path in ["/health/live", "/health/ready"] {
+            router.get(RouterPath(path)) { _, _ in Response.json(Array(#"{"status":"ok"}"#.utf8)) }
+        }
+        router.get("/assets/{name}") { _, context in try asset(context.parameters.require("name")) }
+        for path in [
+            "/", "/orders", "/orders/{id}", "/failures", "/failures/{service}/{group}",
+            "/failures/{service}/message/{key}", "/load",
+        ] {
+            router.get(RouterPath(path)) { request, _ in
+                let page = PageAddress(request.uri, mayChange: access.user(of: request)?.mayChange == true)
+                return Response.page(try await pages.render(page))
+            }
+        }
+        router.get("/search") { request, _ in try await search(request) }
+        router.get("/live") { request, _ in live(request) }
+        router.post("/login") { request, _ in try await logIn(request) }
+        let actions = DashboardActions(pages: pages)
+        router.post("/place") { request, _ in try await actions.placeOrders(request) }
+        router.post("/orders/{id}/cancel") { request, context in
+            try await actions.cancelOrder(request, context, by: user(of: request))
+        }
+        router.post("/stock") { request, _ in try await actions.addStock(request) }
+        router.post("/failures/{service}/{group}") { request, context in
+            try await actions.change(request, context, by: user(of: request))
+        }
+        router.post("/failures/{service}/message/{key}") { request, context in
+            try await actions.change(request, context, by: user(of: request))
+        }
+        router.post("/replays/{id}/stop") { request, context in
+            let note = "stopped by \(user(of: request))"
+            try await pages.store.end(context.parameters.require("id"), .stopped, note: note)
+            return Response.redirect(from: request, to: "failures")
+        }
+        router.post("/restore") { request, _ in try await actions.restore(request, by: user(of: request)) }
+        return router
+    }
+
+    private func user(of request: Request) -> String { access.user(of: request)?.name ?? "" }
+
+    private func asset(_ name: String) throws(HTTPProblem) -> Response {
+        guard let bytes = pages.templates.assets[name] else { throw HTTPProblem(.notFound, "Not found.") }
+        return Response(
+            status: .ok,
+            headers: [
+                .contentType: name.hasSuffix(".css") ? "text/css; charset=utf-8" : "text/javascript; charset=utf-8"
+            ],
+            body: ResponseBody(byteBuffer: ByteBuffer(bytes: bytes))
+        )
+    }
+
+    private func logIn(_ request: Request) async throws -> Response {
+        struct Login: Decodable { var key: String }
+        let login = try await request.form(Login.self)
+        guard access.user(of: login.key) != nil, login.key.allSatisfy({ $0.isASCII && $0 != ";" }) else {
+            return .page(pages.login(at: "/login", isRefused: true), .unauthorized)
+        }
+        var response = Response.redirect(from: request, to: "")
+        access.setCookie(login.key, in: &response, to: request)
+        return response
+    }
+
+    private func search(_ request: Request) async throws -> Response {
+        let text = PageAddress(request.uri).query["q"]?.withoutOuterSpaces ?? ""
+        return Response.redirect(from: request, to: try await pages.searchResult(for: text))
+    }
+
+    /// Sends the regions of a page that change, as Server-Sent Events.
+    private func live(_ request: Request) -> Response {
+        let address = PageAddress(
+            URI(String(request.uri.queryParameters["page"] ?? "/")),
+            mayChange: access.user(of: request)?.mayChange == true
+        )
+        return Response(
+            status: .ok,
+            headers: .eventStream,
+            body: ResponseBody { writer in
+                try await request.body.consumeWithCancellationOnInboundClose { _ in
+                    var sent: [String: String] = [:]
+                    while !Task.isCancelled, !Task.isShuttingDownGracefully {
+                        let regions = await livePages.regions(of: address)
+                        var text = ""
+                        for region in regions where sent[region.id] != region.html {
+                            var json = JSONWriter()
+                            json.object { json in
+                                json.member("id", region.id)
+                                json.member("html", region.html)
+                            }
+                            text += "event: region\ndata: \(String(decoding: json.bytes, as: UTF8.self))\n\n"
+                            sent[region.id] = region.html
+                        }
+                        try await writer.write(ByteBuffer(string: text.isEmpty ? ": \n\n" : text))
+                        try await Task.sleep(for: .seconds(1))
+                    }
+                }
+                try await writer.finish(nil)
+            }
+        )
+    }
+}
+
+/// Renders each page at most once per second, however many browsers show it.
+private actor LivePages {
+    private let pages: DashboardPages
+    private var rendered: [String: (regions: Task<[DashboardPages.Region], Never>, at: ContinuousClock.Instant)] = [:]
+
+    init(pages: DashboardPages) {
+        self.pages = pages
+    }
+
+    func regions(of address: PageAddress) async -> [DashboardPages.Region] {
+        rendered = rendered.filter { $0.value.at.duration(to: .now) < .milliseconds(900) }
+        let key = "\(address.mayChange) \(address.text)"
+        if let known = rendered[key] { return await known.regions.value }
+        // Unstructured because several browsers wait for the same result.
+        let regions = Task { [pages] in
+            // An error, such as a lost connection to the broker, is shown when the page is loaded.
+            (try? await pages.page(address).regions) ?? []
+        }
+        rendered[key] = (regions, .now)
+        return await regions.value
+    }
+}
+
+extension Request {
+    /// Decodes a form.
+    func form<Form: Decodable>(_ type: Form.Type, limit: Int = 1 << 20) async throws -> Form {
+        if let length = headers[.contentLength].flatMap({ Int($0) }), length > limit {
+            throw HTTPProblem(.contentTooLarge, "The form is larger than \(limit >> 20) MiB.")
+        }
+        let body = try await body.collect(upTo: limit)
+        do {
+            return try URLEncodedFormDecoder().decode(type, from: String(buffer: body))
+        } catch {
+            throw HTTPProblem(.badRequest, "A field of the form is missing or invalid.")
+        }
+    }
+}
+
+extension Response {
+    static func page(_ html: String, _ status: HTTPResponse.Status = .ok) -> Response {
+        Response(
+            status: status,
+            headers: [.contentType: "text/html; charset=utf-8"],
+            body: ResponseBody(byteBuffer: ByteBuffer(string: html))
+        )
+    }
+
+    /// Redirects to a path below the root of the dashboard. The location is relative, because a proxy may add a prefix.
+    static func redirect(from request: Request, to path: String) -> Response {
+        Response(status: .seeOther, headers: [.location: PageAddress(request.uri).root + path])
+    }
+}

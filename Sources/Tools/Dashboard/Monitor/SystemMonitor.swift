@@ -1,0 +1,273 @@
+import Curl
+import FoundationEssentials
+import Operations
+import OrderEvents
+import RabbitMQ
+import ServiceKit
+
+/// Reads the state of the system for all open pages: at most once per second, and only while a page is open.
+/// ``LoadRecorder`` provides the history.
+actor SystemMonitor {
+    /// What one service is doing.
+    struct Service: Sendable {
+        let name: String
+        /// Whether the broker has responded that there is no such queue.
+        var isQueueMissing = false
+        /// Messages in its queue that no worker holds.
+        var waiting = 0
+        var workers = 0
+        var retrying = 0
+        var dead = 0
+        var metrics = MetricSamples()
+        /// The number of workers that `metrics` covers. The address of a worker that was started by hand is unknown.
+        var measuredWorkers: Int = 0
+        /// Events handled per second, by all workers.
+        var rate = 0.0
+        /// The age of the oldest event that a worker holds.
+        var oldest: Duration?
+        /// Servers that are unavailable, according to the circuit breakers.
+        var outages: [String] = []
+    }
+
+    struct State: Sendable {
+        var at = ContinuousClock.now
+        /// Nil while the system is starting or unreachable.
+        var location: SystemLocation?
+        var problem: String?
+        var brokerProblem: String?
+        var orderServiceProblem: String?
+        var orders = MetricSamples()
+        var orderRate = 0.0
+        /// In seconds.
+        var responseTime: Double?
+        var services: [Service] = []
+        var load: LoadHistory = LoadHistory()
+
+        var outbox: Int { Int(orders.sum("outbox_pending")) }
+    }
+
+    private let locate: @Sendable () async throws -> SystemLocation
+    private let recorder: LoadRecorder
+    let http = HTTPClient(connections: 8)
+    private var broker: BrokerAdmin?
+    private var state = State()
+    /// States of the last seconds, from which the rates are calculated.
+    private var history: [State] = []
+    private var reading: Task<State, Never>?
+    private var services: (names: [String], at: ContinuousClock.Instant) = ([], .now - .seconds(60))
+    /// All queues, if the management API is available. Asking for a missing queue would close the channel.
+    private var queues: Set<String> = []
+    private var failures: [String: (groups: [FailureGroup], count: Int, at: ContinuousClock.Instant)] = [:]
+    private var readingFailures: [String: Task<[FailureGroup], any Error>] = [:]
+
+    init(locate: @escaping @Sendable () async throws -> SystemLocation, recorder: LoadRecorder) {
+        self.locate = locate
+        self.recorder = recorder
+    }
+
+    /// Keeps a connection to the broker open once the system has started.
+    func run() async throws {
+        while !Task.isCancelled {
+            if let settings = try? await locate().broker {
+                let broker = BrokerAdmin(settings: settings, logger: BrokerSession.silent)
+                self.broker = broker
+                await withTaskGroup(of: Void.self) { group in
+                    group.addTask { try? await broker.run() }
+                    group.addTask { await self.waitForChange(of: settings) }
+                    await group.next()
+                    group.cancelAll()
+                }
+                self.broker = nil
+            }
+            try await Task.sleep(for: .seconds(1))
+        }
+    }
+
+    /// Returns when the system has another broker or login, for example because `orderctl up` was started again.
+    private func waitForChange(of settings: BrokerSettings) async {
+        while (try? await Task.sleep(for: .seconds(5))) != nil {
+            if let current = try? await locate().broker, current != settings { return }
+        }
+    }
+
+    /// The state, at most one second old.
+    func current() async -> State {
+        if state.location != nil, state.at.duration(to: .now) < .milliseconds(900) { return state }
+        if let reading { return await reading.value }
+        // Unstructured because all pages that are open wait for the same result.
+        let task = Task { await self.read() }
+        reading = task
+        state = await task.value
+        reading = nil
+        return state
+    }
+
+    private func read() async -> State {
+        var new = State()
+        new.load = await recorder.history
+        let location: SystemLocation
+        do {
+            location = try await locate()
+        } catch {
+            new.problem = "\(error)"
+            return new
+        }
+        new.location = location
+        let broker = await connectedBroker()
+        if broker == nil, case .waiting(let error) = self.broker?.status { new.brokerProblem = "\(error)" }
+        let client = ServiceClient(location, http: http)
+        async let orders = metrics(of: Topology.orderServiceName, client)
+        let names = await serviceNames(location)
+        new.services = await withTaskGroup(of: Service.self) { group in
+            for name in names {
+                group.addTask { await self.service(name, client, broker) }
+            }
+            var services: [Service] = []
+            for await service in group { services.append(service) }
+            return services.sorted { $0.name < $1.name }
+        }
+        for samples in await orders { new.orders.add(samples) }
+        if await orders.isEmpty { new.orderServiceProblem = "no response at \(location.orderService)" }
+        addRates(to: &new)
+        return new
+    }
+
+    /// The services with a known address, and all others that have a dead-letter queue.
+    private func serviceNames(_ location: SystemLocation) async -> [String] {
+        if services.at.duration(to: .now) > .seconds(5) {
+            struct Queue: Decodable { var name: String }
+            let management = ManagementAPI(location)
+            let path = "queues/\(management.virtualHost)?columns=name&disable_stats=true"
+            let queues: [Queue]? = try? await management.list(path)
+            self.queues = Set((queues ?? []).map(\.name))
+            let names = self.queues.filter { $0.hasSuffix(".dead") }.map { String($0.dropLast(5)) }
+            services = (Set(location.services + names).sorted(), .now)
+        }
+        return services.names
+    }
+
+    private func addRates(to new: inout State) {
+        history.removeAll { $0.at.duration(to: new.at) > .seconds(5) }
+        if let earlier = history.first {
+            let seconds = earlier.at.duration(to: new.at) / .seconds(1)
+            func rate(_ now: Double, _ before: Double) -> Double { max(0, now - before) / seconds }
+            let accepted = "orders_accepted_total"
+            new.orderRate = rate(new.orders.sum(accepted), earlier.orders.sum(accepted))
+            new.responseTime = new.orders.quantile(0.99, of: "http_request_seconds", since: earlier.orders)
+            for index in new.services.indices {
+                guard let before = earlier.services.first(where: { $0.name == new.services[index].name }) else {
+                    continue
+                }
+                new.services[index].rate = rate(new.services[index].handled, before.handled)
+            }
+        }
+        // The broker counts the acks of all workers, but its rate is several seconds older than their own metrics.
+        for (index, service) in new.services.enumerated() where service.workers > service.measuredWorkers {
+            if let sample = new.load.latest(of: service.name) { new.services[index].rate = sample.rate }
+        }
+        history.append(new)
+    }
+
+    /// The connection to the broker, for which this waits at most 3 s; nil if it has failed.
+    private func connectedBroker() async -> BrokerAdmin? {
+        for _ in 0..<60 {
+            switch broker?.status {
+            case .open, .blocked: return broker
+            case .waiting: return nil
+            default: try? await Task.sleep(for: .milliseconds(50))
+            }
+        }
+        return nil
+    }
+
+    private func service(_ name: String, _ client: ServiceClient, _ broker: BrokerAdmin?) async -> Service {
+        var service = Service(name: name)
+        if let broker {
+            let topology = ServiceTopology(name)
+            if !queues.isEmpty, !queues.contains(topology.queue) {
+                service.isQueueMissing = true
+            } else if let status = try? await broker.queue(topology.queue, within: .seconds(2)) {
+                service.waiting = status.messages
+                service.workers = status.consumers
+                for queue in queues where queue.hasPrefix("\(name).retry.") {
+                    service.retrying += (try? await broker.queue(queue, within: .seconds(2)))?.messages ?? 0
+                }
+                service.dead = await deadLetterCount(of: name)
+            }
+        }
+        for samples in await metrics(of: name, client) {
+            service.metrics.add(samples)
+            service.measuredWorkers += 1
+        }
+        service.outages = service.metrics.labels("transport", of: "circuit_breaker_open")
+        if let age = service.metrics.max("worker_oldest_event_seconds"), age > 0 { service.oldest = .seconds(age) }
+        return service
+    }
+
+    /// The metrics of each instance that responds.
+    private func metrics(of service: String, _ client: ServiceClient) async -> [MetricSamples] {
+        var instances: [MetricSamples] = []
+        for address in client.addresses(of: service) {
+            if let samples = await client.metrics(at: address, timeout: .seconds(2)) { instances.append(samples) }
+        }
+        return instances
+    }
+
+    // MARK: - Dead letters
+
+    private func deadLetterCount(of service: String) async -> Int {
+        // While the messages are being read, the queue is empty.
+        if readingFailures[service] != nil, let known = failures[service] { return known.count }
+        guard let broker else { return 0 }
+        return (try? await DeadLetterQueue(service: service, broker: broker).count()) ?? 0
+    }
+
+    /// The dead letters of a service by cause. They are read again if their number has changed, or after 30 s.
+    /// While another client uses the queue, this returns the previous result, so that a page can show a running replay.
+    func failures(of service: String) async throws -> [FailureGroup] {
+        if let reading = readingFailures[service] { return try await reading.value }
+        guard let location = await current().location, await connectedBroker() != nil else {
+            throw CommandError.unavailable("No connection to the broker.")
+        }
+        let count = await deadLetterCount(of: service)
+        if let known = failures[service], known.count == count, known.at.duration(to: .now) < .seconds(30) {
+            return known.groups
+        }
+        if let reading = readingFailures[service] { return try await reading.value }
+        // Unstructured because all pages that are open wait for the same result.
+        let task = Task { try await self.readFailures(of: service, at: location.broker) }
+        readingFailures[service] = task
+        defer { readingFailures[service] = nil }
+        return try await task.value
+    }
+
+    private func readFailures(of service: String, at settings: BrokerSettings) async throws -> [FailureGroup] {
+        let known = failures[service]?.groups
+        let timeout = Duration.seconds(known == nil ? 30 : 1)
+        do {
+            let (count, letters) = try await DeadLetterQueue.withLock(of: service, at: settings, timeout: timeout) {
+                @Sendable queue, _ in
+                (try await queue.count() ?? 0, try await queue.read(with: settings, logger: BrokerSession.silent))
+            }
+            let groups = FailureGroup.groups(letters)
+            failures[service] = (groups, count, .now)
+            return groups
+        } catch let error as DeadLettersInUse {
+            guard let known else { throw error }
+            return known
+        }
+    }
+
+    /// Makes the next call of ``failures(of:)`` read the queue.
+    func forgetFailures(of service: String) {
+        failures[service] = nil
+    }
+}
+
+extension SystemMonitor.Service {
+    /// The number of events that its workers have handled since they started.
+    fileprivate var handled: Double {
+        metrics.sum("worker_events_total", where: "outcome=\"done\"")
+            + metrics.sum("worker_events_total", where: "outcome=\"rejected\"")
+    }
+}

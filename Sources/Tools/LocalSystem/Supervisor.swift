@@ -1,0 +1,388 @@
+import BrokerNode
+import Curl
+import FoundationEssentials
+import Glibc
+package import Operations
+import RabbitMQ
+import ServiceKit
+package import SystemPackage
+import UnixSignals
+
+/// Runs the system: starts the broker, declares exchanges and queues, starts the programs, restarts them if they end,
+/// changes the number of workers, and stops everything.
+package actor Supervisor {
+    private struct Running {
+        var process: ChildProcess
+        var program: UpPlan.Program
+        var port: UInt16
+        /// When a surplus worker received SIGTERM.
+        var drainingSince: ContinuousClock.Instant?
+    }
+
+    private let plan: UpPlan
+    private let printer: LogPrinter
+    /// Called once, when all programs are ready, or after the timeout if only some are.
+    private let announce: @Sendable (UpFile, _ missing: [String]) async -> Void
+    private let node: RabbitMQNode?
+    private let http = HTTPClient(connections: 1)
+    private var programs: [String: Running] = [:]
+    /// The programs that run or wait for a restart.
+    private var supervised: Set<String>
+    /// The workers that `orderctl scale` has removed, until they have ended.
+    private var surplus: Set<String> = []
+    private var brokerPID: Int32?
+    private var isAnnounced = false
+    private var isFileOutdated = false
+
+    /// How long the broker may take to accept declarations, and then the programs to become ready.
+    private static let startTimeout = Duration.seconds(120)
+    /// How long programs may take to end: workers finish events for up to 25 s and then close their connections.
+    private static let stopTimeout = Duration.seconds(35)
+
+    /// Prepares the directory, checks the settings, and runs the system until it is stopped.
+    ///
+    /// - Parameter announce: Called when the system is ready; returns a text for the log.
+    package static func up(
+        in named: String?,
+        workers counts: [String: Int],
+        output: FileDescriptor,
+        isColored: Bool,
+        announce: @escaping @Sendable (UpPlan, UpFile, _ missing: [String]) async -> String?
+    ) async throws {
+        let environment = ProcessInfo.processInfo.environment
+        let directory = FilePath.current.pushing(UpDirectory.choose(named, environment: environment))
+        do {
+            try PrivateFile.createDirectory(directory)
+        } catch {
+            throw CommandError.settings("cannot create \(directory); choose another --directory.")
+        }
+        let lock = try UpLock(in: directory)
+        // An `up` that was killed leaves its file behind. While the lock is held, other commands would use that file.
+        UpFile.remove(in: directory)
+        ScaleRequests(in: directory).removeAll()
+        let orphans = await OrphanedProcesses.end(in: directory)
+        try RestoredDirectory(directory).prepareStart()
+
+        var plan = try UpPlan(in: directory, workers: counts, environment: environment, current: .current)
+        let printer = LogPrinter(names: plan.programs.map(\.name), file: output, isColored: isColored)
+        if !orphans.isEmpty {
+            printer.print("Stopped the processes of an earlier `up`: \(orphans.joined(separator: ", ")).")
+        }
+        try await plan.checkSettings(environment: environment)
+        try await plan.createDatabaseLogins()
+        for note in plan.notes { printer.print(note) }
+        let supervisor = Supervisor(plan: plan, printer: printer) { [plan] file, missing in
+            if let text = await announce(plan, file, missing) { printer.print(text) }
+        }
+        defer { printer.flush() }
+        try await supervisor.run()
+        _ = consume lock
+    }
+
+    private init(
+        plan: UpPlan,
+        printer: LogPrinter,
+        announce: @escaping @Sendable (UpFile, _ missing: [String]) async -> Void
+    ) {
+        self.plan = plan
+        self.printer = printer
+        self.announce = announce
+        supervised = Set(plan.programs.map(\.name))
+        node = plan.node.map { RabbitMQNode($0) }
+    }
+
+    /// Runs the system until it receives a stop signal or an error occurs. Then it ends every process that it started.
+    private func run() async throws {
+        // `nohup orderctl up` continues when its terminal is closed.
+        let hangup: [UnixSignal] = HangupSignal.isIgnored ? [] : [.sighup]
+        let signals = await UnixSignalsSequence(trapping: [.sigint, .sigterm] + hangup)
+        // Unstructured because a signal cancels it while this function continues.
+        let system = Task { try await self.runSystem() }
+        async let _ = self.stop(system, on: signals)
+        let result = await system.result
+        let isStopped = system.isCancelled
+        UpFile.remove(in: plan.directory)
+        // The programs end before the broker, so that they can finish their work.
+        await withTaskGroup(of: Void.self) { group in
+            for program in programs.values {
+                group.addTask { await program.process.stop(within: Self.stopTimeout) }
+            }
+        }
+        await node?.stop()
+        if !isStopped { try result.get() }
+    }
+
+    private func stop(_ system: Task<Void, any Error>, on signals: UnixSignalsSequence) async {
+        for await _ in signals {
+            guard system.isCancelled else {
+                printer.print("\nStopping; press Ctrl-C again to stop without waiting for work in progress.")
+                system.cancel()
+                continue
+            }
+            for program in programs.values { program.process.sendToGroup(SIGKILL) }
+            await node?.kill()
+        }
+    }
+
+    /// Starts everything and keeps it running until the task is cancelled. It does not end the processes.
+    private func runSystem() async throws {
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            if let node {
+                printer.print("Starting RabbitMQ …")
+                do {
+                    try await node.start()
+                } catch {
+                    throw CommandError.unavailable(Self.text(error, starting: "RabbitMQ"))
+                }
+                brokerPID = await node.pid
+                group.addTask { try await self.keepRunning("RabbitMQ") { try await self.runBroker(node) } }
+            }
+            let setup = BrokerSetup(plan: plan, node: node, printer: printer)
+            try await setup.declareTopology(timeout: Self.startTimeout)
+            try await RestoredDirectory(plan.directory)
+                .publishMessages(
+                    to: plan.location.broker,
+                    environment: plan.programs.first?.environment ?? [:],
+                    log: printer.print
+                )
+            group.addTask { await setup.monitorLogins() }
+            for program in plan.programs {
+                group.addTask { try await self.supervise(program) }
+            }
+            group.addTask {
+                try await self.announceWhenReady()
+                await self.followScaleRequests()
+            }
+            group.addTask { await self.repeatFailedWrites() }
+            // Throws the first error of a task.
+            for try await _ in group {}
+        }
+    }
+
+    private func supervise(_ program: UpPlan.Program) async throws {
+        try await keepRunning(program.name) { try await self.run(program) }
+        supervised.remove(program.name)
+        if surplus.remove(program.name) != nil { printer.print("\(program.name) has stopped.") }
+    }
+
+    /// Restarts a process whenever it ends.
+    ///
+    /// `run` starts the process if necessary, and waits for its end; it returns `nil` if the task was cancelled or
+    /// the process is no longer needed. A ``CommandError`` of `run` ends the whole system. After other errors, the
+    /// process is started again.
+    private func keepRunning(
+        _ name: String,
+        _ run: @Sendable () async throws -> ChildProcess.Exit?
+    ) async throws {
+        var delay = RestartDelay()
+        var reported = ""
+        while !Task.isCancelled {
+            let started = ContinuousClock.now
+            let problem: String
+            do {
+                guard let exit = try await run() else { return }
+                problem = "\(name) exited (\(exit))."
+            } catch let error as CommandError {
+                throw error
+            } catch {
+                if Task.isCancelled { return }
+                problem = Self.text(error, starting: name)
+            }
+            let duration = started.duration(to: .now)
+            // A process that repeatedly ends for the same reason is reported once.
+            if problem != reported || duration >= RestartDelay.healthyDuration {
+                printer.print("\(problem) Restarting it.")
+            }
+            reported = problem
+            try? await Task.sleep(for: delay.next(after: duration))
+        }
+    }
+
+    private func runBroker(_ node: RabbitMQNode) async throws -> ChildProcess.Exit? {
+        if brokerPID == nil {
+            try await node.start()
+            brokerPID = await node.pid
+            printer.print("RabbitMQ is running again.")
+            saveFile()
+        }
+        guard let exit = await node.waitForExit() else { return nil }
+        brokerPID = nil
+        saveFile()
+        return exit
+    }
+
+    private func run(_ program: UpPlan.Program) async throws -> ChildProcess.Exit? {
+        guard !surplus.contains(program.name) else { return nil }
+        var (port, environment) = (program.port, program.environment)
+        if program.isWorker, !FreePort.isFree(port) {
+            // Another program has taken the port of a worker that ended.
+            port = try FreePort.reserve()
+            environment["ADMIN_PORT"] = "\(port)"
+        }
+        let process = try await ChildProcess.start(
+            ChildCommand(
+                executable: program.executable,
+                arguments: program.arguments,
+                environment: environment,
+                workingDirectory: plan.workingDirectory,
+                output: .lines { [printer] in printer.print($0, from: program.name) }
+            )
+        )
+        programs[program.name] = Running(process: process, program: program, port: port)
+        saveFile()
+        guard let exit = await process.waitForExit() else { return nil }
+        programs[program.name] = nil
+        saveFile()
+        guard !surplus.contains(program.name) else { return nil }
+        // A restart does not fix invalid settings. A worker whose port is taken ends with the same code, but gets
+        // another port.
+        if exit == .code(ExitCode.settings.rawValue), !isAnnounced, !program.isWorker || FreePort.isFree(port) {
+            throw CommandError.settings("\(program.name) cannot start; see its message above.")
+        }
+        return exit
+    }
+
+    private func announceWhenReady() async throws {
+        let limit = ContinuousClock.now + Self.startTimeout
+        var missing = plan.programs.map(\.name)
+        while true {
+            // There is one more check after the timeout, because `up` may have been suspended (Ctrl-Z).
+            let isLast = ContinuousClock.now >= limit
+            for name in missing where await isReady(name) { missing.removeAll { $0 == name } }
+            if missing.isEmpty || isLast { break }
+            try await Task.sleep(for: .milliseconds(100))
+        }
+        guard missing.count < plan.programs.count else {
+            throw CommandError.unavailable(
+                "Not ready after \(Self.startTimeout.text): \(missing.joined(separator: ", "))."
+            )
+        }
+        isAnnounced = true
+        saveFile()
+        await announce(file, missing)
+    }
+
+    private func isReady(_ name: String) async -> Bool {
+        guard let port = programs[name]?.port else { return false }
+        return await http.isReady(at: "http://127.0.0.1:\(port)")
+    }
+
+    // MARK: - Scaling
+
+    /// Starts and stops workers as `orderctl scale` requests, until the task is cancelled.
+    private func followScaleRequests() async {
+        let requests = ScaleRequests(in: plan.directory)
+        // A worker that is started again keeps its port.
+        var known = Dictionary(uniqueKeysWithValues: plan.programs.map { ($0.name, $0) })
+        await withDiscardingTaskGroup { group in
+            while (try? await Task.sleep(for: .milliseconds(200))) != nil {
+                for service in plan.services {
+                    guard let count = requests.count(of: service) else { continue }
+                    let names = WorkerCount.names(of: service, count: count)
+                    surplus.formUnion(supervised.filter { known[$0]?.service == service })
+                    surplus.subtract(names)
+                    for name in names where !supervised.contains(name) {
+                        // If no port is free, the next round tries again.
+                        guard let program = try? known[name] ?? plan.worker(of: service, named: name) else { continue }
+                        known[name] = program
+                        supervised.insert(name)
+                        printer.print("Starting \(name).")
+                        // It throws only before the system is ready.
+                        group.addTask { try? await self.supervise(program) }
+                    }
+                }
+                drainSurplusWorkers()
+            }
+        }
+    }
+
+    private func drainSurplusWorkers() {
+        for (name, running) in programs {
+            if let since = running.drainingSince {
+                if since.duration(to: .now) > Self.stopTimeout { running.process.sendToGroup(SIGKILL) }
+            } else if surplus.contains(name) {
+                printer.print("Stopping \(name) after its events in progress.")
+                programs[name]?.drainingSince = .now
+                running.process.send(SIGTERM)
+            }
+        }
+    }
+
+    // MARK: - up.json
+
+    private var file: UpFile {
+        let processes = programs.sorted { $0.key < $1.key }
+            .map { name, running in
+                UpFile.Process(
+                    name: name,
+                    pid: running.process.pid,
+                    admin: running.program.isWorker ? "http://127.0.0.1:\(running.port)" : nil
+                )
+            }
+        return UpFile(
+            orderService: plan.location.orderService,
+            rabbitmq: plan.rabbitmq,
+            management: plan.location.management,
+            dashboard: plan.dashboard,
+            key: plan.location.key,
+            processes: processes + (brokerPID.map { [UpFile.Process(name: "rabbitmq", pid: $0)] } ?? []),
+            settings: plan.workerSettings,
+            environments: plan.sharedEnvironments
+        )
+    }
+
+    /// Updates `up.json`, which exists from the moment when the system is ready.
+    ///
+    /// If that fails, for example because the disk is full, the system keeps running.
+    private func saveFile() {
+        guard isAnnounced else { return }
+        do {
+            // The directory may have been deleted.
+            try PrivateFile.createDirectory(plan.directory)
+            try file.save(in: plan.directory, prometheusPort: node?.settings.ports.prometheus)
+            if isFileOutdated { printer.print("\(UpFile.path(in: plan.directory)) is up to date again.") }
+            isFileOutdated = false
+        } catch {
+            if !isFileOutdated {
+                printer.print(
+                    "Cannot write \(UpFile.path(in: plan.directory)): \(error). The system keeps running, but other "
+                        + "commands may use old addresses until the file can be written."
+                )
+            }
+            isFileOutdated = true
+        }
+    }
+
+    private func repeatFailedWrites() async {
+        while (try? await Task.sleep(for: .seconds(2))) != nil {
+            if isFileOutdated { saveFile() }
+        }
+    }
+
+    private static func text(_ error: any Error, starting name: String) -> String {
+        let problem = "Cannot start \(name): \(error)."
+        guard (error as? NodeError)?.kind == .incompatibleData else { return problem }
+        return """
+            \(problem) Move that directory away and run `orderctl up` again. Then run `orderctl events replay \
+            --to <service>` for each service, to send it the events that were still in its queue.
+            """
+    }
+}
+
+/// The delay before a process is started again: 0.5 s, doubled after each failure up to 30 s.
+struct RestartDelay {
+    /// After a run of this duration, the delay is 0.5 s again.
+    static let healthyDuration = Duration.seconds(30)
+    private var failures = 0
+
+    mutating func next(after run: Duration, jitter: Double = .random(in: 0..<1)) -> Duration {
+        failures = run >= Self.healthyDuration ? 1 : failures + 1
+        return Backoff(base: .milliseconds(500), limit: .seconds(30)).delay(attempt: failures, jitter: jitter)
+    }
+}
+
+extension HTTPClient {
+    func isReady(at address: String) async -> Bool {
+        (try? await send(HTTPRequest("GET", "\(address)/health/ready", timeout: .seconds(1))))?.status == 200
+    }
+}

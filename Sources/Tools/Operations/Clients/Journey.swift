@@ -1,0 +1,41 @@
+package import OrderEvents
+package import ServiceKit
+
+/// What each service did with the events of an order.
+package struct Journey {
+    package struct Entry: Decodable, Equatable {
+        package var service: String
+        /// As the order service wrote it; a newer one may have states that ``outcome`` does not know.
+        package var state: String
+        package var attempt: Int
+        package var at: String
+        package var detail: String?
+        package var eventType: String?
+        var eventId: String?
+        package var nextAt: String?
+
+        package var outcome: Outcome.State? { Outcome.State(rawValue: state) }
+        package var isFailure: Bool { outcome == .retrying || outcome == .deadLettered }
+    }
+
+    /// Sorted by time.
+    package private(set) var entries: [Entry] = []
+
+    package init() {}
+
+    /// Reads the journey in the response to `GET /orders/<id>`.
+    package init(_ order: JSONValue) {
+        for entry in order.object?["journey"]?.array ?? [] { _ = add(entry.bytes) }
+    }
+
+    /// Adds an entry in JSON. An entry for the same attempt is replaced.
+    package mutating func add(_ json: [UInt8]) -> Entry? {
+        guard let entry = try? Entry(snakeCaseJSON: json) else { return nil }
+        entries.removeAll {
+            ($0.service, $0.state, $0.attempt, $0.eventType)
+                == (entry.service, entry.state, entry.attempt, entry.eventType)
+        }
+        entries.insert(entry, at: entries.firstIndex { $0.at > entry.at } ?? entries.count)
+        return entry
+    }
+}

@@ -1,0 +1,28 @@
+package import OrderEvents
+
+/// An order as the order service returns it.
+package struct ListedOrder: Sendable {
+    package let order: Order
+    package let status: OrderStatus
+    package let statusReason: String?
+    /// All members, including the event and the journey.
+    package let json: JSONValue
+
+    package init(_ json: JSONValue) throws(CommandError) {
+        let fields = json.object ?? JSONObject()
+        do {
+            order = try Order(fields)
+        } catch {
+            throw ServiceClient.undecodable(error)
+        }
+        status = fields["status"]?.string.flatMap { OrderStatus(rawValue: $0) } ?? .unknown
+        statusReason = fields["status_reason"]?.string
+        self.json = json
+    }
+
+    /// An amount with the decimals of the order's currency.
+    package func text(of amount: Money) -> String { amount.decimalText(in: order.currency) }
+
+    /// For example `44.25 GBP`.
+    package var totalText: String { "\(text(of: order.total)) \(order.currency)" }
+}

@@ -1,0 +1,199 @@
+package import Curl
+import FoundationEssentials
+package import OrderEvents
+import RabbitMQ
+import ServiceKit
+
+/// Sends HTTP requests to the services and turns failures into messages that name the address and the setting.
+///
+/// All instances of a service share one database, so the first instance that responds is enough.
+package struct ServiceClient: Sendable {
+    static let timeout: Duration = .seconds(15)
+    /// Enough for the stock of 200,000 products with the longest SKUs and names.
+    private static let maxResponseSize: Int = 256 << 20
+
+    package let location: SystemLocation
+    private let http: HTTPClient
+
+    package init(_ location: SystemLocation, connections: Int = 1, http: HTTPClient? = nil) {
+        self.location = location
+        self.http = http ?? HTTPClient(connections: connections)
+    }
+
+    /// The header with the API key, or with the login in the URL of the order service.
+    package var authorization: [HTTPRequest.Header] {
+        if let key = location.key { return [("Authorization", "Bearer \(key)")] }
+        guard let login = location.orderServiceLogin else { return [] }
+        let text = Data("\(login.user):\(login.password ?? "")".utf8).base64EncodedString()
+        return [("Authorization", "Basic \(text)")]
+    }
+
+    /// Sends a GET request and decodes the response.
+    func get<Value: Decodable>(
+        _ type: Value.Type,
+        _ path: String,
+        from service: String,
+        timeout: Duration = Self.timeout
+    ) async throws(CommandError) -> Value {
+        try Self.decode(type, try await send("GET", path, to: service, timeout: timeout), to: path, from: service)
+    }
+
+    /// Decodes a response whose status must be 200.
+    static func decode<Value: Decodable>(
+        _ type: Value.Type,
+        _ response: HTTPResponse,
+        to path: String,
+        from service: String
+    ) throws(CommandError) -> Value {
+        guard response.status == 200 else { throw Self.error(response, from: service) }
+        do {
+            return try Value(snakeCaseJSON: response.body)
+        } catch {
+            throw .unavailable(
+                "The response of \(service) to \(path) cannot be decoded. Is the service a different version?"
+            )
+        }
+    }
+
+    /// Sends a GET request and parses the response; nil if the status is 404.
+    package func json(
+        _ path: String,
+        from service: String = Topology.orderServiceName
+    ) async throws(CommandError) -> JSONValue? {
+        let response = try await send("GET", path, to: service)
+        guard response.status != 404 else { return nil }
+        guard response.status == 200 else { throw Self.error(response, from: service) }
+        do {
+            return try JSONValue(response.body)
+        } catch {
+            throw .unavailable("Cannot parse the response of \(service) to \(path). \(error.reason)")
+        }
+    }
+
+    /// Sends a POST request with an idempotency key, and repeats it with the same key for up to 30 s while the outcome
+    /// is unknown or the service is unavailable. So the effect happens at most once.
+    ///
+    /// Call ``checkLiveness(of:)`` first, so that a command does not wait for a service that is not running.
+    package func post(
+        _ body: [UInt8],
+        _ path: String,
+        to service: String = Topology.orderServiceName,
+        key: String = UUIDv7.next().description,
+        timeout: Duration = Self.timeout
+    ) async throws(CommandError) -> HTTPResponse {
+        let deadline = ContinuousClock.now.advanced(by: .seconds(30))
+        var attempt = 0
+        while true {
+            let isLast = Task.isCancelled || ContinuousClock.now >= deadline
+            attempt += 1
+            var delay = Backoff(base: .milliseconds(100), limit: .seconds(2)).delay(attempt: attempt)
+            do {
+                let response = try await send("POST", path, to: service, key: key, body: body, timeout: timeout)
+                // A proxy responds with 502 or 504 while the service restarts.
+                guard [429, 502, 503, 504].contains(response.status), !isLast else { return response }
+                delay = max(delay, min(response.retryAfter ?? .zero, .seconds(5)))
+            } catch {
+                guard error.code == ExitCode.unavailable.rawValue, !isLast else { throw error }
+            }
+            try? await Task.sleep(for: delay)
+        }
+    }
+
+    package func checkLiveness(of service: String = Topology.orderServiceName) async throws(CommandError) {
+        _ = try await send("GET", "/health/live", to: service)
+    }
+
+    /// Sends a request to the first instance that responds.
+    func send(
+        _ method: String,
+        _ path: String,
+        to service: String = Topology.orderServiceName,
+        key: String? = nil,
+        body: [UInt8]? = nil,
+        timeout: Duration = Self.timeout
+    ) async throws(CommandError) -> HTTPResponse {
+        var request = HTTPRequest(method, "", headers: authorization, body: body, timeout: timeout)
+        request.responseLimit = .refuse(above: Self.maxResponseSize)
+        if body != nil { request.headers.append(("Content-Type", "application/json")) }
+        if let key { request.headers.append(("Idempotency-Key", key)) }
+        let addresses = addresses(of: service)
+        if addresses.isEmpty, location.scalableServices.contains(service) {
+            throw .unavailable("No worker of \(service) is running; start one with `orderctl scale \(service)=1`.")
+        }
+        var reason = ""
+        for address in addresses {
+            request.url = address + path
+            do {
+                return try await http.send(request)
+            } catch {
+                guard error.kind != .badRequest, error.kind != .tooLarge else { throw .settings("\(error)") }
+                reason = " (\(error))"
+            }
+        }
+        let problem =
+            addresses.isEmpty
+            ? "The address of \(service) is unknown"
+            : "No response from \(service) at \(addresses.joined(separator: ", "))"
+        let remedy =
+            ProcessInfo.processInfo.isContainer
+            ? "is it running? See `docker compose ps`."
+            : "is `orderctl up` running? Without it, set \(Self.setting(of: service))."
+        throw .unavailable("\(problem); \(remedy)\(reason)")
+    }
+
+    /// The metrics of one instance; nil if it does not respond, or refuses the request.
+    package func metrics(at address: String, timeout: Duration) async -> MetricSamples? {
+        let request = HTTPRequest("GET", "\(address)/metrics", headers: authorization, timeout: timeout)
+        guard let response = try? await http.send(request), response.status == 200 else { return nil }
+        return MetricSamples(response.text)
+    }
+
+    /// The base URLs of all instances.
+    package func addresses(of service: String) -> [String] {
+        service == Topology.orderServiceName ? [location.orderService] : location.workers(of: service)
+    }
+
+    /// The environment variable with the address of a service.
+    static func setting(of service: String) -> String {
+        service.uppercased().replacing("-", with: "_") + "_URL"
+    }
+
+    static func undecodable(_ error: any Error) -> CommandError {
+        .unavailable(
+            "The response of the order service cannot be decoded: \(error). Is the service a different version?"
+        )
+    }
+
+    /// The texts of a problem document, with one element of `fields` for each invalid member.
+    package static func problem(in response: HTTPResponse) -> (summary: String, fields: [String]) {
+        struct Problem: Decodable {
+            struct Field: Decodable {
+                var field: String
+                var message: String
+            }
+            var title: String?
+            var detail: String?
+            var errors: [Field]?
+        }
+        let problem = try? Problem(snakeCaseJSON: response.body)
+        let fields = (problem?.errors ?? []).map { "\($0.field): \($0.message)" }
+        return (problem?.detail ?? problem?.title ?? "status \(response.status)", fields)
+    }
+
+    /// Describes a response that is not a success.
+    package static func error(_ response: HTTPResponse, from service: String) -> CommandError {
+        let (summary, fields) = problem(in: response)
+        let text = ([summary] + fields).joined(separator: "\n  ")
+        return switch response.status {
+        case 401, 403:
+            .settings("\(service) requires an API key that permits this: set ORDER_SERVICE_KEY. (\(text))")
+        case 429, 500...: .unavailable("\(service): \(text)")
+        default: .negativeResult("\(service): \(text)")
+        }
+    }
+}
+
+extension ProcessInfo {
+    /// Whether the command runs in a container of `compose.yaml`, whose entry point sets this variable.
+    package var isContainer: Bool { environment["ORDER_EVENTS_CONTAINER"] != nil }
+}

@@ -1,0 +1,36 @@
+import ArgumentParser
+import Operations
+import SystemPackage
+
+struct RestoreCommand: AsyncParsableCommand {
+    static let configuration: CommandConfiguration = CommandConfiguration(
+        commandName: "restore",
+        abstract: "Restores a backup of the whole system; all programs must be stopped.",
+        discussion: """
+            The queues get the dead letters, and the events that each service had not handled yet. If RABBITMQ_URL is \
+            set, that broker must be running. Otherwise, the next `orderctl up` fills the queues of its own broker. The \
+            settings for the databases are those of `orderctl backup`.
+            """
+    )
+
+    @Argument(help: "The folder of the backup.", completion: .directory, transform: textArgument) var folder: String
+    @Flag(help: "Replace existing databases, and delete the messages in the queues.") var force: Bool = false
+    @OptionGroup var options: BackupOptions
+
+    func run() async throws {
+        let (report, system) = try await Restore.run(from: FilePath(folder), directory: options.directory, force: force)
+        try show(report, system)
+    }
+
+    private func show(_ report: Restore.Report, _ system: SystemData) throws {
+        guard !options.json else { return try Console.json(report) }
+        var lines = ["Restored from \(report.startedAt): \(report.databases.joined(separator: ", "))."]
+        var table = Table("QUEUE", "MESSAGES")
+        for (queue, count) in report.messages.sorted(by: { $0.key < $1.key }) { table.add(queue, "\(count)") }
+        if !table.rows.isEmpty { lines.append(table.text) }
+        let start =
+            system.hasBrokerSetting ? "Start the services" : "Run `orderctl up --directory \(system.directory)`"
+        lines += report.notes + ["\(start), and enter the deliveries after the backup again."]
+        Console.line(lines.joined(separator: "\n"))
+    }
+}
