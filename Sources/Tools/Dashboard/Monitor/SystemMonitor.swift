@@ -247,7 +247,7 @@ actor SystemMonitor {
         do {
             let (count, letters) = try await DeadLetterQueue.withLock(of: service, at: settings, timeout: timeout) {
                 @Sendable queue, _ in
-                (try await queue.count() ?? 0, try await queue.read(with: settings, logger: BrokerSession.silent))
+                (try await queue.count() ?? 0, try await queue.read(with: settings))
             }
             let groups = FailureGroup.groups(letters)
             failures[service] = (groups, count, .now)

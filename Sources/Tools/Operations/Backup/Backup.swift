@@ -109,7 +109,7 @@ package enum Backup {
 
     private static func deadLetters(of service: String, at broker: BrokerSettings) async throws -> [OutgoingMessage] {
         let letters = try await DeadLetterQueue.withLock(of: service, at: broker) { queue, _ in
-            try await queue.read(limit: maxDeadLetters + 1, with: broker, logger: BrokerSession.silent)
+            try await queue.read(limit: maxDeadLetters + 1, with: broker)
         }
         guard letters.count <= maxDeadLetters else {
             throw CommandError.negativeResult(

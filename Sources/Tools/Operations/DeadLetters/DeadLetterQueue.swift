@@ -1,100 +1,6 @@
-import FoundationEssentials
-package import Logging
-package import OrderEvents
 package import RabbitMQ
 import ServiceKit
 import Synchronization
-
-/// A message in a dead-letter queue.
-package struct DeadLetter: Hashable, Sendable {
-    package let id: String?
-    package let type: String?
-    /// A `DeadLetterReason`, or the broker's reason from `x-death`.
-    package let reason: String
-    package let error: String?
-    package let attempts: Int
-    package let firstFailedAt: String?
-    package let lastFailedAt: String?
-    package let message: Delivery
-
-    package init(_ delivery: Delivery) {
-        let headers = delivery.properties.headers
-        let envelope = try? EventEnvelope(delivery)
-        let death = Self.lastDeath(in: headers)
-        message = delivery
-        id = envelope?.id ?? delivery.properties.messageID
-        type = envelope?.type ?? delivery.properties.type
-        attempts = RetryHeaders.attempts(in: headers)
-        firstFailedAt = headers[RetryHeaders.firstFailedAt]?.text
-        let recorded = (error: headers[RetryHeaders.error]?.text, at: headers[RetryHeaders.lastFailedAt]?.text)
-        if let reason = headers[RetryHeaders.reason]?.text {
-            self.reason = reason
-            error = recorded.error ?? death.map { Self.explanation(of: $0.reason) }
-            lastFailedAt = recorded.at ?? death?.time
-        } else {
-            // The broker itself dead-lettered it. The headers of earlier attempts do not contain the reason.
-            reason = death?.reason ?? "unknown"
-            error = death.map { Self.explanation(of: $0.reason) } ?? recorded.error
-            lastFailedAt = death?.time ?? recorded.at
-        }
-    }
-
-    private static func lastDeath(in headers: FieldTable) -> (reason: String, time: String?)? {
-        guard case .array(let deaths) = headers["x-death"], case .table(let last) = deaths.first,
-            let reason = last["reason"]?.text
-        else { return nil }
-        var time: String?
-        if case .timestamp(let seconds) = last["time"] {
-            time = Timestamp(milliseconds: Int64(min(seconds, 253_402_300_799)) * 1_000).text
-        }
-        return (reason.replacing("_", with: "-"), time)
-    }
-
-    private static func explanation(of reason: String) -> String {
-        switch reason {
-        case "delivery-limit":
-            "redelivered too often without an ack: the worker crashed or lost its connection each time"
-        case "expired": "it expired in the queue"
-        case "rejected": "rejected without a reason, or the headers with the reason did not fit into a frame"
-        default: "dead-lettered by the broker"
-        }
-    }
-}
-
-/// Selects dead letters. All conditions must hold; nil selects all.
-package struct DeadLetterFilter: Hashable, Sendable {
-    package var id: String?
-    package var type: String?
-    package var reason: String?
-    /// Part of the error; not case-sensitive.
-    package var error: String?
-    /// Measured from the last failure.
-    package var olderThan: Duration?
-
-    package init(
-        id: String? = nil,
-        type: String? = nil,
-        reason: String? = nil,
-        error: String? = nil,
-        olderThan: Duration? = nil
-    ) {
-        self.id = id
-        self.type = type
-        self.reason = reason
-        self.error = error
-        self.olderThan = olderThan
-    }
-
-    package func selects(_ letter: DeadLetter, now: Timestamp = .now) -> Bool {
-        if let id, letter.id != id { return false }
-        if let type, letter.type != type { return false }
-        if let reason, letter.reason != reason { return false }
-        if let error, letter.error?.lowercased().contains(error.lowercased()) != true { return false }
-        guard let olderThan else { return true }
-        guard let failedAt = letter.lastFailedAt.flatMap({ Timestamp($0) }) else { return false }
-        return now.milliseconds - failedAt.milliseconds >= olderThan.milliseconds
-    }
-}
 
 /// The dead letters of one service.
 package struct DeadLetterQueue: Sendable {
@@ -123,11 +29,7 @@ package struct DeadLetterQueue: Sendable {
     /// delivers at most 2,000 messages to a consumer that does not ack, so there are several consumers.
     ///
     /// - Throws: `deadlineExceeded` if some messages did not arrive, so that a partial result is never returned.
-    package func read(
-        limit: Int = 20_000,
-        with settings: BrokerSettings,
-        logger: Logger
-    ) async throws(RabbitMQError) -> [DeadLetter] {
+    package func read(limit: Int = 20_000, with settings: BrokerSettings) async throws(RabbitMQError) -> [DeadLetter] {
         guard let count = try await count() else {
             throw RabbitMQError(.refused(.notFound), during: .get, "queue \(topology.deadLetters) does not exist")
         }
@@ -139,7 +41,7 @@ package struct DeadLetterQueue: Sendable {
                     queue: topology.deadLetters,
                     prefetch: 2_000,
                     topology: Topology(),
-                    logger: logger
+                    logger: BrokerSession.silent
                 )
             }
         let received = Count()

@@ -1,5 +1,3 @@
-import OrderEvents
-import RabbitMQ
 import ServiceKit
 
 /// Dead letters of one service that have the same cause.
@@ -82,23 +80,5 @@ package struct FailureGroup: Sendable {
                     .joined(separator: " ")
             }
         return (cause.joined(), values)
-    }
-}
-
-extension DeadLetter {
-    /// If the broker dead-lettered the message, the reason is in `x-death`, which cannot be published again.
-    func recordBrokerReason(in headers: inout FieldTable, error: String?) {
-        guard headers[RetryHeaders.reason] == nil, message.properties.headers["x-death"] != nil else { return }
-        headers[RetryHeaders.reason] = .string(reason)
-        headers[RetryHeaders.error] = error.map { .string($0) }
-        headers[RetryHeaders.lastFailedAt] = lastFailedAt.map { .string($0) }
-    }
-
-    /// Identifies the message in its queue: its id, or a digest of its body if it has none.
-    package var key: String { id ?? "body-\(Hex.text(Digest.sha256(message.body)).prefix(32))" }
-
-    /// The id of the order that the event concerns.
-    package var orderID: String? {
-        ((try? EventEnvelope(message))?.subject ?? message.properties.subject).flatMap { UUIDv7($0) }?.description
     }
 }

@@ -177,7 +177,7 @@ package struct ReplayEngine: Sendable {
             let (letters, isIdle) = try await DeadLetterQueue.withLock(of: service, at: location.broker) {
                 queue,
                 broker in
-                let letters = try await queue.read(with: location.broker, logger: BrokerSession.silent)
+                let letters = try await queue.read(with: location.broker)
                 return (letters, try await broker.queue(service, within: .seconds(10))?.messages == 0)
             }
             failures +=

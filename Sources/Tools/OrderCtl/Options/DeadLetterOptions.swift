@@ -38,7 +38,7 @@ struct DeadLetterOptions: ParsableArguments {
     func read() async throws -> [DeadLetter] {
         let filter = filter
         let letters = try await withQueue { queue, location in
-            try await queue.read(limit: 200_000, with: location.broker, logger: BrokerSession.silent)
+            try await queue.read(limit: 200_000, with: location.broker)
         }
         return Array(
             letters.filter { filter.selects($0) }.sorted { ($0.lastFailedAt ?? "") < ($1.lastFailedAt ?? "") }

@@ -1,0 +1,75 @@
+import OrderEvents
+package import RabbitMQ
+import ServiceKit
+
+/// A message in a dead-letter queue.
+package struct DeadLetter: Hashable, Sendable {
+    package let id: String?
+    package let type: String?
+    /// A `DeadLetterReason`, or the broker's reason from `x-death`.
+    package let reason: String
+    package let error: String?
+    package let attempts: Int
+    package let firstFailedAt: String?
+    package let lastFailedAt: String?
+    package let message: Delivery
+
+    package init(_ delivery: Delivery) {
+        let headers = delivery.properties.headers
+        let envelope = try? EventEnvelope(delivery)
+        let death = Self.lastDeath(in: headers)
+        message = delivery
+        id = envelope?.id ?? delivery.properties.messageID
+        type = envelope?.type ?? delivery.properties.type
+        attempts = RetryHeaders.attempts(in: headers)
+        firstFailedAt = headers[RetryHeaders.firstFailedAt]?.text
+        let recorded = (error: headers[RetryHeaders.error]?.text, at: headers[RetryHeaders.lastFailedAt]?.text)
+        if let reason = headers[RetryHeaders.reason]?.text {
+            self.reason = reason
+            error = recorded.error ?? death.map { Self.explanation(of: $0.reason) }
+            lastFailedAt = recorded.at ?? death?.time
+        } else {
+            // The broker itself dead-lettered it. The headers of earlier attempts do not contain the reason.
+            reason = death?.reason ?? "unknown"
+            error = death.map { Self.explanation(of: $0.reason) } ?? recorded.error
+            lastFailedAt = death?.time ?? recorded.at
+        }
+    }
+
+    private static func lastDeath(in headers: FieldTable) -> (reason: String, time: String?)? {
+        guard case .array(let deaths) = headers["x-death"], case .table(let last) = deaths.first,
+            let reason = last["reason"]?.text
+        else { return nil }
+        var time: String?
+        if case .timestamp(let seconds) = last["time"] {
+            time = Timestamp(milliseconds: Int64(min(seconds, 253_402_300_799)) * 1_000).text
+        }
+        return (reason.replacing("_", with: "-"), time)
+    }
+
+    private static func explanation(of reason: String) -> String {
+        switch reason {
+        case "delivery-limit":
+            "redelivered too often without an ack: the worker crashed or lost its connection each time"
+        case "expired": "it expired in the queue"
+        case "rejected": "rejected without a reason, or the headers with the reason did not fit into a frame"
+        default: "dead-lettered by the broker"
+        }
+    }
+
+    /// If the broker dead-lettered the message, the reason is in `x-death`, which cannot be published again.
+    func recordBrokerReason(in headers: inout FieldTable, error: String?) {
+        guard headers[RetryHeaders.reason] == nil, message.properties.headers["x-death"] != nil else { return }
+        headers[RetryHeaders.reason] = .string(reason)
+        headers[RetryHeaders.error] = error.map { .string($0) }
+        headers[RetryHeaders.lastFailedAt] = lastFailedAt.map { .string($0) }
+    }
+
+    /// Identifies the message in its queue: its id, or a digest of its body if it has none.
+    package var key: String { id ?? "body-\(Hex.text(Digest.sha256(message.body)).prefix(32))" }
+
+    /// The id of the order that the event concerns.
+    package var orderID: String? {
+        ((try? EventEnvelope(message))?.subject ?? message.properties.subject).flatMap { UUIDv7($0) }?.description
+    }
+}

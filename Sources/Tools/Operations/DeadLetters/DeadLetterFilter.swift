@@ -1,0 +1,38 @@
+import FoundationEssentials
+package import OrderEvents
+import ServiceKit
+
+/// Selects dead letters. All conditions must hold; nil selects all.
+package struct DeadLetterFilter: Hashable, Sendable {
+    package var id: String?
+    package var type: String?
+    package var reason: String?
+    /// Part of the error; not case-sensitive.
+    package var error: String?
+    /// Measured from the last failure.
+    package var olderThan: Duration?
+
+    package init(
+        id: String? = nil,
+        type: String? = nil,
+        reason: String? = nil,
+        error: String? = nil,
+        olderThan: Duration? = nil
+    ) {
+        self.id = id
+        self.type = type
+        self.reason = reason
+        self.error = error
+        self.olderThan = olderThan
+    }
+
+    package func selects(_ letter: DeadLetter, now: Timestamp = .now) -> Bool {
+        if let id, letter.id != id { return false }
+        if let type, letter.type != type { return false }
+        if let reason, letter.reason != reason { return false }
+        if let error, letter.error?.lowercased().contains(error.lowercased()) != true { return false }
+        guard let olderThan else { return true }
+        guard let failedAt = letter.lastFailedAt.flatMap({ Timestamp($0) }) else { return false }
+        return now.milliseconds - failedAt.milliseconds >= olderThan.milliseconds
+    }
+}
