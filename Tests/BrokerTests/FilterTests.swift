@@ -3,7 +3,7 @@ import ServiceKit
 import TestSupport
 import Testing
 
-@Suite("A worker with a filter, on a real broker", .broker)
+@Suite("A worker with a filter, on a real broker", .serialized, .broker)
 struct FilterTests {
     @Test("the worker handles the events that its filter accepts, and acks the others")
     func filter() async throws {

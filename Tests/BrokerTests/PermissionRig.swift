@@ -15,7 +15,6 @@ struct PermissionRig {
     static let loyalty = "loyalty"
 
     let broker: TestBroker
-    private let http = HTTPClient(connections: 2)
 
     init() throws {
         broker = try TestBroker.current()
@@ -48,14 +47,7 @@ struct PermissionRig {
         _ body: String? = nil,
         as user: String = "operator"
     ) async throws -> Int {
-        let password = broker.node.settings.logins.password(of: user) ?? ""
-        let request = HTTPRequest(
-            method,
-            "\(broker.managementURL)/api/\(path)",
-            headers: [("Content-Type", "application/json")],
-            body: body.map { Array($0.utf8) },
-            login: (user, password)
-        )
-        return try await http.send(request).status
+        let host = try VirtualHost(url: broker.url(of: user), managementURL: broker.managementURL)
+        return try await host.management(method, path, body).status
     }
 }

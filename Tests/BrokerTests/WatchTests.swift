@@ -3,7 +3,7 @@ import RabbitMQ
 import TestSupport
 import Testing
 
-@Suite("A consumer that receives no deliveries", .broker)
+@Suite("A consumer that receives no deliveries", .serialized, .broker)
 struct WatchTests {
     private func topology(_ name: String) -> Topology {
         Topology(
@@ -98,11 +98,11 @@ extension TestBroker {
     /// Removes the consumers of a queue without notifying their channels, which simulates a fault in the broker.
     fileprivate func forgetConsumers(of queue: String) async throws {
         let script = """
-            {ok, Q} = rabbit_amqqueue:lookup(rabbit_misc:r(<<"/">>, queue, <<"\(queue)">>)),
+            {ok, Q} = rabbit_amqqueue:lookup(rabbit_misc:r(<<"\(host.name)">>, queue, <<"\(queue)">>)),
             [{ok, _, _} = ra:process_command(amqqueue:get_pid(Q),
                 rabbit_fifo:make_checkout({element(2, C), element(1, C)}, cancel, #{}))
              || C <- rabbit_amqqueue:consumers(Q)], ok.
             """
-        _ = try await node.rabbitmqctl(["eval", script])
+        try await rabbitmqctl("eval", script)
     }
 }

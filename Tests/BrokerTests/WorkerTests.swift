@@ -5,7 +5,7 @@ import ServiceLifecycle
 import TestSupport
 import Testing
 
-@Suite("A worker on a real broker", .broker)
+@Suite("A worker on a real broker", .serialized, .broker)
 struct WorkerTests {
     @Test("an event that fails twice passes both retry queues, and is redelivered only to its own service")
     func retryLadder() async throws {

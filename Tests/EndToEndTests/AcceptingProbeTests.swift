@@ -3,7 +3,7 @@ import Curl
 import TestSupport
 import Testing
 
-@Suite("The probe for load balancers")
+@Suite("The probe for load balancers", .serialized, .throttled)
 struct AcceptingProbeTests {
     @Test("without a broker, it passes until the outbox is full, and the container's health check follows it")
     func withoutBroker() async throws {

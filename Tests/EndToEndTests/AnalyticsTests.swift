@@ -9,7 +9,7 @@ import Synchronization
 import TestSupport
 import Testing
 
-@Suite("Statistics after failures", .serialized, .privateBroker)
+@Suite("Statistics after failures", .serialized, .broker)
 struct AnalyticsTests {
     private static let orders = 5_000
     private static let repeats = 500
@@ -19,11 +19,7 @@ struct AnalyticsTests {
     )
     func exactFigures() async throws {
         let directory = try TemporaryDirectory("order-system")
-        let broker = try TestBroker.current()
-        let environment = [
-            "RETRY_DELAYS": "500ms,1s,2s,4s", "RABBITMQ_URL": broker.url,
-            "MANAGEMENT_URL": broker.managementURL,
-        ]
+        let environment = ["RETRY_DELAYS": "500ms,1s,2s,4s"]
         var recount: StatsAnswer?
         try await OrderSystem.run(
             ["--analytics-workers", "3", "--inventory-workers", "1", "--notification-workers", "0"],
@@ -120,7 +116,7 @@ struct AnalyticsTests {
             struct Statistics: Decodable { var redeliver: Int? }
             var message_stats: Statistics?
         }
-        let queue = try await decode(Queue.self, system.management("GET", "queues/%2F/analytics").text)
+        let queue = try await decode(Queue.self, system.management("GET", "queues/{vhost}/analytics").text)
         return queue.message_stats?.redeliver ?? 0
     }
 

@@ -2,7 +2,7 @@ import BrokerNode
 import TestSupport
 import Testing
 
-@Suite("The AsyncAPI description of a running system", .serialized, .brokerInstalled)
+@Suite("The AsyncAPI description of a running system", .serialized, .broker)
 struct AsyncAPITests {
     /// Reads the description with PyYAML, and compares each object with the broker.
     private static let script = #"""
@@ -59,7 +59,7 @@ struct AsyncAPITests {
             require("payload" in message and "headers" in message, "message " + name)
 
         def broker(what):
-            found = json.loads(get(management + "/api/" + what + "/%2F", os.environb[b"LOGIN"])[0])
+            found = json.loads(get(management + "/api/" + what + "/" + os.environ["VHOST"], os.environb[b"LOGIN"])[0])
             return {entry["name"]: entry for entry in found} if what != "bindings" else found
 
         exchanges, queues, bindings = broker("exchanges"), broker("queues"), broker("bindings")
@@ -105,11 +105,11 @@ struct AsyncAPITests {
             let arguments = [
                 "-c", Self.script, state.order_service, state.management, "inventory,analytics,order-service",
             ]
-            let login = try system.login()
+            let host = try system.host
             let finished = try await ProgramUnderTest.run(
                 "/usr/bin/python3",
                 arguments,
-                environment: ["LOGIN": "\(login.0):\(login.1)"]
+                environment: ["LOGIN": "\(host.login.user):\(host.login.password)", "VHOST": host.encodedName]
             )
             #expect(finished.exit == .code(0), "\(finished.error)")
             // 5 shared exchanges and queues, and for each service 3 more and its 5 retry queues.

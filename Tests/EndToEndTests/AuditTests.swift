@@ -5,7 +5,7 @@ import OrderEvents
 import TestSupport
 import Testing
 
-@Suite("orderctl audit", .serialized, .brokerInstalled)
+@Suite("orderctl audit", .serialized, .broker)
 struct AuditTests {
     /// The output of `orderctl audit --json`.
     private struct Report: Decodable {
@@ -143,9 +143,8 @@ struct AuditTests {
         let sold = (0..<12).map { (product: 2 + $0 % 2, quantity: 1 + $0) }
         let orders = sold + [(product: 1, quantity: 9_999), (product: 4_242, quantity: 1)]
         for (number, order) in orders.enumerated() {
-            let body =
-                #"{"user_id":\#(number + 1),"product_id":\#(order.product),"quantity":\#(order.quantity),"price":1.25}"#
-            #expect(try await system.place(body, key: "audit-\(number)").status == 201)
+            let body = orderBody(user: number + 1, product: order.product, quantity: order.quantity)
+            try await system.place(body, key: "audit-\(number)").accepted()
         }
     }
 

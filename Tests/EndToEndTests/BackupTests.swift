@@ -5,7 +5,7 @@ import SystemPackage
 import TestSupport
 import Testing
 
-@Suite("Backup and restore of a system that `up` runs", .serialized)
+@Suite("Backup and restore of a system that `up` runs", .serialized, .broker)
 struct BackupTests {
     private struct Audit: Decodable {
         var clean: Bool
@@ -55,7 +55,8 @@ struct BackupTests {
             within: .seconds(120)
         )
         try #require(restored.exit == .code(0), "\(restored.error)")
-        try await OrderSystem.run(on: url, in: second) { system in
+        // With the broker of `up`, which starts without queues.
+        try await OrderSystem.run(on: url, environment: ["RABBITMQ_URL": ""], in: second) { system in
             var output = ""
             try await eventually(within: .seconds(180), "the audit is clean: \(output.prefix(2_000))") {
                 output = try await system.orderctl("audit", "--accepted", accepted, "--json").output

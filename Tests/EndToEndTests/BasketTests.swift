@@ -1,37 +1,29 @@
 import Curl
-import OrderEvents
 import TestSupport
 import Testing
 
-@Suite("Baskets on a real broker", .privateBroker, .serialized)
+@Suite("Baskets on a real broker", .broker, .serialized)
 struct BasketTests {
-    private func post(_ url: String, _ body: String, _ system: LooseSystem) async throws -> HTTPResponse {
-        try await system.http.send(
-            HTTPRequest("POST", url, headers: [("Content-Type", "application/json")], body: Array(body.utf8))
-        )
-    }
-
     /// Runs the body with the order service's address and an inventory worker, when both have their queues.
     private func run(_ body: (LooseSystem, String, ProgramUnderTest) async throws -> Void) async throws {
         let system = try await LooseSystem()
         let service = try await system.start("order-service")
         let inventory = try await system.start("inventory-worker")
         try await eventually("the queues exist") {
-            let bindings = try await system.management("GET", "bindings/%2F/e/orders.outcomes/q/order-service")
+            let bindings = try await system.management("GET", "bindings/{vhost}/e/orders.outcomes/q/order-service")
             return try await system.get("/health/ready", of: inventory).status == 200
                 && bindings.text.contains("orders.outcomes")
         }
-        try await body(system, try await system.address(of: service), inventory)
+        try await body(system, try await service.address(), inventory)
         await inventory.stop()
         await service.stop()
     }
 
-    /// Returns the URL of the order.
-    private func place(_ lines: [(Int, Int)], at address: String, _ system: LooseSystem) async throws -> String {
+    /// Places a basket, and returns its URL.
+    private func basket(_ lines: [(Int, Int)], at address: String, _ system: LooseSystem) async throws -> String {
         let items = lines.map { #"{"sku":"\#($0)","quantity":\#($1),"price":1}"# }.joined(separator: ",")
-        let response = try await post("\(address)/orders", #"{"items":[\#(items)]}"#, system)
-        let order = try #require(JSONObject(body: response.body)["order"]?.object)
-        return "\(address)/orders/\(try order.string("id"))"
+        let id = try await system.place(#"{"items":[\#(items)]}"#, at: address).accepted()
+        return "\(address)/orders/\(id)"
     }
 
     private func wait(for text: String, at url: String, _ system: LooseSystem) async throws {
@@ -44,12 +36,12 @@ struct BasketTests {
     func lifeCycle() async throws {
         try await run { system, address, _ in
             let stock = "SELECT stock AS x FROM stock WHERE sku = '1'"
-            let reserved = try await place([(1, 2), (2, 1), (1, 3)], at: address, system)
-            let rejected = try await place([(1, 1)] + Array(repeating: (2, 400), count: 1_999), at: address, system)
+            let reserved = try await basket([(1, 2), (2, 1), (1, 3)], at: address, system)
+            let rejected = try await basket([(1, 1)] + Array(repeating: (2, 400), count: 1_999), at: address, system)
             try await wait(for: #""status":"reserved""#, at: reserved, system)
             try await wait(for: #""status":"rejected","status_reason":"Out of stock: 2""#, at: rejected, system)
             #expect(try await system.number(stock, of: "inventory") == 45)
-            #expect(try await post("\(reserved)/cancel", "", system).status == 200)
+            #expect(try await system.http.send(HTTPRequest("POST", "\(reserved)/cancel")).status == 200)
             try await eventually("the stock is returned") { try await system.number(stock, of: "inventory") == 50 }
         }
     }
@@ -57,10 +49,10 @@ struct BasketTests {
     @Test("a decision sets the status although its outcome was dropped and the worker has stopped since")
     func lostOutcome() async throws {
         try await run { system, address, inventory in
-            let binding = "bindings/%2F/e/orders.outcomes/q/order-service"
-            try await wait(for: #""status":"reserved""#, at: place([(1, 1)], at: address, system), system)
+            let binding = "bindings/{vhost}/e/orders.outcomes/q/order-service"
+            try await wait(for: #""status":"reserved""#, at: basket([(1, 1)], at: address, system), system)
             #expect(try await system.management("DELETE", "\(binding)/~").status == 204)
-            let order = try await place([(1, 1)], at: address, system)
+            let order = try await basket([(1, 1)], at: address, system)
             try await eventually("the outcome is dropped") {
                 try await system.get("/metrics", of: inventory).text.contains(/outcomes_dropped_total\S+ 1/)
             }
@@ -94,14 +86,14 @@ struct BasketTests {
                 uploads.append(upload)
             }
             try await eventually("a large body is refused") {
-                _ = try await post("\(address)/orders", padding + "{}", system)
+                _ = try await system.place(padding + "{}", at: address)
                 return try await system.http.send(HTTPRequest("GET", "\(address)/metrics")).text
                     .contains(/5xx"\} [1-9]/)
             }
-            try await wait(for: #""status":"reserved""#, at: place([(1, 1)], at: address, system), system)
+            try await wait(for: #""status":"reserved""#, at: basket([(1, 1)], at: address, system), system)
             for upload in uploads { upload.endWriting() }
             try await eventually("a large body is read") {
-                try await post("\(address)/orders", padding + "{}", system).status == 422
+                try await system.place(padding + "{}", at: address).status == 422
             }
         }
     }

@@ -3,7 +3,7 @@ import FoundationEssentials
 import TestSupport
 import Testing
 
-@Suite("--check-settings")
+@Suite("--check-settings", .serialized, .throttled)
 struct CheckSettingsTests {
     @Test(
         "reports errors and warnings about the files that the settings name, and creates no database",

@@ -35,7 +35,7 @@ struct CrashTests {
                     group.addTask {
                         for number in stride(from: lane, to: Self.orders, by: 8) {
                             let product = Self.products[number % Self.products.count]
-                            let response = try await place(product, number, system)
+                            let response = try await placeWithRetry(product, number, system)
                             tally.count(response.status, for: product)
                         }
                     }
@@ -73,7 +73,7 @@ struct CrashTests {
             var messages: Int?
         }
         try await eventually(within: .seconds(60), "all queues are empty") {
-            let queues = try await decode([Queue].self, system.management("GET", "queues/%2F").text)
+            let queues = try await decode([Queue].self, system.management("GET", "queues/{vhost}").text)
             return !queues.isEmpty && queues.allSatisfy { $0.messages == 0 }
         }
         for product in Self.products {
@@ -83,9 +83,8 @@ struct CrashTests {
     }
 
     /// Places an order with its own idempotency key, so that it can be sent again if there is no response.
-    private func place(_ product: Int, _ number: Int, _ system: OrderSystem) async throws -> HTTPResponse {
-        let order =
-            #"{"user_id":\#(number + 1),"product_id":\#(product),"quantity":\#(product),"price":1.25}"#
+    private func placeWithRetry(_ product: Int, _ number: Int, _ system: OrderSystem) async throws -> HTTPResponse {
+        let order = orderBody(user: number + 1, product: product, quantity: product)
         do {
             return try await system.place(order, key: "order-\(number)")
         } catch is HTTPClientError {

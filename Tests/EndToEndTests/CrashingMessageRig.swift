@@ -1,5 +1,4 @@
 import BrokerNode
-import FoundationEssentials
 import Logging
 import Operations
 import RabbitMQ
@@ -7,9 +6,9 @@ import ServiceKit
 import TestSupport
 import Testing
 
-/// The real `inventory-worker` on the suite's broker, which the tests restart after each crash.
+/// The real `inventory-worker` on the test's broker, which the tests restart after each crash.
 struct CrashingMessageRig {
-    let directory: TemporaryDirectory
+    let system: LooseSystem
     let publisher: Publisher
     let inspector: BrokerAdmin
 
@@ -18,24 +17,20 @@ struct CrashingMessageRig {
 
     /// Prepares a worker with these retry delays, and starts nothing.
     init(delays: [Duration]) throws {
-        let directory = try TemporaryDirectory("crashing")
-        self.directory = directory
-        let broker = try TestBroker.current()
+        let system = try LooseSystem(database: nil)
+        self.system = system
         let settings = BrokerSettings(
-            endpoints: try Endpoint.parseList(broker.url),
+            endpoints: try Endpoint.parseList(system.host.url),
             connectionName: "end-to-end-tests"
         )
         retry = try RetrySchedule(delays: delays)
         publisher = Publisher(settings: settings, topology: .sharedExchanges, logger: Self.quiet)
         inspector = BrokerAdmin(settings: settings, logger: Self.quiet)
         environment = [
-            "RABBITMQ_URL": broker.url, "LOG_FORMAT": "json", "ADMIN_PORT": "off",
-            "DATABASE_URL": "sqlite:\(directory.text(of: "inventory.db"))",
-            "CATALOG_FILE": directory.text(of: "catalog.csv"), "WORKER_PREFETCH": "100",
+            "ADMIN_PORT": "off", "WORKER_PREFETCH": "100",
+            "CATALOG_FILE": try system.write("product_id,name,stock\n1,Laptop,1000\n", to: "catalog.csv"),
             "RETRY_DELAYS": delays.map { $0.text }.joined(separator: ","),
         ]
-        try Data("product_id,name,stock\n1,Laptop,1000\n".utf8)
-            .write(to: URL(filePath: directory.text(of: "catalog.csv")))
     }
 
     private static let quiet: Logger = {
@@ -44,16 +39,13 @@ struct CrashingMessageRig {
         return logger
     }()
 
-    /// Opens the rig's connections, declares empty queues, and runs the body.
+    /// Opens the rig's connections, declares the queues, and runs the body.
     func run(_ body: () async throws -> Void) async throws {
         try await withThrowingTaskGroup(of: Void.self) { [publisher, inspector] group in
             group.addTask { try await publisher.run() }
             group.addTask { try await inspector.run() }
             defer { group.cancelAll() }
-            for queue in ["inventory", "inventory.dead"] {
-                try await inspector.deleteQueue(queue, within: .seconds(30))
-            }
-            try await TestBroker.current().declareSharedExchanges()
+            try await system.host.declareSharedExchanges()
             let topology = ServiceTopology("inventory").topology(retry: retry)
             try await inspector.apply(topology, within: .seconds(30))
             try await body()
@@ -86,10 +78,7 @@ struct CrashingMessageRig {
 
     /// Starts the worker and waits until it crashes.
     func runUntilCrash(_ settings: [String: String]) async throws -> ChildProcess.Exit {
-        let worker = try await ProgramUnderTest.start(
-            "inventory-worker",
-            environment: environment.merging(settings) { $1 }
-        )
+        let worker = try await system.start("inventory-worker", environment.merging(settings) { $1 })
         do {
             let exit = try await worker.exit(within: .seconds(90))
             guard exit == .signal(9) else {
@@ -108,13 +97,10 @@ struct CrashingMessageRig {
     func withRestartedWorker(_ settings: [String: String], _ body: () async throws -> Void) async throws -> Int {
         let environment = environment.merging(settings) { $1 }
         return try await withThrowingTaskGroup(of: Int.self) { group in
-            group.addTask {
+            group.addTask { [system] in
                 var starts = 0
                 while !Task.isCancelled {
-                    let worker = try await ProgramUnderTest.start(
-                        "inventory-worker",
-                        environment: environment
-                    )
+                    let worker = try await system.start("inventory-worker", environment)
                     starts += 1
                     _ = await worker.process.waitForExit()
                     await worker.stop(within: .zero)
@@ -157,12 +143,7 @@ struct CrashingMessageRig {
     }
 
     /// The remaining stock of product 1.
-    func stock() async throws -> Int64 {
-        let location = DatabaseLocation.sqlite(path: directory.text(of: "inventory.db"))
-        let database = try Database.open(location, migrations: [])
-        defer { database.close() }
-        return try await database.read { transaction in
-            try transaction.queryOne("SELECT stock FROM stock WHERE sku = '1'")?.integer("stock") ?? -1
-        }
+    func stock() async throws -> Int {
+        try await system.number("SELECT stock AS x FROM stock WHERE sku = '1'", of: "inventory")
     }
 }

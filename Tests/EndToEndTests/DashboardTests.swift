@@ -136,7 +136,7 @@ struct DashboardTests {
     }
 
     private func openManagementUI(_ system: OrderSystem, _ browser: Browser) async throws {
-        let (user, password) = try system.login()
+        let (user, password) = try system.host.login
         try await browser.open(try system.state().management)
         try await browser.fill("username", with: user)
         try await browser.fill("password", with: password)
@@ -168,7 +168,7 @@ struct DashboardTests {
         )
     }
 
-    @Test("without the token, with a wrong one, and for forms of other sites, nothing is shown or changed")
+    @Test("without the token, with a wrong one, and for forms of other sites, nothing is shown or changed", .broker)
     func access() async throws {
         let key = "key-of-a-reader"
         let keys = APIKeys.entry(name: "reader", scopes: "orders:read", key: key)
@@ -206,7 +206,7 @@ struct DashboardTests {
         }
     }
 
-    @Test("a replay continues after the dashboard was killed, and each event takes effect once")
+    @Test("a replay continues after the dashboard was killed, and each event takes effect once", .broker)
     func replay() async throws {
         try await OrderSystem.run { system in
             let count = 120
@@ -268,7 +268,7 @@ struct DashboardTests {
         #expect(try await request("GET", "failures", on: system).text.contains("stopped by operator"))
     }
 
-    @Test("discarded messages can be restored, and an edited message is a new event")
+    @Test("discarded messages can be restored, and an edited message is a new event", .broker)
     func discardAndEdit() async throws {
         try await OrderSystem.run { system in
             _ = try await system.place(#"{"user_id":1,"product_id":4242,"quantity":1,"price":2}"#)

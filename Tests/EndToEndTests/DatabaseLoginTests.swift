@@ -5,9 +5,12 @@ import SystemPackage
 import TestSupport
 import Testing
 
-@Suite("Logins of services on a PostgreSQL server", .serialized, .postgreSQLOnly)
+@Suite("Logins of services on a PostgreSQL server", .serialized, .throttled, .postgreSQLOnly)
 struct DatabaseLoginTests {
-    @Test("with an administrator's DATABASE_URL, `up` gives each service a login that cannot read the data of another")
+    @Test(
+        "with an administrator's DATABASE_URL, `up` gives each service a login that cannot read the data of another",
+        .broker
+    )
     func up() async throws {
         let directory = try TemporaryDirectory("database-login")
         // Roles belong to the whole server, and their names contain that of the database.

@@ -6,46 +6,31 @@ import SystemPackage
 import TestSupport
 import Testing
 
-@Suite("Dead letters, and a killed orderctl up", .serialized, .privateBroker)
+@Suite("Dead letters, and a killed orderctl up", .serialized, .broker)
 struct DeadLetterTests {
     private struct Done: Decodable {
         var done: Int
     }
 
-    /// Runs `orderctl` on the suite's broker.
-    private func orderctl(_ arguments: String...) async throws -> FinishedProgram {
-        try await ProgramUnderTest.runOrderctl(
-            arguments,
-            environment: ["RABBITMQ_URL": try TestBroker.current().url]
-        )
+    private let host: VirtualHost
+
+    init() throws {
+        host = try TestBroker.current().host
     }
 
-    /// Sends a request to the management API.
-    private func ask(_ path: String, _ body: String) async throws -> String {
-        let broker = try TestBroker.current()
-        let request = HTTPRequest(
-            "POST",
-            "\(broker.managementURL)/api/\(path)",
-            headers: [("Content-Type", "application/json")],
-            body: Array(body.utf8),
-            login: broker.login
-        )
-        return try await HTTPClient().send(request).text
+    private func orderctl(_ arguments: String...) async throws -> FinishedProgram {
+        try await ProgramUnderTest.runOrderctl(arguments, environment: host.environment)
     }
 
     private func publishDeadLetters(_ count: Int, of service: String) async throws {
         #expect(try await orderctl("topology", "apply", service).exit == .code(0))
-        let http = HTTPClient()
         for number in 1...count {
-            let message = #"{"properties":{"message_id":"m\#(number)"},"routing_key":"dead","payload":"{}","#
-            let request = HTTPRequest(
-                "POST",
-                try TestBroker.current().managementURL + "/api/exchanges/%2F/\(service).failures/publish",
-                headers: [("Content-Type", "application/json")],
-                body: Array((message + #""payload_encoding":"string"}"#).utf8),
-                login: try TestBroker.current().login
+            try await host.publish(
+                "{}",
+                to: "\(service).failures",
+                key: "dead",
+                properties: ["message_id": "m\(number)"]
             )
-            #expect(try await http.send(request).text.contains("true"))
         }
     }
 
@@ -55,10 +40,7 @@ struct DeadLetterTests {
             try await publishDeadLetters(150, of: service)
             var arguments = ["dead-letters", command, service, "--json"]
             if command == "discard" { arguments.append("--all") }
-            let finished = try await ProgramUnderTest.runOrderctl(
-                arguments,
-                environment: ["RABBITMQ_URL": try TestBroker.current().url]
-            )
+            let finished = try await ProgramUnderTest.runOrderctl(arguments, environment: host.environment)
             #expect(try decode(Done.self, finished.output).done == 150)
             let left = try await orderctl("dead-letters", "list", service, "--json")
             #expect(try decode([DeadLetter].self, left.output).count == 0, "\(command)")
@@ -80,10 +62,9 @@ struct DeadLetterTests {
     @Test("a replay that starts while the Failures page reads the dead letters replays all of them")
     func replayWithOpenPage() async throws {
         try await publishDeadLetters(200, of: "watched")
-        let broker = try TestBroker.current()
         let directory = try TemporaryDirectory()
         let environment = [
-            "RABBITMQ_URL": broker.url, "MANAGEMENT_URL": broker.managementURL,
+            "RABBITMQ_URL": host.url, "MANAGEMENT_URL": host.managementURL,
             "ORDER_SERVICE_URL": "http://127.0.0.1:\(try FreePort.reserve())",
             "DASHBOARD_PORT": "\(try FreePort.reserve())", "DASHBOARD_DATABASE": "sqlite:\(directory.text(of: "d.db"))",
             "CONFIG_DIRECTORY": PackageLayout.configuration.string,
@@ -120,8 +101,9 @@ struct DeadLetterTests {
             "reply_to": "r", "type": "order.created", "app_id": "shop",
         ]
         let fields = properties.map { #""\#($0)":"\#($1)""# }.joined(separator: ",")
-        let published = try await ask(
-            "exchanges/%2F/zipped.failures/publish",
+        let published = try await host.manage(
+            "POST",
+            "exchanges/{vhost}/zipped.failures/publish",
             #"{"routing_key":"dead","payload_encoding":"base64","payload":"\#(body)","properties":{\#(fields)}}"#
         )
         #expect(published.contains("true"))
@@ -140,8 +122,9 @@ struct DeadLetterTests {
         #expect(try await orderctl("dead-letters", "show", "--help").output.contains("base64 --decode"))
 
         #expect(try await orderctl("dead-letters", "replay", "zipped").exit == .code(0))
-        let replayed = try await ask(
-            "queues/%2F/zipped/get",
+        let replayed = try await host.manage(
+            "POST",
+            "queues/{vhost}/zipped/get",
             #"{"count":1,"ackmode":"ack_requeue_false","encoding":"base64"}"#
         )
         #expect(replayed.contains(body) && replayed.contains(#""content_encoding":"gzip""#))
@@ -149,14 +132,13 @@ struct DeadLetterTests {
 
     @Test("after up was killed, the next up deletes the stale up.json before it ends the remaining processes")
     func staleFile() async throws {
-        let broker = try TestBroker.current()
-        let environment = ["RABBITMQ_URL": broker.url, "MANAGEMENT_URL": broker.managementURL]
+        let environment = host.environment
         let none = [
             "--inventory-workers", "0", "--notification-workers", "0", "--analytics-workers", "0",
         ]
         let directory = try TemporaryDirectory("order-system")
         var left: Int32 = 0
-        try await OrderSystem.run(none, environment: environment, in: directory) { system in
+        try await OrderSystem.run(none, in: directory) { system in
             left = try system.pid(of: "order-service")
             _ = await system.up.process.kill()
         }

@@ -54,18 +54,8 @@ struct DoctorTests {
         return try await ProgramUnderTest.run("/bin/sh", ["-c", command], environment: environment, in: directory.path)
     }
 
-    /// Sends a request to the management API, and expects success.
     private func manage(_ method: String, _ path: String, _ body: String = "") async throws {
-        let broker = try TestBroker.current()
-        let request = HTTPRequest(
-            method,
-            "\(broker.managementURL)/api/\(path)",
-            headers: [("Content-Type", "application/json")],
-            body: Array(body.utf8),
-            login: broker.login
-        )
-        let response = try await HTTPClient().send(request)
-        #expect(response.status < 300, "\(response.text)")
+        try await TestBroker.current().host.manage(method, path, body)
     }
 
     @Test("it reports missing queues with the command that declares them, and none after that command")
@@ -88,11 +78,11 @@ struct DoctorTests {
     @Test("the remedy for wrong arguments replaces a quorum queue, but only if it is empty")
     func wrongArguments() async throws {
         #expect(try await orderctl("topology", "apply", "inventory").exit == .code(0))
-        let queue = "queues/%2F/inventory.dead"
+        let queue = "queues/{vhost}/inventory.dead"
         try await manage("DELETE", queue)
         try await manage("PUT", queue, #"{"durable":true,"arguments":{"x-queue-type":"quorum"}}"#)
         let message = #"{"properties":{},"routing_key":"inventory.dead","payload":"{}","payload_encoding":"string"}"#
-        try await manage("POST", "exchanges/%2F/amq.default/publish", message)
+        try await manage("POST", "exchanges/{vhost}/amq.default/publish", message)
         let remedy = try await eventualValue("the argument is named") {
             try await problems().first { $0.detail.hasPrefix("argument x-delivery-limit") }?.remedy
         }
@@ -114,7 +104,7 @@ struct DoctorTests {
     func limitedLogin(tag: String, skipped: String, checked: String) async throws {
         #expect(try await orderctl("topology", "apply", "inventory").exit == .code(0))
         try await manage("PUT", "users/limited", #"{"password":"made-up","tags":"\#(tag)"}"#)
-        try await manage("PUT", "permissions/%2F/limited", #"{"configure":".*","write":".*","read":".*"}"#)
+        try await manage("PUT", "permissions/{vhost}/limited", #"{"configure":".*","write":".*","read":".*"}"#)
         let broker = try TestBroker.current()
         let url = broker.url.replacing("operator:\(broker.login.password)", with: "limited:made-up")
         let finished = try await orderctl("doctor", "inventory", "--json", environment: ["RABBITMQ_URL": url])
@@ -124,11 +114,15 @@ struct DoctorTests {
         #expect(findings.contains { $0.check == checked && $0.state == "ok" })
         #expect(!findings.contains { $0.check == "permissions" })
         guard !tag.isEmpty else { return }
-        try await manage("PUT", "policies/%2F/expiring", #"{"pattern":"^inventory$","definition":{"message-ttl":1}}"#)
+        try await manage(
+            "PUT",
+            "policies/{vhost}/expiring",
+            #"{"pattern":"^inventory$","definition":{"message-ttl":1}}"#
+        )
         try await eventually("the login sees policies") {
             try await problems(["RABBITMQ_URL": url]).contains { $0.detail.hasPrefix("policy expiring") }
         }
-        try await manage("DELETE", "policies/%2F/expiring")
+        try await manage("DELETE", "policies/{vhost}/expiring")
         try await eventually("the policy is gone") { try await problems().map(\.check) == ["order service"] }
     }
 

@@ -5,7 +5,7 @@ import SystemPackage
 import TestSupport
 import Testing
 
-@Suite("The README and the documentation", .serialized)
+@Suite("The README and the documentation", .serialized, .throttled)
 struct DocumentationTests {
     private static func page(_ name: String) throws -> DocumentationPage {
         try DocumentationPage("\(DocumentationPage.folder)/\(name).md")

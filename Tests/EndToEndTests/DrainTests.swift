@@ -4,7 +4,7 @@ import Glibc
 import TestSupport
 import Testing
 
-@Suite("Stopping a worker under load", .serialized, .brokerInstalled)
+@Suite("Stopping a worker under load", .serialized, .broker)
 struct DrainTests {
     @Test("it exits with 0 within the drain deadline, and no finished event is redelivered")
     func stopsUnderLoad() async throws {
@@ -14,7 +14,11 @@ struct DrainTests {
             let first = try system.pid(of: "inventory-worker-1")
             try await withThrowingTaskGroup(of: Void.self) { group in
                 for lane in 0..<4 {
-                    group.addTask { try await place(250, lane: lane, system) }
+                    group.addTask {
+                        for number in 1...250 {
+                            try await system.place(orderBody(user: lane * 250 + number, product: 3)).accepted()
+                        }
+                    }
                 }
                 try await eventually(within: .seconds(60), "some orders are done") {
                     try await system.stock(of: 3) < before - 50
@@ -28,14 +32,6 @@ struct DrainTests {
             }
             #expect(try await duplicates(system) == 0)
             #expect(try await system.deadLetters(of: "inventory").isEmpty)
-        }
-    }
-
-    private func place(_ count: Int, lane: Int, _ system: OrderSystem) async throws {
-        for number in 1...count {
-            let user = lane * count + number
-            let order = #"{"user_id":\#(user),"product_id":3,"quantity":1,"price":2}"#
-            #expect(try await system.place(order).status == 201)
         }
     }
 

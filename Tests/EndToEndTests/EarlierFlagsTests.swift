@@ -2,7 +2,7 @@ import BrokerNode
 import TestSupport
 import Testing
 
-@Suite("Flags of commit 753b093 that the help does not list", .brokerInstalled)
+@Suite("Flags of commit 753b093 that the help does not list", .broker)
 struct EarlierFlagsTests {
     @Test("they work on the running system, and refuse the data of another")
     func hiddenFlags() async throws {

@@ -5,7 +5,7 @@ import OrderEvents
 import TestSupport
 import Testing
 
-@Suite("orderctl erase", .brokerInstalled)
+@Suite("orderctl erase", .broker)
 struct ErasureTests {
     private struct Report: Decodable {
         var orders: [String]
@@ -92,7 +92,7 @@ struct ErasureTests {
         let malformed =
             #"{"properties":{"headers":{"to":"mira@home.example"}},"routing_key":"analytics","payload_encoding":"string","#
             + #""payload":"{\"name\":\"Mira Quill\",\"email\":\"Mira@home.example"}"#
-        _ = try await system.management("POST", "exchanges/%2F/amq.default/publish", malformed)
+        _ = try await system.management("POST", "exchanges/{vhost}/amq.default/publish", malformed)
         try await waitForDeadLetters(1, of: "analytics", system)
         try await eventually(within: .seconds(90), "all events and outcomes are stored") {
             let counts = [

@@ -4,7 +4,7 @@ import ServiceKit
 import TestSupport
 import Testing
 
-@Suite("The examples in Sources/Examples", .serialized, .brokerInstalled)
+@Suite("The examples in Sources/Examples", .serialized, .broker)
 struct ExampleTests {
     private struct Order: Decodable {
         struct Entry: Decodable {

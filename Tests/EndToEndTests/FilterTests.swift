@@ -3,24 +3,32 @@ import FoundationEssentials
 import TestSupport
 import Testing
 
-@Suite("Worker filters", .serialized, .privateBroker)
+@Suite("Worker filters", .serialized, .throttled)
 struct FilterTests {
     private static let expression = #"total >= 100 && product_id in [1, 2] && type == "order.created""#
 
-    @Test("only matching orders are handled, the others are acknowledged and counted")
+    @Test("only matching orders are handled, the others are acknowledged and counted", .broker)
     func filter() async throws {
-        let rig = try FilterRig()
-        try await rig.withWorker(["WORKER_FILTER": Self.expression]) { worker in
+        let system = try LooseSystem(database: nil)
+        try await system.runWorker(of: "inventory", ["WORKER_FILTER": Self.expression]) { worker in
             for number in 0..<24 {
                 // Products 1 to 3, and totals around a hundred.
                 let total = ["99.99", "100", "1e2", "100.00"][number % 4]
-                #expect(try await rig.publish(number, product: 1 + number % 3, total: total))
+                let id = "event-\(number)"
+                try await system.host.publish(
+                    """
+                    {"id":"order-\(number)","user_id":\(number),"product_id":\(1 + number % 3),"quantity":1,\
+                    "price":\(total),"total":\(total),"currency":"USD","created_at":"2026-01-02T03:04:05.678Z"}
+                    """,
+                    properties: ["message_id": id, "type": "order.created", "content_type": "application/json"],
+                    headers: #"{"cloudEvents_id":"\#(id)","cloudEvents_type":"order.created"}"#
+                )
             }
             try await eventually("all are acknowledged") {
-                let filtered = try await rig.count("filtered", worker)
-                return try await rig.count("done", worker) == 12 && filtered == 12
+                let outcomes = try await system.outcomes(at: worker.address())
+                return outcomes["done"] == 12 && outcomes["filtered"] == 12
             }
-            #expect(try await rig.count("dead_lettered", worker) == 0)
+            #expect(try await system.outcomes(at: worker.address())["dead_lettered"] == 0)
         }
     }
 

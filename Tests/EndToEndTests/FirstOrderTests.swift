@@ -26,12 +26,12 @@ struct FirstOrderTests {
     /// Binds queues from which `checkEvent` reads the event with third-party clients.
     private func bindWatchers(_ system: OrderSystem) async throws {
         for (path, body) in [
-            ("queues/%2F/watcher", #"{"durable":true}"#), ("queues/%2F/plain-watcher", #"{"durable":true}"#),
+            ("queues/{vhost}/watcher", #"{"durable":true}"#), ("queues/{vhost}/plain-watcher", #"{"durable":true}"#),
         ] {
             #expect(try await system.management("PUT", path, body).status == 201)
         }
         for queue in ["watcher", "plain-watcher"] {
-            let bound = try await system.management("POST", "bindings/%2F/e/orders.events/q/\(queue)", "{}")
+            let bound = try await system.management("POST", "bindings/{vhost}/e/orders.events/q/\(queue)", "{}")
             #expect(bound.status == 201)
         }
     }
@@ -64,7 +64,7 @@ struct FirstOrderTests {
     private func checkEvent(_ system: OrderSystem, orderID: String) async throws {
         let got = try await system.management(
             "POST",
-            "queues/%2F/watcher/get",
+            "queues/{vhost}/watcher/get",
             #"{"count":1,"ackmode":"ack_requeue_false","encoding":"auto"}"#
         )
         let message = try #require(decode([WatchedMessage].self, got.text).first)
@@ -103,14 +103,14 @@ struct FirstOrderTests {
     }
 
     private func checkTopology(_ system: OrderSystem) async throws {
-        let exchange = try await system.management("GET", "exchanges/%2F/orders.events")
+        let exchange = try await system.management("GET", "exchanges/{vhost}/orders.events")
         #expect(exchange.text.contains(#""type":"fanout""#) && exchange.text.contains(#""durable":true"#))
         let good = try await system.orderctl("topology", "check")
         #expect(good.exit == .code(0), "\(good.output)\(good.error)")
         try await eventually("a classic queue has replaced the dead-letter queue") {
             // The worker may declare the queue again in between.
-            _ = try await system.management("DELETE", "queues/%2F/inventory.dead")
-            return try await system.management("PUT", "queues/%2F/inventory.dead", #"{"durable":true}"#)
+            _ = try await system.management("DELETE", "queues/{vhost}/inventory.dead")
+            return try await system.management("PUT", "queues/{vhost}/inventory.dead", #"{"durable":true}"#)
                 .status == 201
         }
         let bad = try await system.orderctl("topology", "check", "--json")
@@ -119,7 +119,7 @@ struct FirstOrderTests {
             bad.output.contains(#""object":"queue inventory.dead","what":"argument x-queue-type""#),
             "\(bad.output)"
         )
-        _ = try await system.management("DELETE", "queues/%2F/inventory.dead")
+        _ = try await system.management("DELETE", "queues/{vhost}/inventory.dead")
         #expect(try await system.orderctl("topology", "apply").exit == .code(0))
         #expect(try await system.orderctl("topology", "check").exit == .code(0))
     }

@@ -1,5 +1,4 @@
 import BrokerNode
-import Curl
 import FoundationEssentials
 import Logging
 import Operations
@@ -8,21 +7,20 @@ import ServiceKit
 import TestSupport
 import Testing
 
-/// A real worker on its own virtual host, with a publisher and access to the results.
+/// A real worker, with a publisher and access to the results.
 final class FloodRig: Sendable {
     private let service: String
     private let publisher: Publisher
     private let inspector: BrokerAdmin
-    private let database: String
+    private let system: LooseSystem
     private let worker: ProgramUnderTest
-    private let http = HTTPClient(connections: 1)
 
     /// In KiB. This is far above the 64 messages with 128 KiB of headers that a worker holds at most.
     private static let memoryLimit = 400 << 10
 
-    private init(service: String, settings: BrokerSettings, database: String, worker: ProgramUnderTest) {
+    private init(service: String, settings: BrokerSettings, system: LooseSystem, worker: ProgramUnderTest) {
         self.service = service
-        self.database = database
+        self.system = system
         self.worker = worker
         var logger = Logger(label: "flood")
         logger.logLevel = .critical
@@ -30,38 +28,19 @@ final class FloodRig: Sendable {
         inspector = BrokerAdmin(settings: settings, logger: logger)
     }
 
-    /// Starts the worker, runs the body, stops the worker, and deletes the virtual host.
+    /// Runs the worker of a service while the body runs.
     static func run(_ service: String, _ body: (FloodRig) async throws -> Void) async throws {
-        let broker = try TestBroker.current()
-        let host = "flood-\(service)-\(UInt32.random(in: 0...UInt32.max))"
-        let directory = try TemporaryDirectory("flood")
-        let catalog = directory.text(of: "catalog.csv")
-        try Data("product_id,name,stock\n1,A,1000000\n2,B,1000000\n3,C,1000000\n".utf8)
-            .write(to: URL(filePath: catalog))
-        _ = try await broker.node.rabbitmqctl(["add_vhost", host])
-        _ = try await broker.node.rabbitmqctl([
-            "set_permissions", "-p", host, broker.login.user, ".*", ".*", ".*",
-        ])
-        try await broker.declareSharedExchanges(in: host)
-        var url = broker.url[...]
-        while url.last == "/" { url = url.dropLast() }
-        let database = directory.text(of: "\(service).db")
-        var environment = [
-            "RABBITMQ_URL": "\(url)/\(host)", "DATABASE_URL": "sqlite:\(database)", "LOG_FORMAT": "json",
-            "RETRY_DELAYS": "200ms,1s",
-        ]
-        if service == "inventory" { environment["CATALOG_FILE"] = catalog }
-        try await ProgramUnderTest.with("\(service)-worker", environment: environment) { worker in
-            _ = try await worker.line(containing: "\(service)-worker consume")
+        let system = try LooseSystem(database: nil)
+        let products = "product_id,name,stock\n1,A,1000000\n2,B,1000000\n3,C,1000000\n"
+        let environment = ["RETRY_DELAYS": "200ms,1s", "CATALOG_FILE": try system.write(products, to: "catalog.csv")]
+        try await system.runWorker(of: service, environment) { worker in
             let settings = BrokerSettings(
-                endpoints: try Endpoint.parseList("\(url)/\(host)"),
+                endpoints: try Endpoint.parseList(system.host.url),
                 heartbeat: .seconds(30),
                 connectionName: "flood"
             )
-            let rig = FloodRig(service: service, settings: settings, database: database, worker: worker)
-            try await rig.run(body)
+            try await FloodRig(service: service, settings: settings, system: system, worker: worker).run(body)
         }
-        _ = try await broker.node.rabbitmqctl(["delete_vhost", host])
     }
 
     private func run(_ body: (FloodRig) async throws -> Void) async throws {
@@ -112,14 +91,7 @@ final class FloodRig: Sendable {
 
     private func outcomes() async throws -> [String: Int] {
         guard worker.process.exit == nil else { throw TestFailure(description: "the worker ended") }
-        let line = try await worker.line(containing: "Admin listening")
-        guard let port = line.firstMatch(of: /127\.0\.0\.1:([0-9]+)/) else {
-            throw TestFailure(description: "no address in: \(line)")
-        }
-        let answer = try await http.send(HTTPRequest("GET", "http://127.0.0.1:\(port.1)/metrics"))
-        let pattern = /worker_events_total\{outcome="([a-z_]+)",service="[a-z-]+"\} ([0-9]+)/
-        return answer.text.matches(of: pattern)
-            .reduce(into: [:]) { $0[String($1.1)] = Int($1.2) ?? 0 }
+        return try await system.outcomes(at: worker.address())
             // These messages are delivered again, and are counted with their final outcome.
             .filter { !["retried", "postponed", "requeued"].contains($0.key) }
     }
@@ -136,11 +108,7 @@ final class FloodRig: Sendable {
 
     /// The ids of the events that the service has applied.
     func handledEvents() async throws -> [String] {
-        let database = try Database.open(.sqlite(path: database), migrations: [])
-        defer { database.close() }
-        return try await database.read {
-            try $0.query("SELECT event_id FROM event_receipts").map { try $0.text("event_id") }
-        }
+        try await system.rows("SELECT event_id AS x FROM event_receipts", of: service)
     }
 
     /// Checks that the worker is running and has used little memory, and that every log line is a JSON object.

@@ -5,7 +5,7 @@ import SystemPackage
 import TestSupport
 import Testing
 
-@Suite("Programs outside a checkout")
+@Suite("Programs outside a checkout", .serialized, .throttled)
 struct InitTests {
     private let directory: TemporaryDirectory
 

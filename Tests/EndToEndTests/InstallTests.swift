@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// Runs `Config/install` with a fake package manager, because a test must not install packages.
-@Suite("Config/install on a fresh machine")
+@Suite("Config/install on a fresh machine", .serialized, .throttled)
 struct InstallTests {
     private static let warning = "debconf: delaying package configuration, since apt-utils is not installed"
 

@@ -3,7 +3,7 @@ import Curl
 import TestSupport
 import Testing
 
-@Suite("Invalid messages among valid ones", .serialized, .brokerInstalled)
+@Suite("Invalid messages among valid ones", .serialized, .broker)
 struct InvalidMessageTests {
     @Test(
         "invalid messages are dead letters with a reason, valid orders are done, and a replay works after a fix"
@@ -40,7 +40,7 @@ struct InvalidMessageTests {
     private func publishPoison(_ system: OrderSystem) async throws {
         let published = try await system.management(
             "POST",
-            "exchanges/%2F/orders.events/publish",
+            "exchanges/{vhost}/orders.events/publish",
             #"{"properties":{},"routing_key":"","payload":"this is not an order","payload_encoding":"string"}"#
         )
         #expect(published.text.contains(#""routed":true"#))

@@ -30,16 +30,12 @@ private let courier = EventHandler(CourierOrder.self) { _, context in
     context.attempt == 1 ? .retry("the van is in the garage") : .done("On its way")
 }
 
-@Suite("The journey of an order", .serialized, .brokerInstalled)
+@Suite("The journey of an order", .serialized, .broker)
 struct JourneyTests {
     private static let noMail = ["--notification-workers", "0"]
 
     private func order(_ system: OrderSystem, quantity: Int = 1) async throws -> String {
-        let answer = try await system.place(
-            #"{"user_id":1,"product_id":1,"quantity":\#(quantity),"price":9.99}"#
-        )
-        let location = try #require(answer.header("Location"))
-        return try #require(location.split(separator: "/").last.map(String.init))
+        try await system.place(orderBody(quantity: quantity)).accepted()
     }
 
     private func journey(_ system: OrderSystem, _ order: String) async throws -> [Step] {
@@ -139,7 +135,7 @@ struct JourneyTests {
     private func badBatch(_ system: OrderSystem) async throws {
         let published = try await system.management(
             "POST",
-            "exchanges/%2F/orders.outcomes/publish",
+            "exchanges/{vhost}/orders.outcomes/publish",
             #"{"properties":{"message_id":"b1","type":"worker.outcomes"},"routing_key":"","#
                 + #""payload":"{\"service\":5}","payload_encoding":"string"}"#
         )

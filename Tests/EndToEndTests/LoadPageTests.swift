@@ -18,7 +18,7 @@ struct LoadPageTests {
             try await ProgramUnderTest.with("notification-worker", environment: environment) { _ in
                 try await placeOrders(on: system)
                 try await eventually(within: .seconds(90), every: .seconds(1), "the backlog is handled") {
-                    try await system.management("GET", "queues/%2F/notification").text.contains(#""ack":100,"#)
+                    try await system.management("GET", "queues/{vhost}/notification").text.contains(#""ack":100,"#)
                 }
                 try await Browser.run { browser in
                     try await browser.open(try #require(system.state().dashboard).replacing("/?", with: "/load?"))
@@ -43,7 +43,7 @@ struct LoadPageTests {
         }
     }
 
-    @Test("with a copy of the templates that has no charts, the page shows the built-in ones")
+    @Test("with a copy of the templates that has no charts, the page shows the built-in ones", .broker)
     func withoutTemplate() async throws {
         let copy = try TemporaryDirectory("configuration")
         try FileManager.default.copyItem(

@@ -99,7 +99,9 @@ struct LoginTests {
     }
 
     private func isDeclaredAgain(_ system: OrderSystem) async throws {
-        for path in ["exchanges/%2F/orders.events", "queues/%2F/analytics", "queues/%2F/inventory.retry.5s"] {
+        for path in [
+            "exchanges/{vhost}/orders.events", "queues/{vhost}/analytics", "queues/{vhost}/inventory.retry.5s",
+        ] {
             #expect(try await system.management("DELETE", path).status == 204, "\(path)")
         }
         try await topologyIsComplete(system)
@@ -110,7 +112,7 @@ struct LoginTests {
             let analytics = try await system.outcomes(of: "analytics")["done"]
             return inventory == 2 && analytics == 1
         }
-        let path = "bindings/%2F/e/orders.events/q/notification/~"
+        let path = "bindings/{vhost}/e/orders.events/q/notification/~"
         #expect(try await system.management("DELETE", path).status == 204)
         try await topologyIsComplete(system)
     }
@@ -126,11 +128,11 @@ struct LoginTests {
         let order = #"{"user_id":1,"product_id":1,"quantity":1,"price":5}"#
         let nothing = #"{"configure":"^$","write":"^$","read":"^$"}"#
         let changes: [(name: String, method: String, path: String, body: String?)] = [
-            ("a permission", "PUT", "permissions/%2F/inventory", nothing),
+            ("a permission", "PUT", "permissions/{vhost}/inventory", nothing),
             ("a password", "PUT", "users/inventory", #"{"password":"changed","tags":""}"#),
             ("a user", "DELETE", "users/inventory", nil),
             ("the operator's password", "PUT", "users/operator", #"{"password":"changed","tags":""}"#),
-            ("the virtual host", "DELETE", "vhosts/%2F", nil),
+            ("the virtual host", "DELETE", "vhosts/{vhost}", nil),
         ]
         for (number, change) in changes.enumerated() {
             let restored = system.up.lines.count { $0.hasPrefix("Restored the broker's users") }
@@ -188,42 +190,19 @@ private enum OldDirectory {
                 environment: ["RABBITMQ_URL": url]
             )
             #expect(applied.exit == .code(0), "\(applied.error)")
-            try await makeClassic("analytics", settings)
-            try await place(settings)
+            let host = try VirtualHost(url: url, managementURL: settings.managementURL)
+            // As someone would in the management UI, without arguments.
+            try await host.manage("PUT", "queues/{vhost}/analytics", #"{"durable":true}"#)
+            let order = """
+                {"id":"old","user_id":1,"product_id":1,"quantity":1,"price":5,"total":5,\
+                "currency":"USD","created_at":"2026-01-02T03:04:05.678Z"}
+                """
+            let properties = ["message_id": "old", "type": "order.created", "content_type": "application/json"]
+            try await host.publish(order, to: "amq.default", key: "inventory", properties: properties)
         } catch {
             await node.kill()
             throw error
         }
         await node.stop()
-    }
-
-    /// Creates a queue as someone would in the management UI, without arguments.
-    private static func makeClassic(_ queue: String, _ settings: NodeSettings) async throws {
-        let request = HTTPRequest(
-            "PUT",
-            "\(settings.managementURL)/api/queues/%2F/\(queue)",
-            headers: [("Content-Type", "application/json")],
-            body: Array(#"{"durable":true}"#.utf8),
-            login: ("guest", "guest")
-        )
-        #expect(try await HTTPClient().send(request).status == 201)
-    }
-
-    private static func place(_ settings: NodeSettings) async throws {
-        let order =
-            #"{\"id\":\"old\",\"user_id\":1,\"product_id\":1,\"quantity\":1,\"price\":5,\"total\":5,"#
-            + #"\"currency\":\"USD\",\"created_at\":\"2026-01-02T03:04:05.678Z\"}"#
-        let message = """
-            {"routing_key":"inventory","payload_encoding":"string","payload":"\(order)","properties":\
-            {"delivery_mode":2,"message_id":"old","type":"order.created","content_type":"application/json"}}
-            """
-        let request = HTTPRequest(
-            "POST",
-            "\(settings.managementURL)/api/exchanges/%2F/amq.default/publish",
-            headers: [("Content-Type", "application/json")],
-            body: Array(message.utf8),
-            login: ("guest", "guest")
-        )
-        #expect(try await HTTPClient().send(request).text == #"{"routed":true}"#)
     }
 }

@@ -1,11 +1,10 @@
 import BrokerNode
 import Curl
 import Glibc
-import ServiceKit
 import TestSupport
 import Testing
 
-@Suite("The example service from the README", .serialized, .brokerInstalled)
+@Suite("The example service from the README", .serialized, .broker)
 struct LoyaltyTests {
     private static let alone = [
         "--workers", "loyalty=2", "--inventory-workers", "0", "--notification-workers", "0",
@@ -24,7 +23,9 @@ struct LoyaltyTests {
     }
 
     private func share(_ count: Int, _ system: OrderSystem) async throws {
-        for number in 0..<count { try await place(user: number % 3 + 1, quantity: 2, system) }
+        for number in 0..<count {
+            try await system.place(orderBody(user: number % 3 + 1, product: 2, quantity: 2)).accepted()
+        }
         try await eventually("every order has its points") { try await points(system) == count * 2 }
         for process in try system.state().processes where process.name.hasPrefix("loyalty") {
             let own = try await system.outcomes(at: try #require(process.admin))
@@ -46,7 +47,7 @@ struct LoyaltyTests {
 
     private func deadLetter(_ system: OrderSystem) async throws {
         let before = try await points(system)
-        try await place(user: 1, quantity: 1_001, system)
+        try await system.place(orderBody(user: 1, product: 2, quantity: 1_001)).accepted()
         try await eventually("the reseller's order is a dead letter") {
             try await system.outcomes(of: "loyalty")["dead_lettered"] == 1
         }
@@ -60,7 +61,7 @@ struct LoyaltyTests {
     private func tryAgain(_ system: OrderSystem) async throws {
         let before = try await points(system)
         try await system.change("loyalty", "ALTER TABLE points RENAME TO points_elsewhere")
-        try await place(user: 9, quantity: 7, system)
+        try await system.place(orderBody(user: 9, product: 2, quantity: 7)).accepted()
         let line = try await system.up.line(containing: "Event scheduled for retry")
         #expect(line.contains("no such table: points"))
         try await system.change("loyalty", "ALTER TABLE points_elsewhere RENAME TO points")
@@ -84,7 +85,7 @@ struct LoyaltyTests {
     func addedLater() async throws {
         try await OrderSystem.run(["--notification-workers", "0"]) { system in
             #expect(try system.state().processes.allSatisfy { !$0.name.hasPrefix("loyalty") })
-            for number in 1...30 { try await place(user: number, quantity: 1, system) }
+            for number in 1...30 { try await system.place(orderBody(user: number, product: 2, quantity: 1)).accepted() }
             try await eventually("the earlier orders are handled") {
                 try await handled(by: "inventory", system) == 30
             }
@@ -95,7 +96,9 @@ struct LoyaltyTests {
             ]
             try await ProgramUnderTest.with("loyalty-worker", environment: environment) { worker in
                 try await becomesReady(environment["ADMIN_PORT"] ?? "", system)
-                for number in 1...10 { try await place(user: number, quantity: 10, system) }
+                for number in 1...10 {
+                    try await system.place(orderBody(user: number, product: 2, quantity: 10)).accepted()
+                }
                 try await eventually("the new orders have their points; \(worker.transcript)") {
                     try await points(system) == 100
                 }
@@ -131,18 +134,8 @@ struct LoyaltyTests {
         }
     }
 
-    private func place(user: Int, quantity: Int, _ system: OrderSystem) async throws {
-        let order = #"{"user_id":\#(user),"product_id":2,"quantity":\#(quantity),"price":5}"#
-        #expect(try await system.place(order).status == 201)
-    }
-
     private func points(_ system: OrderSystem) async throws -> Int {
-        let database = try system.database(of: "loyalty")
-        defer { database.close() }
-        return try await database.read { transaction in
-            let row = try transaction.queryOne("SELECT COALESCE(SUM(points), 0) AS points FROM points")
-            return Int(try row?.integer("points") ?? 0)
-        }
+        try await system.number("SELECT COALESCE(SUM(points), 0) AS x FROM points", of: "loyalty")
     }
 
     /// The number of events that a service has handled, with any outcome.

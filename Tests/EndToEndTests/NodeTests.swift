@@ -1,4 +1,5 @@
 import BrokerNode
+import Curl
 import FoundationEssentials
 import TestSupport
 import Testing
@@ -39,6 +40,19 @@ struct NodeTests {
         let error = await #expect(throws: NodeError.self) { try await TestBroker.start(ports: ports) }
         #expect(error?.kind == .portTaken)
         #expect(error?.description.hasPrefix("port \(taken) (Erlang) is in use by another program\n") == true)
+    }
+
+    @Test("a request to a frozen server ends at its deadline with an unknown outcome")
+    func frozenServer() async throws {
+        let broker = try TestBroker.current()
+        await broker.node.pause()
+        let request = HTTPRequest("GET", broker.managementURL, timeout: .seconds(1))
+        let error = await #expect(throws: HTTPClientError.self) { try await HTTPClient().send(request) }
+        #expect(error?.kind == .outcomeUnknown)
+        await broker.node.resume()
+        let unreachable = HTTPRequest("GET", "http://127.0.0.1:1/", timeout: .seconds(1))
+        let refused = await #expect(throws: HTTPClientError.self) { try await HTTPClient().send(unreachable) }
+        #expect(refused?.kind == .unreachable)
     }
 
     @Test("leaves no process behind when it stops, even while frozen")

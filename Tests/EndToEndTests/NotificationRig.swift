@@ -1,88 +1,34 @@
-import BrokerNode
-import Curl
 import FoundationEssentials
-import Glibc
 import OrderEvents
-import ServiceKit
 import TestSupport
-import Testing
 
-/// The real `notification-worker` on its own virtual host of the suite's broker.
-final class NotificationRig: Sendable {
+/// The real `notification-worker` with a customer directory.
+struct NotificationRig: Sendable {
     private struct Queue: Decodable {
         var name: String
         var messages: Int
     }
 
-    let directory: TemporaryDirectory
-    private let broker: TestBroker
-    private let host: String
-    let environment: [String: String]
-    private let http = HTTPClient(connections: 8)
+    let system: LooseSystem
+    let settings: [String: String]
 
-    private init(_ broker: TestBroker, settings: [String: String]) throws {
-        self.broker = broker
-        directory = try TemporaryDirectory("notification")
-        host = "notification-\(UInt32.random(in: 0...UInt32.max))"
-        var url = broker.url[...]
-        while url.last == "/" { url = url.dropLast() }
-        let usual = [
-            "RABBITMQ_URL": "\(url)/\(host)",
-            "DATABASE_URL": "sqlite:\(directory.text(of: "notification.db"))",
-            "LOG_FORMAT": "json", "RETRY_DELAYS": "200ms,1s,2s,3s,61s",
-            "NOTIFICATION_FROM": "Läden <shop@x.example>",
-            "CUSTOMERS_FILE": directory.text(of: "customers.csv"),
-        ]
-        environment = usual.merging(settings) { $1 }
-    }
-
-    /// Creates a virtual host, runs the body, and always deletes the virtual host.
     static func run<Result>(
         _ settings: [String: String],
         customers: String = "",
         _ body: (NotificationRig) async throws -> Result
     ) async throws -> Result {
-        let rig = try NotificationRig(TestBroker.current(), settings: settings)
+        let system = try LooseSystem(database: nil)
         let lines = "user_id,name,email,phone,channel,language\n" + customers
-        try Data(lines.utf8).write(to: URL(filePath: rig.directory.text(of: "customers.csv")))
-        #expect(try await rig.management("PUT", "vhosts/\(rig.host)").status == 201)
-        let all = #"{"configure": ".*", "write": ".*", "read": ".*"}"#
-        let permitted =
-            try await rig.management("PUT", "permissions/\(rig.host)/\(rig.broker.login.user)", all).status
-        #expect([201, 204].contains(permitted))
-        do {
-            try await rig.broker.declareSharedExchanges(in: rig.host)
-            let result = try await body(rig)
-            _ = try await rig.management("DELETE", "vhosts/\(rig.host)")
-            return result
-        } catch {
-            _ = try await rig.management("DELETE", "vhosts/\(rig.host)")
-            throw error
-        }
+        let usual = [
+            "RETRY_DELAYS": "200ms,1s,2s,3s,61s", "NOTIFICATION_FROM": "Läden <shop@x.example>",
+            "CUSTOMERS_FILE": try system.write(lines, to: "customers.csv"),
+        ]
+        return try await body(NotificationRig(system: system, settings: usual.merging(settings) { $1 }))
     }
 
     /// Runs a worker while the body runs.
     func worker<Result>(_ body: (ProgramUnderTest) async throws -> Result) async throws -> Result {
-        try await ProgramUnderTest.with("notification-worker", environment: environment) { worker in
-            _ = try await worker.line(containing: "notification-worker consume")
-            return try await body(worker)
-        }
-    }
-
-    private func management(
-        _ method: String,
-        _ path: String,
-        _ body: String? = nil
-    ) async throws -> HTTPResponse {
-        try await http.send(
-            HTTPRequest(
-                method,
-                "\(broker.managementURL)/api/\(path)",
-                headers: [("Content-Type", "application/json")],
-                body: body.map { Array($0.utf8) },
-                login: broker.login
-            )
-        )
+        try await system.runWorker(of: "notification", settings, body)
     }
 
     /// Publishes an event with the properties that a service would set.
@@ -91,17 +37,7 @@ final class NotificationRig: Sendable {
     }
 
     func publish(_ json: [UInt8], properties: [String: String]) async throws {
-        struct Message: Encodable {
-            var properties: [String: String]
-            var routing_key = ""
-            var payload: String
-            var payload_encoding = "string"
-        }
-        let payload = String(decoding: json, as: UTF8.self)
-        let message = Message(properties: properties, payload: payload)
-        let body = String(decoding: try JSONEncoder().encode(message), as: UTF8.self)
-        let answer = try await management("POST", "exchanges/\(host)/orders.events/publish", body)
-        guard answer.text.contains("true") else { throw TestFailure(description: answer.text) }
+        try await system.host.publish(String(decoding: json, as: UTF8.self), properties: properties)
     }
 
     /// Publishes an order for each number, each with a different email address.
@@ -133,8 +69,16 @@ final class NotificationRig: Sendable {
 
     /// The current number of messages in every queue, including unacknowledged ones.
     func depths() async throws -> [String: Int] {
-        let arguments = ["list_queues", "-p", host, "--formatter", "json", "name", "messages"]
-        let queues = try await decode([Queue].self, broker.node.rabbitmqctl(arguments))
+        let listed = try await system.broker.rabbitmqctl(
+            "list_queues",
+            "-p",
+            system.host.name,
+            "--formatter",
+            "json",
+            "name",
+            "messages"
+        )
+        let queues = try decode([Queue].self, listed)
         return Dictionary(uniqueKeysWithValues: queues.map { ($0.name, $0.messages) })
     }
 
@@ -159,24 +103,13 @@ final class NotificationRig: Sendable {
     func deadLetters() async throws -> [DeadLetter] {
         let finished = try await ProgramUnderTest.runOrderctl(
             ["dead-letters", "list", "notification", "--json"],
-            environment: environment.filter { $0.key == "RABBITMQ_URL" }
+            environment: system.host.environment
         )
         return try decode([DeadLetter].self, finished.output)
     }
 
-    /// Sends a GET request to the worker's admin port.
-    func admin(_ worker: ProgramUnderTest, _ path: String) async throws -> HTTPResponse {
-        let line = try await worker.line(containing: "Admin listening")
-        guard let port = line.firstMatch(of: /127\.0\.0\.1:([0-9]+)/) else {
-            throw TestFailure(description: "no address in: \(line)")
-        }
-        return try await http.send(HTTPRequest("GET", "http://127.0.0.1:\(port.1)\(path)"))
-    }
-
     /// Sets every claim to expired, as if the worker had crashed long ago.
     func expireClaims() async throws {
-        let database = try Database.open(.sqlite(path: directory.text(of: "notification.db")), migrations: [])
-        _ = try await database.write { try $0.execute("UPDATE notification_claims SET expires_at = 0") }
-        database.close()
+        try await system.change("notification", "UPDATE notification_claims SET expires_at = 0")
     }
 }

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Tests the SMTP client with a real mail server (`aiosmtpd`), without the rest of the system.
-@Suite("Emails through a real mail server")
+@Suite("Emails through a real mail server", .serialized, .throttled)
 struct NotificationSMTPTests {
     private func mail(
         to recipient: String = "a@b.example",

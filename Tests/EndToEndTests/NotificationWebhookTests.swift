@@ -136,7 +136,7 @@ struct NotificationWebhookTests {
                     try await rig.depthsBecome(queue: 0)
                     #expect(try python.events("request").map(\.status) == [500, 200])
                     #expect(try python.events("request").map(\.key) == ["event-1", "event-1"])
-                    let metrics = try await rig.admin(worker, "/metrics").text
+                    let metrics = try await rig.system.get("/metrics", of: worker).text
                     #expect(metrics.contains(#"notification_mails_total{outcome="repeated"} 1"#))
                 }
             }

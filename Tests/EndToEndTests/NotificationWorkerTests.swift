@@ -145,10 +145,10 @@ struct NotificationWorkerTests {
                     try await rig.publishOrders(0..<100)
                     _ = try await worker.line(containing: "Circuit breaker opened")
                     try await rig.depthsBecome(queue: 100)
-                    let health = try await rig.admin(worker, "/health/ready")
+                    let health = try await rig.system.get("/health/ready", of: worker)
                     #expect(health.status == 503)
                     #expect(health.text.contains("messages are waiting for unavailable transports: smtp"))
-                    let metrics = try await rig.admin(worker, "/metrics").text
+                    let metrics = try await rig.system.get("/metrics", of: worker).text
                     #expect(metrics.contains(#"circuit_breaker_open{transport="smtp"} 1"#))
                     // From now on, every connection is a probe.
                     let tries = try python.events("connection").count
@@ -163,7 +163,7 @@ struct NotificationWorkerTests {
                     _ = try await worker.line(containing: "Circuit breaker closed")
                     try await eventually("all are there") { try python.events("mail").count >= 100 }
                     try await rig.depthsBecome(queue: 0)
-                    #expect(try await rig.admin(worker, "/health/ready").status == 200)
+                    #expect(try await rig.system.get("/health/ready", of: worker).status == 200)
                 }
                 let recipients = try python.events("mail").compactMap { $0.recipients?.first }
                 #expect(recipients.count == 100)
@@ -254,7 +254,7 @@ struct NotificationWorkerTests {
                     _ = try await worker.line(containing: "Sending a message that may have been sent before")
                     try await rig.depthsBecome(queue: 0)
                     #expect(
-                        try await rig.admin(worker, "/metrics").text
+                        try await rig.system.get("/metrics", of: worker).text
                             .contains(#"notification_mails_total{outcome="repeated"} 1"#)
                     )
                 }

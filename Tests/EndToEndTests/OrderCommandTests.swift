@@ -6,7 +6,7 @@ import SystemPackage
 import TestSupport
 import Testing
 
-@Suite("The commands for orders and stock", .serialized, .brokerInstalled)
+@Suite("The commands for orders and stock", .serialized, .broker)
 struct OrderCommandTests {
     @Test("a shop imports its stock, places a file of orders, cancels one, and repairs a failure")
     func dayOfAShop() async throws {
@@ -140,12 +140,12 @@ private struct Shop {
 
     func replayEvents(of order: String) async throws {
         struct Message: Decodable { var payload: String }
-        _ = try await system.management("PUT", "queues/%2F/shipping", #"{"durable":true}"#)
+        _ = try await system.management("PUT", "queues/{vhost}/shipping", #"{"durable":true}"#)
         try await run("events replay --to shipping --order \(order)")
         let request = #"{"count":9,"ackmode":"ack_requeue_false","encoding":"auto"}"#
         let messages = try await decode(
             [Message].self,
-            system.management("POST", "queues/%2F/shipping/get", request).text
+            system.management("POST", "queues/{vhost}/shipping/get", request).text
         )
         #expect(messages.count == 2 && messages.allSatisfy { $0.payload.contains(Self.metadata) })
         for service in ["inventory", "analytics"] { try await run("events replay --to \(service)") }

@@ -17,9 +17,9 @@ struct OutboxLimitTests {
         let system = try await LooseSystem()
         let inventory = try await system.start("inventory-worker", ["RETRY_DELAYS": "1s"])
         let service = try await system.start("order-service", ["OUTBOX_LIMIT": "5", "RETRY_DELAYS": "1s"])
-        let address = try await system.address(of: service)
+        let address = try await service.address()
         try await eventually(within: .seconds(60), "inventory is bound") {
-            let bindings = try await system.management("GET", "queues/%2F/inventory/bindings")
+            let bindings = try await system.management("GET", "queues/{vhost}/inventory/bindings")
             return bindings.text.contains("\"source\":\"orders.events\"")
         }
         // If the broker is killed before a new quorum queue is registered, the queue never gets a leader (3.10).
@@ -29,25 +29,25 @@ struct OutboxLimitTests {
         await system.broker.node.kill()
 
         for number in 1...5 {
-            #expect(try await system.place("kept-\(number)", at: address, product: 2).status == 201)
+            #expect(try await system.place(orderBody(product: 2), key: "kept-\(number)", at: address).status == 201)
         }
         for number in 6...8 {
-            let refused = try await system.place("refused-\(number)", at: address, product: 2)
+            let refused = try await system.place(orderBody(product: 2), key: "refused-\(number)", at: address)
             #expect(refused.status == 503, "\(refused.text)")
             #expect(refused.header("Retry-After") != nil)
         }
         // A repeated request does not need space in the outbox.
-        let repeated = try await system.place("kept-3", at: address, product: 2)
+        let repeated = try await system.place(orderBody(product: 2), key: "kept-3", at: address)
         #expect(repeated.status == 201)
         #expect(repeated.header("Idempotent-Replay") == "true")
 
         try await system.broker.startAgain()
         try await eventually(within: .seconds(90), "an order that was refused is accepted now") {
-            try await system.place("refused-6", at: address, product: 2).status == 201
+            try await system.place(orderBody(product: 2), key: "refused-6", at: address).status == 201
         }
         let sold = "SELECT COUNT(*) AS x FROM event_receipts WHERE state = 'done'"
         try await eventually(within: .seconds(60), "the six accepted orders, and no other, were sold") {
-            try await system.number(sold, of: "inventory-worker") == 6
+            try await system.number(sold, of: "inventory") == 6
         }
         for program in [service, inventory] { await program.stop(within: .seconds(10)) }
     }

@@ -8,7 +8,7 @@ import SystemPackage
 import TestSupport
 import Testing
 
-@Suite("A service in a package of its own", .serialized, .privateBroker, .timeLimit(.minutes(15)))
+@Suite("A service in a package of its own", .serialized, .broker, .timeLimit(.minutes(15)))
 struct OutsidePackageTests {
     @Test("the manifest of the documentation and the README's service build, and the worker applies an event")
     func build() async throws {
@@ -46,7 +46,7 @@ struct OutsidePackageTests {
         #expect(built.exit == .code(0), "\(built.output.suffix(4_000))\(built.error.suffix(4_000))")
 
         let system = try await LooseSystem()
-        try await system.broker.declareSharedExchanges()
+        try await system.host.declareSharedExchanges()
         let worker = scratch.appending("debug/RewardsWorker").string
         let environment = [
             "RABBITMQ_URL": system.broker.url, "ADMIN_PORT": "0",
@@ -54,16 +54,11 @@ struct OutsidePackageTests {
         ]
         try await ProgramUnderTest.with(worker, environment: environment) { worker in
             _ = try await worker.line(containing: "loyalty-worker consume")
-            let order =
-                #"{\"id\":\"order-1\",\"user_id\":7,\"product_id\":1,\"quantity\":3,\"price\":1,\"total\":3,"#
-                + #"\"currency\":\"USD\",\"created_at\":\"2026-01-02T03:04:05.678Z\"}"#
-            let published = try await system.management(
-                "POST",
-                "exchanges/%2F/orders.events/publish",
-                #"{"properties":{"message_id":"event-1","type":"order.created"},"routing_key":"","payload":"\#(order)","#
-                    + #""payload_encoding":"string"}"#
-            )
-            #expect(published.text.contains(#""routed":true"#))
+            let order = """
+                {"id":"order-1","user_id":7,"product_id":1,"quantity":3,"price":1,"total":3,\
+                "currency":"USD","created_at":"2026-01-02T03:04:05.678Z"}
+                """
+            try await system.host.publish(order, properties: ["message_id": "event-1", "type": "order.created"])
             try await eventually("user 7 has three points") {
                 try await system.number("SELECT points AS x FROM points WHERE user_id = 7", of: "loyalty")
                     == 3

@@ -4,7 +4,7 @@ import Glibc
 import TestSupport
 import Testing
 
-@Suite("Single programs on PostgreSQL as it is run in production", .serialized, .privateBroker, .postgreSQLOnly)
+@Suite("Single programs on PostgreSQL as it is run in production", .serialized, .broker, .postgreSQLOnly)
 struct PostgreSQLProgramTests {
     private let server: TestPostgreSQL
 
@@ -148,7 +148,9 @@ struct PostgreSQLProgramTests {
                 FOR EACH ROW EXECUTE FUNCTION public.record()
                 """
             )
-            for key in ["first", "second"] { #expect(try await system.place(key, at: address).status == 201) }
+            for key in ["first", "second"] {
+                #expect(try await system.place(orderBody(), key: key, at: address).status == 201)
+            }
             #expect(try await database.query("SELECT setting FROM public.commits") == "on\non")
         }
     }
@@ -163,7 +165,7 @@ struct PostgreSQLProgramTests {
         try await system.run("order-service", ["DATABASE_CONNECTIONS": "2"]) { service, address in
             let statuses = try await concurrently(200) { number in
                 number % 4 == 0
-                    ? try await system.place("order-\(number)", at: address).status
+                    ? try await system.place(orderBody(), key: "order-\(number)", at: address).status
                     : try await system.get("/orders", of: service).status
             }
             #expect(Set(statuses) == [200, 201])
@@ -177,7 +179,7 @@ struct PostgreSQLProgramTests {
             _ = try await service.line(containing: "too many connections for role", within: .seconds(30))
             try await server.query("ALTER ROLE \(role) CONNECTION LIMIT -1")
             try await eventually("orders are accepted again") {
-                try await system.place("later", at: address).status == 201
+                try await system.place(orderBody(), key: "later", at: address).status == 201
             }
         }
     }
@@ -201,7 +203,7 @@ struct PostgreSQLProgramTests {
         try await database.query(String(grant.0))
         let system = try LooseSystem(database: url)
         try await system.run("order-service") { _, address in
-            let response = try await system.place("order", at: address)
+            let response = try await system.place(orderBody(), key: "order", at: address)
             #expect(response.status == 201)
         }
     }
@@ -215,7 +217,7 @@ struct PostgreSQLProgramTests {
     func finalNewline() async throws {
         let system = try LooseSystem(database: await server.createDatabase().url + "\n")
         try await system.run("order-service") { _, address in
-            let response = try await system.place("order", at: address)
+            let response = try await system.place(orderBody(), key: "order", at: address)
             #expect(response.status == 201)
         }
     }
@@ -253,7 +255,7 @@ private struct OrderServicePair {
 
     func expectSecondAcceptsOrders(since start: ContinuousClock.Instant) async throws {
         try await eventually(within: .seconds(15), "the second service accepts an order") {
-            try await system.place("at-second", at: secondAddress).status == 201
+            try await system.place(orderBody(), key: "at-second", at: secondAddress).status == 201
         }
         #expect(start.duration(to: .now) <= .seconds(10))
     }

@@ -4,7 +4,7 @@ import SystemPackage
 import TestSupport
 import Testing
 
-@Suite("A private CA file replaces the authorities of the system")
+@Suite("A private CA file replaces the authorities of the system", .serialized, .throttled)
 struct PrivateAuthorityTests {
     /// Holds the certificate of the server, which the programs under test find among those of the system.
     private let server: TemporaryDirectory
@@ -32,9 +32,11 @@ struct PrivateAuthorityTests {
         try await PythonServer.run("smtp_server", ["--tls", "implicit"], in: server) { python in
             let settings = ["NOTIFICATION_TRANSPORT": "smtp", "SMTP_URL": "smtps://localhost:\(python.port)"]
             try await NotificationRig.run(settings) { rig in
+                try await rig.system.host.declareSharedExchanges()
+                let usual = rig.system.environment(of: "notification-worker", rig.settings)
                 let command = isolated("notification-worker")
                 for (number, file) in ["system", other.file].enumerated() {
-                    let environment = rig.environment.merging(["SMTP_CA_FILE": file]) { $1 }
+                    let environment = usual.merging(["SMTP_CA_FILE": file]) { $1 }
                     try await ProgramUnderTest.with("/usr/bin/unshare", command, environment: environment) { worker in
                         _ = try await worker.line(containing: "notification-worker consume")
                         try await rig.publishOrders(number..<number + 1)

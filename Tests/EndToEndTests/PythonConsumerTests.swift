@@ -11,7 +11,7 @@ import Testing
 @Suite(
     "A consumer in another language",
     .serialized,
-    .brokerInstalled,
+    .broker,
     .enabled(if: Python.hasPika, "pika is not installed")
 )
 struct PythonConsumerTests {
@@ -24,7 +24,7 @@ struct PythonConsumerTests {
             let first = try await start(in: folder, system)
             _ = try await first.line(containing: "Waiting for orders")
             for number in 1...300 {
-                try await place(number, system)
+                try await system.place(orderBody(user: number, product: 2)).accepted()
                 // The events that the program has not acknowledged are redelivered.
                 if number == 150 { _ = await first.process.kill() }
             }
@@ -59,23 +59,14 @@ struct PythonConsumerTests {
         )
     }
 
-    private func place(_ number: Int, _ system: OrderSystem) async throws {
-        let order = #"{"user_id":\#(number),"product_id":2,"quantity":1,"price":5}"#
-        #expect(try await system.place(order).status == 201)
-    }
-
     /// An invalid event is dead-lettered, and the next one is handled.
     private func poison(_ system: OrderSystem) async throws {
         let order = try #require(try await system.recordedOrders().first).facts.id
-        _ = try await system.management(
-            "POST",
-            "exchanges/%2F/orders.events/publish",
-            #"{"properties":{"type":"order.created","message_id":"poison","correlation_id":"\#(order)"},"routing_key":"","#
-                + #""payload":"no order","payload_encoding":"string"}"#
-        )
-        try await place(301, system)
+        let properties = ["type": "order.created", "message_id": "poison", "correlation_id": order]
+        try await system.host.publish("no order", properties: properties)
+        try await system.place(orderBody(user: 301, product: 2)).accepted()
         try await eventually("the invalid event is a dead letter") {
-            try await system.management("GET", "queues/%2F/shipping.dead").text.contains(#""messages":1,"#)
+            try await system.management("GET", "queues/{vhost}/shipping.dead").text.contains(#""messages":1,"#)
         }
     }
 

@@ -189,7 +189,7 @@ struct ReplayTests {
     private func peek(_ system: OrderSystem, _ queue: String) async throws -> [Message] {
         let answer = try await system.management(
             "POST",
-            "queues/%2F/\(queue)/get",
+            "queues/{vhost}/\(queue)/get",
             #"{"count":2000,"ackmode":"ack_requeue_true","encoding":"auto","truncate":10}"#
         )
         return try decode([Message].self, answer.text)

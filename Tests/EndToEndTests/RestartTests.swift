@@ -47,11 +47,13 @@ struct RestartTests {
                 running.append(program)
                 if name == "order-service" { service = program }
             }
-            let address = try await system.address(of: try #require(service))
+            let address = try await #require(service).address()
             // A service receives only events that are published after its queue was bound.
             if round == 1 { try await everyQueueIsBound(system) }
             for number in 0..<10 {
-                #expect(try await system.place("\(round)-\(number)", at: address, product: 2).status == 201)
+                #expect(
+                    try await system.place(orderBody(product: 2), key: "\(round)-\(number)", at: address).status == 201
+                )
             }
             // Orders that are unfinished at the end of the first two rounds are handled in the next one.
             if round == 3 { try await expectHandled(30, system) }
@@ -69,7 +71,7 @@ struct RestartTests {
     private func everyQueueIsBound(_ system: LooseSystem) async throws {
         for service in ["inventory", "notification", "analytics"] {
             try await eventually(within: .seconds(60), "\(service) is bound") {
-                let bindings = try await system.management("GET", "queues/%2F/\(service)/bindings")
+                let bindings = try await system.management("GET", "queues/{vhost}/\(service)/bindings")
                 return bindings.text.contains("\"source\":\"orders.events\"")
             }
         }
@@ -78,7 +80,7 @@ struct RestartTests {
     private func expectHandled(_ orders: Int, _ system: LooseSystem) async throws {
         for program in Self.programs.dropFirst() {
             try await eventually(within: .seconds(180), "\(program) handled all") {
-                try await system.number("SELECT COUNT(*) AS x FROM event_receipts", of: program) == orders
+                try await system.count("event_receipts", of: program.replacing("-worker", with: "")) == orders
             }
         }
         for queue in ["inventory.dead", "notification.dead", "analytics.dead"] {

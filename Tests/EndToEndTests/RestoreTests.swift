@@ -7,7 +7,7 @@ import SystemPackage
 import TestSupport
 import Testing
 
-@Suite("Restoring services that are started by hand", .serialized, .privateBroker)
+@Suite("Restoring services that are started by hand", .serialized, .broker)
 struct RestoreTests {
     @Test("every event ends in the right place, wherever it was during the backup")
     func catchUp() async throws {
@@ -31,7 +31,7 @@ struct RestoreTests {
         }
         try await rig.succeed("dead-letters", "discard", "inventory", "--id", rig.event("discarded"))
         try await rig.edit("edit lost")
-        #expect(try await rig.system.management("DELETE", "queues/%2F/order-service").status == 204)
+        #expect(try await rig.system.management("DELETE", "queues/{vhost}/order-service").status == 204)
         try await rig.succeed("topology", "apply", "order-service")
 
         // The order service has decisions that inventory lacks. The stock of 40 is enough for only one large order.
@@ -236,9 +236,8 @@ private struct RestoreRig: Sendable {
         var ids = ids
         try await run("order-service") { address in
             for (name, product, quantity) in orders {
-                let body = #"{"user_id":123,"product_id":\#(product),"quantity":\#(quantity),"price":1}"#
-                let placed = try await system.place(body, key: name.replacing(" ", with: "-"), at: address)
-                let id = String(try #require(placed.header("Location")).suffix(36))
+                let body = orderBody(user: 123, product: product, quantity: quantity, price: "1")
+                let id = try await system.place(body, key: name.replacing(" ", with: "-"), at: address).accepted()
                 let event = try await system.rows(
                     "SELECT event_id AS x FROM orders WHERE id = '\(id)'",
                     of: "order-service"
@@ -262,19 +261,12 @@ private struct RestoreRig: Sendable {
 
     /// As if inventory had decided after its snapshot.
     func setStatus(_ status: String, of name: String) async throws {
-        try await write("UPDATE orders SET status = \(status) WHERE id = \(order(name))", in: "order-service")
+        try await system.change("order-service", "UPDATE orders SET status = '\(status)' WHERE id = '\(order(name))'")
     }
 
     /// As if retention had deleted the receipts up to that of this order.
     func expire(_ name: String, in service: String) async throws {
         let time = try #require(UUIDv7(event(name))).timestamp.milliseconds + 1
-        try await write("INSERT INTO retention_horizons VALUES ('data', \(time))", in: service)
-    }
-
-    private func write(_ sql: SQLStatement, in service: String) async throws {
-        let location = database.map { DatabaseLocation.postgres(url: $0, schema: service) }
-        let opened = try Database.open(location ?? .sqlite(path: system.databasePath(of: service)), migrations: [])
-        defer { opened.close() }
-        try await opened.write { _ = try $0.execute(sql: sql) }
+        try await system.change(service, "INSERT INTO retention_horizons VALUES ('data', \(time))")
     }
 }

@@ -5,10 +5,10 @@ import OrderEvents
 import TestSupport
 import Testing
 
-@Suite("data.retention", .brokerInstalled)
+@Suite("data.retention", .broker)
 struct RetentionTests {
     /// The rows that one round of orders adds.
-    private static let rows: [(service: String, table: String, count: Int64)] = [
+    private static let rows: [(service: String, table: String, count: Int)] = [
         ("order-service", "orders", 10), ("order-service", "idempotency_keys", 10),
         ("order-service", "(SELECT DISTINCT order_id FROM journey) AS journeys", 10),
         ("inventory", "event_receipts", 11), ("inventory", "reservations", 10),
@@ -73,7 +73,7 @@ struct RetentionTests {
         }
     }
 
-    private func waitForRows(rounds: Int64, _ system: OrderSystem) async throws {
+    private func waitForRows(rounds: Int, _ system: OrderSystem) async throws {
         for (service, table, count) in Self.rows {
             try await eventually(within: .seconds(90), "\(table) of \(service) has \(count * rounds) rows") {
                 try await system.count(table, of: service) == count * rounds

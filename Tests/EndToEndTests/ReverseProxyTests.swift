@@ -5,7 +5,7 @@ import Glibc
 import TestSupport
 import Testing
 
-@Suite("nginx with its defaults in front of the system", .brokerInstalled)
+@Suite("nginx with its defaults in front of the system", .broker)
 struct ReverseProxyTests {
     @Test("pages and journeys are live, a page reconnects after a restart, and a refused form names the header")
     func nginx() async throws {

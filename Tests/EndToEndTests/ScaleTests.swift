@@ -10,7 +10,7 @@ import Testing
 struct ScaleTests {
     private static let environment: [String: String] = ["HTTP_PORT": "0", "DASHBOARD_PORT": "0"]
 
-    @Test("orderctl expects the retry queues of the running system")
+    @Test("orderctl expects the retry queues of the running system", .broker)
     func retryDelays() async throws {
         let environment = Self.environment.merging(["RETRY_DELAYS": "3s,7s"]) { $1 }
         try await OrderSystem.run([], environment: environment) { system in
@@ -19,7 +19,7 @@ struct ScaleTests {
         }
     }
 
-    @Test("orderctl scale adds and drains workers under load, and every order takes effect once")
+    @Test("orderctl scale adds and drains workers under load, and every order takes effect once", .broker)
     func scale() async throws {
         try await OrderSystem.run(["--notification-workers", "0"], environment: Self.environment) { system in
             #expect(try await system.orderctl("stock", "3", "--set", "1000").exit == .code(0))
@@ -122,7 +122,7 @@ struct ScaleTests {
         }
     }
 
-    @Test("a worker that is started by hand sends its messages like the workers of the system")
+    @Test("a worker that is started by hand sends its messages like the workers of the system", .broker)
     func sameSettings() async throws {
         let environment = Self.environment.merging(["NOTIFICATION_TRANSPORT": "file", "OTHER_TOKEN": "topsecret"]) {
             $1

@@ -3,7 +3,7 @@ import FoundationEssentials
 import TestSupport
 import Testing
 
-@Suite("Secrets in files")
+@Suite("Secrets in files", .serialized, .throttled)
 struct SecretFileTests {
     private let directory: TemporaryDirectory
 

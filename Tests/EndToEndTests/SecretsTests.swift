@@ -6,6 +6,10 @@ import Testing
 
 @Suite("Secrets in output", .serialized, .broker)
 struct SecretsTests {
+    /// Every secret contains this text, and nothing else does.
+    private static let mark = "c0nspicuous"
+    /// The API key for the order service.
+    private static let key = "key-\(mark)-7d3f1e0b5a"
     private static let order =
         #"{"user_id":1,"product_id":1,"quantity":1,"price":1,"email":"a@x.example","phone":"12345"}"#
 
@@ -14,21 +18,26 @@ struct SecretsTests {
         arguments: ["smtp", "webhook"]
     )
     func notDisclosed(transport: String) async throws {
-        try await SecretsRig.run { rig in
-            let entry = "shop/admin/\(try await digest(of: SecretsRig.key))"
-            var environment = try rig.environment(transport: transport, entry: entry)
-            environment["DATABASE_URL"] = "sqlite:\(rig.directory.text(of: "orders.db"))"
-            try await ProgramUnderTest.with("order-service", environment: environment) {
-                [environment] service in
-                var own = environment
-                own["DATABASE_URL"] = "sqlite:\(rig.directory.text(of: "notification.db"))"
-                try await ProgramUnderTest.with("notification-worker", environment: own) { worker in
-                    let output = try await allOutput(of: service, worker, rig, environment)
-                    for secret in [SecretsRig.mark, entry, String(entry.suffix(64))] {
-                        #expect(output.filter { $0.contains(secret) } == [])
-                    }
-                    #expect(output.contains { $0.contains("Circuit breaker opened") })
+        let system = try LooseSystem(database: nil)
+        let entry = "shop/admin/\(try await digest(of: Self.key))"
+        // The server of each transport is unreachable.
+        let environment = [
+            "RABBITMQ_URL": try await system.host.setUser(password: "broker-\(Self.mark)"),
+            "MANAGEMENT_URL": system.host.managementURL, "HTTP_KEYS": entry, "ORDER_SERVICE_KEY": Self.key,
+            "LOG_LEVEL": "trace", "RETRY_DELAYS": "200ms",
+            "NOTIFICATION_TRANSPORT": transport, "NOTIFICATION_FROM": "shop@x.example",
+            "BREAKER_FAILURES": "1", "WORKER_DRAIN": "1s",
+            "SMTP_URL": "smtps://127.0.0.1:1", "SMTP_USER": "shop", "SMTP_PASSWORD": "smtp-\(Self.mark)",
+            "WEBHOOK_URL": "http://127.0.0.1:1/send?token=url-\(Self.mark)",
+            "WEBHOOK_SECRET": "webhook-\(Self.mark)",
+        ]
+        try await system.run("order-service", environment) { service, _ in
+            try await system.runWorker(of: "notification", environment) { worker in
+                let output = try await allOutput(of: service, worker, system, environment)
+                for secret in [Self.mark, entry, String(entry.suffix(64))] {
+                    #expect(output.filter { $0.contains(secret) } == [])
                 }
+                #expect(output.contains { $0.contains("Circuit breaker opened") })
             }
         }
     }
@@ -38,7 +47,7 @@ struct SecretsTests {
         arguments: ["order-service", "notification-worker", "orderctl"]
     )
     func badSettings(program: String) async throws {
-        let mark = SecretsRig.mark
+        let mark = Self.mark
         let finished = try await ProgramUnderTest.run(
             program,
             program == "orderctl" ? ["show", "x"] : [],
@@ -61,26 +70,27 @@ struct SecretsTests {
     private func allOutput(
         of service: ProgramUnderTest,
         _ worker: ProgramUnderTest,
-        _ rig: SecretsRig,
+        _ system: LooseSystem,
         _ environment: [String: String]
     ) async throws -> [String] {
-        let shop = try await address(in: service.line(containing: #""Listening""#))
-        let admin = try await address(in: worker.line(containing: "Admin listening"))
-        _ = try await worker.line(containing: "notification-worker consume")
+        let (shop, admin) = (try await service.address(), try await worker.address())
         var output: [String] = []
         func ask(
             _ method: String,
             _ url: String,
-            key: String? = SecretsRig.key,
+            key: String? = Self.key,
             body: String? = nil
         ) async throws -> Int {
-            let answer = try await rig.send(method, url, key: key, body: body)
+            let headers: [HTTPRequest.Header] =
+                [("Content-Type", "application/json")] + (key.map { [("Authorization", "Bearer \($0)")] } ?? [])
+            let request = HTTPRequest(method, url, headers: headers, body: body.map { Array($0.utf8) })
+            let answer = try await system.http.send(request)
             output += answer.headers.map { "\($0.name): \($0.value)" } + [answer.text]
             return answer.status
         }
         #expect(try await ask("POST", shop + "/orders", body: Self.order) == 201)
         #expect(
-            try await ask("POST", shop + "/orders", key: "wrong-\(SecretsRig.mark)", body: Self.order) == 401
+            try await ask("POST", shop + "/orders", key: "wrong-\(Self.mark)", body: Self.order) == 401
         )
         #expect(try await ask("POST", shop + "/orders", body: #"{"user_id":"x"}"#) == 422)
         _ = try await worker.line(containing: "Circuit breaker opened")
@@ -91,7 +101,8 @@ struct SecretsTests {
             }
             for path in ["/metrics", "/health/ready"] { _ = try await ask("GET", admin + path, key: nil) }
             if round == "when it is refused" { break }
-            try await rig.changePassword()
+            try await system.host.setUser(password: "another")
+            try await system.broker.rabbitmqctl("close_all_connections", "-p", system.host.name, "closed by the test")
             for program in [service, worker] {
                 _ = try await program.line(containing: "Broker connection refused")
             }
@@ -111,10 +122,6 @@ struct SecretsTests {
             )
         }
         return output
-    }
-
-    private func address(in line: String) throws -> String {
-        String(try #require(line.firstMatch(of: /http:\/\/[0-9.:]+/)).0)
     }
 
     /// SHA-256, calculated by `sha256sum`.

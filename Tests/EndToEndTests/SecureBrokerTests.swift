@@ -3,7 +3,7 @@ import Curl
 import TestSupport
 import Testing
 
-@Suite("Programs and a broker with an invalid certificate", .serialized)
+@Suite("Programs and a broker with an invalid certificate", .serialized, .throttled)
 struct SecureBrokerTests {
     @Test("the order service reports the reason at /health/ready, and orderctl prints it and exits with 69")
     func untrusted() async throws {

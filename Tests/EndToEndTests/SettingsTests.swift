@@ -4,7 +4,7 @@ import SystemPackage
 import TestSupport
 import Testing
 
-@Suite("Settings and command lines")
+@Suite("Settings and command lines", .serialized, .throttled)
 struct SettingsTests {
     @Test(
         "a program with invalid settings exits with 78 and names all of them, without secret values",

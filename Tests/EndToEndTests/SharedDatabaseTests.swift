@@ -5,7 +5,7 @@ import Synchronization
 import TestSupport
 import Testing
 
-@Suite("Several order services with one database", .serialized, .privateBroker, .timeLimit(.minutes(4)))
+@Suite("Several order services with one database", .serialized, .broker, .timeLimit(.minutes(4)))
 struct SharedDatabaseTests {
     private static let orders = 500
 
@@ -15,10 +15,10 @@ struct SharedDatabaseTests {
     func killedPublisher() async throws {
         let system = try await LooseSystem()
         let first = try await system.start("order-service")
-        _ = try await system.address(of: first)
+        _ = try await first.address()
         let second = try await system.start("order-service")
         try await system.tap("tap")
-        let addresses = [try await system.address(of: first), try await system.address(of: second)]
+        let addresses = [try await first.address(), try await second.address()]
 
         let tally = Tally()
         try await withThrowingTaskGroup(of: Void.self) { group in
@@ -26,7 +26,12 @@ struct SharedDatabaseTests {
                 group.addTask {
                     for number in stride(from: lane, to: Self.orders, by: 8) {
                         let wasKilled = tally.isKilled
-                        let id = try await place("order-\(number)", addresses, lane, system)
+                        let id = try await placeWithFailover(
+                            "order-\(number)",
+                            at: addresses[lane % 2],
+                            or: addresses[1],
+                            system
+                        )
                         tally.note(id, isLate: wasKilled)
                     }
                 }
@@ -49,25 +54,18 @@ struct SharedDatabaseTests {
         try await handOver(from: second, system)
     }
 
-    /// Places an order at the lane's service, or at the second one after the first was killed.
-    private func place(
+    /// Places an order at an address, or at the second service after the first was killed.
+    private func placeWithFailover(
         _ key: String,
-        _ addresses: [String],
-        _ lane: Int,
+        at address: String,
+        or second: String,
         _ system: LooseSystem
-    ) async throws
-        -> String
-    {
-        var answer: HTTPResponse
+    ) async throws -> String {
         do {
-            answer = try await system.place(key, at: addresses[lane % 2])
+            return try await system.place(orderBody(), key: key, at: address).accepted()
         } catch is HTTPClientError {
-            answer = try await system.place(key, at: addresses[1])
+            return try await system.place(orderBody(), key: key, at: second).accepted()
         }
-        guard answer.status == 201, let id = answer.text.firstMatch(of: /"order":\{"id":"([^"]+)"/) else {
-            throw TestFailure(description: "not accepted: \(answer.status) \(answer.text)")
-        }
-        return String(id.1)
     }
 
     private func expectPublished(_ system: LooseSystem, _ late: Set<String>) async throws {
@@ -94,7 +92,7 @@ struct SharedDatabaseTests {
     private func handOver(from second: ProgramUnderTest, _ system: LooseSystem) async throws {
         await second.stop()
         let third = try await system.start("order-service")
-        let answer = try await system.place("late", at: try await system.address(of: third))
+        let answer = try await system.place(orderBody(), key: "late", at: try await third.address())
         #expect(answer.status == 201)
         try await eventually("the third one publishes") {
             try await system.eventIDs(in: "tap").count == 1

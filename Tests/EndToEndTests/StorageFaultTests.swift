@@ -4,7 +4,7 @@ import FoundationEssentials
 import TestSupport
 import Testing
 
-@Suite("Programs with an unavailable or damaged database", .serialized, .privateBroker, .timeLimit(.minutes(4)))
+@Suite("Programs with an unavailable or damaged database", .serialized, .broker, .timeLimit(.minutes(4)))
 struct StorageFaultTests {
     @Test(
         "while a worker's database is read-only, its events wait in the queue, and then each takes effect once",
@@ -18,10 +18,12 @@ struct StorageFaultTests {
         try await eventually("the worker is ready") {
             try await system.get("/health/ready", of: worker).status == 200
         }
-        let address = try await system.address(of: service)
-        try await FrozenFiles.with(database: system.databasePath(of: "inventory-worker")) {
+        let address = try await service.address()
+        try await FrozenFiles.with(database: system.databasePath(of: "inventory")) {
             for number in 0..<40 {
-                #expect(try await system.place("order-\(number)", at: address, product: 2).status == 201)
+                #expect(
+                    try await system.place(orderBody(product: 2), key: "order-\(number)", at: address).status == 201
+                )
             }
             try await eventually("the breaker is open") {
                 let ready = try await system.get("/health/ready", of: worker)
@@ -35,7 +37,7 @@ struct StorageFaultTests {
         try await eventually("all are sold") {
             try await system.number(
                 "SELECT COUNT(*) AS x FROM event_receipts WHERE state = 'done'",
-                of: "inventory-worker"
+                of: "inventory"
             ) == 40
         }
         try await eventually("the worker is ready again") {
@@ -83,7 +85,7 @@ struct StorageFaultTests {
             service = program
         }
         let program = try #require(service)
-        #expect(try await system.place("first", at: try await system.address(of: program)).status == 201)
+        #expect(try await system.place(orderBody(), key: "first", at: try await program.address()).status == 201)
         await program.stop()
     }
 }

@@ -4,7 +4,7 @@ import FoundationEssentials
 import TestSupport
 import Testing
 
-@Suite("Traces", .brokerInstalled)
+@Suite("Traces", .serialized, .broker)
 struct TracingTests {
     private struct Span: Decodable {
         var service: String

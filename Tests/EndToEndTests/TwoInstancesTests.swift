@@ -7,9 +7,9 @@ import TestSupport
 import Testing
 
 /// Tests everything that needs one writer at a time, or one per key, with two processes that compete for it.
-@Suite("Two instances of each service on PostgreSQL", .serialized, .brokerInstalled, .postgreSQLOnly)
+@Suite("Two instances of each service on PostgreSQL", .serialized, .broker, .postgreSQLOnly)
 struct TwoInstancesTests {
-    @Test("instances that start at the same moment on an empty database migrate it once", .broker)
+    @Test("instances that start at the same moment on an empty database migrate it once")
     func migrations() async throws {
         let database = try await TestPostgreSQL.shared().createDatabase()
         let system = try LooseSystem(database: database.url)
@@ -22,8 +22,8 @@ struct TwoInstancesTests {
             """
         )
         _ = try await concurrently(2 * programs.count) { number in
-            // The broker is not needed, and other suites share it.
-            let settings = ["RABBITMQ_URL": "\(system.broker.url)/missing"]
+            // The broker is not needed.
+            let settings = ["RABBITMQ_URL": "\(system.host.url)-missing"]
             try await system.run(programs[number / 2], settings) { program, _ in
                 #expect(!program.transcript.contains("SQLSTATE"), "\(program.transcript)")
             }

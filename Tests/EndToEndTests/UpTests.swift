@@ -5,7 +5,7 @@ import Glibc
 import TestSupport
 import Testing
 
-@Suite("orderctl up in unusual circumstances", .serialized, .privateBroker)
+@Suite("orderctl up in unusual circumstances", .serialized, .broker)
 struct UpTests {
     private static let noWorkers = [
         "--inventory-workers", "0", "--notification-workers", "0", "--analytics-workers", "0",
@@ -16,10 +16,9 @@ struct UpTests {
     )
     func orphanedProcesses() async throws {
         let broker = try TestBroker.current()
-        let environment = ["RABBITMQ_URL": broker.url, "MANAGEMENT_URL": broker.managementURL]
         let directory = try TemporaryDirectory("order-system")
         var left: [Int32] = []
-        try await OrderSystem.run(Self.noWorkers, environment: environment, in: directory) { system in
+        try await OrderSystem.run(Self.noWorkers, in: directory) { system in
             #expect(try system.state().processes.map(\.name) == ["dashboard", "order-service"])
             #expect(try system.state().rabbitmq == broker.url)
             #expect(try system.state().management == broker.managementURL)
@@ -35,7 +34,7 @@ struct UpTests {
             ["show", "some-order", "--directory", directory.text, "--order-service", "http://127.0.0.1:1"]
         )
         #expect(stale.exit == .code(69))
-        let withoutUI = environment.merging(["MANAGEMENT_URL": "http://127.0.0.1:1"]) { $1 }
+        let withoutUI = ["MANAGEMENT_URL": "http://127.0.0.1:1"]
         try await OrderSystem.run(Self.noWorkers, environment: withoutUI, in: directory) { system in
             for pid in left { #expect(!isRunning(pid)) }
             _ = try await system.up.line(containing: "curl -i")
@@ -51,17 +50,10 @@ struct UpTests {
         }
     }
 
-    /// The environment for `up` on the suite's broker.
-    private static func environment() throws -> [String: String] {
-        let broker = try TestBroker.current()
-        return ["RABBITMQ_URL": broker.url, "MANAGEMENT_URL": broker.managementURL]
-    }
-
     @Test("a closed terminal does not stop `nohup orderctl up`, and Ctrl-Z stops no program")
     func terminal() async throws {
         try await OrderSystem.run(
             ["--notification-workers", "0", "--analytics-workers", "0"],
-            environment: Self.environment(),
             isHangupIgnored: true
         ) { system in
             let programs = try system.state().processes
@@ -98,7 +90,7 @@ struct UpTests {
     func fullDisk() async throws {
         try await SmallDisk.with(megabytes: 16) { disk in
             let directory = try TemporaryDirectory("run", in: disk.path)
-            try await OrderSystem.run(Self.noWorkers, environment: Self.environment(), in: directory) {
+            try await OrderSystem.run(Self.noWorkers, in: directory) {
                 system in
                 let program = try system.pid(of: "order-service")
                 try await disk.fill()
@@ -128,9 +120,7 @@ struct UpTests {
                 group.addTask {
                     // The two systems share no temporary directory, like those of two users.
                     let home = try TemporaryDirectory("user")
-                    var environment = try Self.environment()
-                    environment["TMPDIR"] = home.text
-                    environment["HTTP_PORT"] = "\(port)"
+                    let environment = ["TMPDIR": home.text, "HTTP_PORT": "\(port)"]
                     let run = try TemporaryDirectory("run", in: home.path)
                     var address = ""
                     try await OrderSystem.run(Self.noWorkers, environment: environment, in: run) { system in
@@ -256,18 +246,5 @@ struct UpTests {
         )
         #expect(finished.exit == .code(64))
         #expect(finished.error.contains("nowhere-worker"))
-    }
-
-    @Test("a request to a frozen server ends at its deadline with an unknown outcome")
-    func frozenServer() async throws {
-        let broker = try TestBroker.current()
-        await broker.node.pause()
-        let request = HTTPRequest("GET", broker.managementURL, timeout: .seconds(1))
-        let error = await #expect(throws: HTTPClientError.self) { try await HTTPClient().send(request) }
-        #expect(error?.kind == .outcomeUnknown)
-        await broker.node.resume()
-        let unreachable = HTTPRequest("GET", "http://127.0.0.1:1/", timeout: .seconds(1))
-        let refused = await #expect(throws: HTTPClientError.self) { try await HTTPClient().send(unreachable) }
-        #expect(refused?.kind == .unreachable)
     }
 }

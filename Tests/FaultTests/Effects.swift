@@ -117,20 +117,9 @@ extension FaultSystem {
         _ sql: String,
         _ read: @escaping @Sendable (Row) throws -> Value
     ) async throws -> [Value] {
-        let database = try Database.open(location(of: service), migrations: [])
+        let database = try database(of: service)
         defer { database.close() }
         return try await database.read { try $0.query(sql).map(read) }
-    }
-
-    /// Changes the database of a running service.
-    func change(_ service: String, _ sql: String) async throws {
-        let database = try Database.open(location(of: service), migrations: [])
-        defer { database.close() }
-        _ = try await database.write { try $0.execute(sql) }
-    }
-
-    private func location(of service: String) -> DatabaseLocation {
-        postgreSQL.map { .postgres(url: $0, schema: service) } ?? .sqlite(path: directory.text(of: "\(service).db"))
     }
 
     /// The messages stay in the queue.
@@ -148,8 +137,7 @@ extension FaultSystem {
     private func withBrokerAdmin<Result: Sendable>(
         _ body: (BrokerAdmin) async throws -> Result
     ) async throws -> Result {
-        let permissions = #"{"configure":".*","write":".*","read":".*"}"#
-        try await manage("PUT", "permissions/\(virtualHost)/\(broker.login.user)", permissions)
+        try await manage("PUT", "permissions/\(virtualHost)/\(broker.login.user)", VirtualHost.allPermissions)
         let urls = brokers.map { "\($0.url)/\(virtualHost)" }.joined(separator: ",")
         var logger = Logger(label: "faults")
         logger.logLevel = .critical

@@ -1,7 +1,7 @@
 import TestSupport
 import Testing
 
-@Suite("Fault proxy")
+@Suite("Fault proxy", .serialized, .throttled)
 struct FaultProxyTests {
     /// A client and a server that are connected through a proxy.
     private struct Fixture {

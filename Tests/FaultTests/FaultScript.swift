@@ -1,5 +1,6 @@
 import BrokerNode
 import Glibc
+import OrderPlan
 import TestSupport
 import Testing
 
@@ -226,7 +227,9 @@ extension FaultRun {
             try await acceptSomeOrders()
             let starts = inventory.starts
             try inventory.crash(at: point)
-            unknownProductOrders.insert(try await system.place(Self.unknownProductOrder, key: "unknown-\(point)"))
+            let order = Self.unknownProductOrder.body
+            let response = try await system.place(order, key: "unknown-\(point)", at: system.orderService.url)
+            unknownProductOrders.insert(try response.accepted())
             try await eventually(within: .seconds(60), "inventory crashes at \(point)") {
                 inventory.starts > starts
             }

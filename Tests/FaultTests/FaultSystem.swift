@@ -9,7 +9,7 @@ import TestSupport
 /// The order service and the workers, on a virtual host of their own: one instance of each on SQLite, two on PostgreSQL.
 ///
 /// They connect to a single broker through a ``FaultProxy``, and to a cluster directly.
-final class FaultSystem: Sendable {
+final class FaultSystem: TestSystem {
     static let services = ["inventory", "notification", "analytics"]
     static let retryDelays = ["200ms", "500ms", "1s", "2s", "5s"]
 
@@ -17,14 +17,15 @@ final class FaultSystem: Sendable {
     let proxy: FaultProxy
     /// On SQLite, contains `<service>.db` of each service.
     let directory: TemporaryDirectory
-    /// The URL of the database of all services; nil on SQLite.
-    let postgreSQL: String?
+    let databaseURL: String?
+    /// On the first broker, without the proxy.
+    let host: VirtualHost
     /// Also the name of the programs' user, and its password at first.
     let virtualHost: String
     /// The order service, then the workers.
     let programs: [RestartedProgram]
 
-    private let http = HTTPClient(connections: 4)
+    let http = HTTPClient(connections: 4)
 
     private init(_ brokers: [TestBroker], _ proxy: FaultProxy) async throws {
         self.brokers = brokers
@@ -34,7 +35,8 @@ final class FaultSystem: Sendable {
         let name = "faults-\(UInt32.random(in: 0...UInt32.max))"
         virtualHost = name
         let postgreSQL = try await TestDatabase.createDatabase(named: name)
-        self.postgreSQL = postgreSQL
+        databaseURL = postgreSQL
+        host = try VirtualHost(url: "\(brokers[0].url)/\(name)", managementURL: brokers[0].managementURL)
         let ports = brokers.count == 1 ? [proxy.port] : brokers.map(\.node.settings.ports.amqp)
         let environment = [
             "RABBITMQ_URL": ports.map { "amqp://\(name):\(name)@127.0.0.1:\($0)/\(name)" }
@@ -122,19 +124,12 @@ final class FaultSystem: Sendable {
     func manage(_ method: String, _ path: String, _ body: String? = nil) async throws -> HTTPResponse {
         var failure = ""
         for broker in brokers {
-            let request = HTTPRequest(
-                method,
-                "\(broker.managementURL)/api/\(path)",
-                headers: [("Content-Type", "application/json")],
-                body: body.map { Array($0.utf8) },
-                login: broker.login
-            )
             do {
-                let response = try await http.send(request)
+                let response = try await broker.host.management(method, path, body)
                 if (200..<300).contains(response.status) { return response }
                 failure = "\(response.status) \(response.text)"
             } catch {
-                failure = error.description
+                failure = "\(error)"
             }
         }
         throw TestFailure(description: "\(method) \(path): \(failure)")
@@ -145,22 +140,6 @@ final class FaultSystem: Sendable {
         struct Binding: Decodable { var destination: String }
         let response = try await manage("GET", "exchanges/\(virtualHost)/orders.events/bindings/source")
         return Set(try JSONDecoder().decode([Binding].self, from: Data(response.body)).map(\.destination))
-    }
-
-    /// Places an order in addition to the load and returns its id.
-    func place(_ order: PlannedOrder, key: String) async throws -> String {
-        let response = try await http.send(
-            HTTPRequest(
-                "POST",
-                orderService.url + "/orders",
-                headers: [("Content-Type", "application/json"), ("Idempotency-Key", key)],
-                body: Array(order.body.utf8)
-            )
-        )
-        guard response.status == 201, let location = response.header("Location") else {
-            throw TestFailure(description: "\(response.status) \(response.text)")
-        }
-        return String(location.suffix(36))
     }
 }
 

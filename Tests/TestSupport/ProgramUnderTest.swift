@@ -128,6 +128,15 @@ package final class ProgramUnderTest: Sendable {
         return try outcome.get()
     }
 
+    /// The URL at which a service listens.
+    package func address() async throws -> String {
+        let line = try await line(containing: "istening")
+        guard let port = line.firstMatch(of: /127\.0\.0\.1:([0-9]+)/) else {
+            throw TestFailure(description: "no address in \(line)")
+        }
+        return "http://127.0.0.1:\(port.1)"
+    }
+
     package func exit(within timeout: Duration = .seconds(60)) async throws -> ChildProcess.Exit {
         guard let exit = await process.waitForExit(within: timeout) else {
             throw TestFailure(description: "\(name) did not end within \(timeout); it printed:\n\(transcript)")

@@ -1,29 +1,14 @@
-import Curl
 import OrderEvents
 import TestSupport
 
 extension OrderSystem {
     /// Publishes an event directly to `orders.events`, so that a test decides in which order events arrive.
     func publish<Event: EventPayload>(event: Event, id: String) async throws {
-        let payload = String(decoding: try event.json(), as: UTF8.self)
-        let message = JSONWriter.object { writer in
-            writer.member(
-                "properties",
-                object: { writer in
-                    writer.member("message_id", id)
-                    writer.member("type", Event.eventType)
-                    writer.member("headers", object: { $0.member("event-version", event.encodedEventVersion) })
-                }
-            )
-            writer.member("routing_key", "")
-            writer.member("payload", payload)
-            writer.member("payload_encoding", "string")
-        }
-        let body = String(decoding: message, as: UTF8.self)
-        let response = try await management("POST", "exchanges/%2F/orders.events/publish", body)
-        guard response.text.contains(#""routed":true"#) else {
-            throw TestFailure(description: "not published: \(response.text)")
-        }
+        try await host.publish(
+            String(decoding: try event.json(), as: UTF8.self),
+            properties: ["message_id": id, "type": Event.eventType],
+            headers: #"{"event-version":\#(event.encodedEventVersion)}"#
+        )
     }
 
     /// Publishes the events of four baskets. Only the last one, `kept`, is neither canceled nor rejected.

@@ -7,7 +7,9 @@ import TestSupport
 import Testing
 
 /// The whole system as a user runs it: `orderctl up` with every program, in a directory of its own.
-final class OrderSystem: Sendable {
+///
+/// It uses the broker of the test. With the trait `.brokerInstalled`, there is none, and `up` starts its own.
+final class OrderSystem: TestSystem {
     /// `up.json` as scripts read it.
     struct State: Decodable, Sendable {
         struct Process: Decodable, Sendable {
@@ -48,7 +50,7 @@ final class OrderSystem: Sendable {
             throw TestFailure(description: installationProblem)
         }
         let directory = try directory ?? TemporaryDirectory("order-system")
-        var environment = environment
+        var environment = environment.merging(TestBroker.inScope?.host.environment ?? [:]) { given, _ in given }
         if environment["DATABASE_URL"] == nil,
             let url = try await TestDatabase.createDatabase(named: directory.path.lastComponent?.string ?? "")
         {
@@ -98,37 +100,16 @@ final class OrderSystem: Sendable {
         )
     }
 
-    /// Places one order.
+    /// Sends an order to the order service of `up`.
     func place(_ order: String, key: String? = nil, trace: String? = nil) async throws -> HTTPResponse {
-        var headers: [HTTPRequest.Header] = [("Content-Type", "application/json")]
-        if let trace { headers.append(("traceparent", trace)) }
-        if let key { headers.append(("Idempotency-Key", key)) }
-        return try await http.send(
-            HTTPRequest(
-                "POST",
-                try state().order_service + "/orders",
-                headers: headers,
-                body: Array(order.utf8)
-            )
-        )
+        try await place(order, key: key, trace: trace, at: state().order_service)
     }
 
-    /// Sends a request to the broker's management API.
-    func management(_ method: String, _ path: String, _ body: String? = nil) async throws -> HTTPResponse {
-        let request = HTTPRequest(
-            method,
-            try state().management + "/api/" + path,
-            headers: [("Content-Type", "application/json")],
-            body: body.map { Array($0.utf8) },
-            login: try login()
-        )
-        return try await http.send(request)
-    }
-
-    /// The operator's name and password at the broker.
-    func login() throws -> (String, String) {
-        let login = try #require(try state().rabbitmq.firstMatch(of: /^amqp:\/\/([^:]+):([^@]+)@/))
-        return (String(login.1), String(login.2))
+    var host: VirtualHost {
+        get throws {
+            let state = try state()
+            return try VirtualHost(url: state.rabbitmq, managementURL: state.management)
+        }
     }
 
     /// The remaining stock of a product, from `orderctl stock`.

@@ -1,5 +1,6 @@
 import OrderEvents
 import ServiceKit
+import TestSupport
 
 /// An order in the order service's database.
 struct RecordedOrder: Hashable, Sendable {

@@ -1,0 +1,94 @@
+import BrokerNode
+import FoundationEssentials
+package import Testing
+
+/// Provides ``TestBroker/current()``, and limits the number of suites that run at a time.
+///
+/// Without an installed RabbitMQ, the suite is skipped; with `REQUIRE_BROKER=1`, it fails.
+package struct BrokerTrait: SuiteTrait, TestTrait, TestScoping {
+    fileprivate enum Kind: Equatable {
+        case virtualHost
+        case node(additionalUsers: [String])
+        case installation
+    }
+
+    fileprivate let kind: Kind
+
+    // Unstructured because several suites wait for one start, and none of them may cancel it for the others.
+    private static let sharedNode = Task {
+        // Messages stay in memory until the write-ahead log is full. With the default of 512 MB, the messages of all
+        // tests together could raise the memory alarm.
+        try await TestBroker.start(additionalConfiguration: "raft.wal_max_size_bytes = 64000000\n")
+    }
+
+    package var isRecursive: Bool { kind == .virtualHost }
+
+    package func prepare(for test: Test) async throws {
+        guard let installationProblem = RabbitMQNode.installationProblem else { return }
+        if ProcessInfo.processInfo.environment["REQUIRE_BROKER"] == "1" {
+            throw TestFailure(description: installationProblem)
+        }
+        try await ConditionTrait.disabled(Comment(rawValue: installationProblem)).prepare(for: test)
+    }
+
+    /// A suite waits for its turn as a whole, because the wait of a test would count toward its time limit.
+    package func scopeProvider(for test: Test, testCase: Test.Case?) -> BrokerTrait? {
+        test.isSuite || testCase != nil ? self : nil
+    }
+
+    package func provideScope(
+        for test: Test,
+        testCase: Test.Case?,
+        performing function: @concurrent @Sendable () async throws -> Void
+    ) async throws {
+        // The longest suites have their own node.
+        let hasPriority = if case .node = kind { true } else { false }
+        try await ThrottleTrait(hasPriority: hasPriority)
+            .provideScope(for: test, testCase: testCase) {
+                switch kind {
+                case .virtualHost where !test.isSuite:
+                    try await Self.sharedNode.value.addVirtualHost()
+                        .provide(to: function) {
+                            try await $0.host.manage("DELETE", "vhosts/{vhost}")
+                        }
+                case .node(let users):
+                    try await TestBroker.start(additionalUsers: users).provide(to: function) { await $0.stop() }
+                case .virtualHost, .installation:
+                    try await function()
+                }
+            }
+    }
+}
+
+extension Trait where Self == BrokerTrait {
+    /// A new virtual host for each test, on the node that all suites of the process share; combine with `.serialized`.
+    ///
+    /// A test must change nothing outside its virtual host.
+    package static var broker: BrokerTrait { BrokerTrait(kind: .virtualHost) }
+
+    /// A node that the suite may stop, kill, pause or configure; combine with `.serialized`.
+    package static var privateBroker: BrokerTrait { privateBroker(additionalUsers: []) }
+
+    /// The same, with users in addition to those of `definitions.json`.
+    package static func privateBroker(additionalUsers: [String]) -> BrokerTrait {
+        BrokerTrait(kind: .node(additionalUsers: additionalUsers))
+    }
+
+    /// Requires RabbitMQ to be installed, but starts no node; the programs under test do.
+    package static var brokerInstalled: BrokerTrait { BrokerTrait(kind: .installation) }
+}
+
+extension TestBroker {
+    fileprivate func provide(
+        to function: @concurrent @Sendable () async throws -> Void,
+        cleanUp: (TestBroker) async throws -> Void
+    ) async throws {
+        do {
+            try await Self.$inScope.withValue(self) { try await function() }
+        } catch {
+            try? await cleanUp(self)
+            throw error
+        }
+        try await cleanUp(self)
+    }
+}
