@@ -7,9 +7,7 @@ everything_else() {
   export ORDER_EVENTS_CRASH_POINTS=1
   step 'build with crash points' together build install_rabbitmq_4
   step 'RabbitMQ version' ls /usr/lib/rabbitmq/lib
-  # With more lanes at a time, two cores are so busy that the programs' own timeouts expire.
-  step 'tests with servers' together broker_tests end_to_end_tests_a_to_d end_to_end_tests_e_to_m end_to_end_tests_n_to_z
-  step 'tests on PostgreSQL, release build' together on_postgresql faults_on_postgresql other_builds
+  step 'tests with servers, release build' together suites serial_checks other_builds
 }
 
 # Docker cannot build one image name in several services at the same time.
@@ -22,15 +20,18 @@ compose() {
 # If this fails, `on_rabbitmq_4` tries again and reports the reason.
 install_rabbitmq_4() { Config/rabbitmq-4 true || true; }
 
-# Lanes that run together should take about the same time.
-broker_tests() { remaining '^BrokerTests' && on_rabbitmq_4 && Config/commands; }
-end_to_end_tests_a_to_d() { remaining '^EndToEndTests.[A-D]' && soak; }
-end_to_end_tests_e_to_m() { remaining '^EndToEndTests.[E-M]|^FaultTests'; }
-end_to_end_tests_n_to_z() { remaining '^EndToEndTests.[^A-M]|^CompatibilityTests.UpgradeTests'; }
+# Each test process runs three suites at a time; see `ThrottleTrait`.
+suites() {
+  local status=0
+  tests --filter "$WITH_SERVERS" --skip "$MAIN_JOB|OutsidePackageTests" || status=1
+  suites_on_postgresql && return "$status"
+}
+
+serial_checks() { on_rabbitmq_4 && libraries_on_postgresql && Config/commands && soak; }
+
 # Both builds use the folder .build, so they cannot run at the same time.
 other_builds() { release && tests --filter OutsidePackageTests; }
 
-remaining() { tests --no-parallel --filter "$1" --skip "$MAIN_JOB|OutsidePackageTests"; }
 soak() { .build/debug/Laboratory soak --minutes 1; }
 
 # Each alert fires and resolves.
@@ -51,16 +52,16 @@ on_rabbitmq_4() {
   SERVERS=Config/rabbitmq-4 tests --no-parallel --filter '^BrokerTests|FirstOrderTests'
 }
 
-on_postgresql() {
-  local filter='^(ServiceKit|Worker|OrderService)Tests|BrokerTests.(Outbox|Worker)Tests|CompatibilityTests.UpgradeTests'
-  filter+='|EndToEndTests.(Basket|Crash|DatabaseCopy|DatabaseLogin|FirstOrder|OrderCommand|SharedDatabase)Tests'
-  filter+='|EndToEndTests.(Backup|Erasure|PostgreSQLProgram|Restore|Retention|TwoInstances)Tests'
-  SERVERS=Config/postgresql tests --no-parallel --filter "$filter"
+# The fault scripts run two instances of each service here.
+suites_on_postgresql() {
+  local filter='^BrokerTests.(Outbox|Worker)Tests|^CompatibilityTests.UpgradeTests|^FaultTests.FaultScriptTests'
+  filter+='|^EndToEndTests.(Backup|Basket|Crash|DatabaseCopy|DatabaseLogin|Erasure|FirstOrder|OrderCommand)Tests'
+  filter+='|^EndToEndTests.(PostgreSQLProgram|PostgreSQLSystem|Restore|Retention|SharedDatabase|TwoInstances)Tests'
+  SERVERS=Config/postgresql tests --filter "$filter"
 }
 
-# The fault scripts run two instances of each service here.
-faults_on_postgresql() {
-  SERVERS=Config/postgresql tests --no-parallel --filter '^FaultTests.FaultScriptTests|PostgreSQLSystemTests'
+libraries_on_postgresql() {
+  SERVERS=Config/postgresql tests --no-parallel --filter '^(ServiceKit|Worker|OrderService)Tests'
 }
 
 release() {
