@@ -45,7 +45,7 @@ extension DocumentationTests {
     @Test("the mail settings shown send a mail, through STARTTLS and a login", .broker)
     func mail() async throws {
         let block = try #require(
-            DocumentationPage("\(DocumentationPage.folder)/Guides/Operation.md").blocks
+            DocumentationPage("\(DocumentationPage.folder)/Guides/Notifications.md").blocks
                 .first { $0.text.hasPrefix("NOTIFICATION_TRANSPORT=") }
         )
         var settings: [String: String] = [:]

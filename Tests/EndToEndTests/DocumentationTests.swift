@@ -7,17 +7,18 @@ import Testing
 
 @Suite("The README and the documentation", .serialized, .throttled)
 struct DocumentationTests {
-    private static func page(_ name: String) throws -> DocumentationPage {
+    static func page(_ name: String) throws -> DocumentationPage {
         try DocumentationPage("\(DocumentationPage.folder)/\(name).md")
     }
 
-    @Test("the commands in the README, Services.md and Operation.md print what is shown", .brokerInstalled)
+    @Test("the commands in the README and the guides print what is shown", .brokerInstalled)
     func commands() async throws {
         try await OrderSystem.run { system in
             try await PageWalk.run(
                 DocumentationPage(),
+                Self.page("Guides/Troubleshooting"),
                 Self.page("Guides/Services"),
-                Self.page("Guides/Operation"),
+                Self.page("Guides/Orders"),
                 on: system
             )
         }
@@ -62,7 +63,7 @@ struct DocumentationTests {
         }
     }
 
-    @Test("the links of all pages lead to files, and the start page lists all pages")
+    @Test("the links of all pages lead to files and headings, and the start page lists all pages")
     func links() throws {
         let pages = try Self.files(below: DocumentationPage.folder, ending: ".md")
         #expect(pages.count > 20)
@@ -70,8 +71,11 @@ struct DocumentationTests {
             let folder = FilePath(path).removingLastComponent()
             for link in try DocumentationPage(path).prose.flatMap({ $0.matches(of: /\]\(([^)]+)\)/) })
             where !link.1.hasPrefix("http") {
-                let target = folder.appending(String(link.1)).lexicallyNormalized()
-                #expect(throws: Never.self, "\(path)") { try DocumentationPage.read(target.string) }
+                let parts = link.1.split(separator: "#", omittingEmptySubsequences: false).map(String.init)
+                let target = parts[0].isEmpty ? path : folder.appending(parts[0]).lexicallyNormalized().string
+                #expect(throws: Never.self, "\(path)") { try DocumentationPage.read(target) }
+                guard parts.count > 1 else { continue }
+                #expect(try DocumentationPage(target).anchors.contains(parts[1]), "\(path) links to \(link.1)")
             }
         }
         let start = try DocumentationPage.read("\(DocumentationPage.folder)/Documentation.md")
@@ -81,39 +85,7 @@ struct DocumentationTests {
         }
     }
 
-    @Test("every flag of orderctl that a page names exists, and every variable is explained")
-    func orderctl() async throws {
-        let commands = [
-            ["up"], ["scale"], ["submit"], ["show"], ["stock"], ["stats"], ["doctor"], ["topology", "show"],
-            ["topology", "apply"], ["cancel"],
-            ["topology", "check"], ["dead-letters", "list"], ["dead-letters", "show"],
-            ["dead-letters", "replay"], ["dead-letters", "discard"], ["dashboard"],
-            ["events", "list"], ["events", "show"], ["events", "replay"],
-            ["audit"], ["database", "copy"], ["key"], ["broker", "url"], ["broker", "logins"],
-            ["backup"], ["restore"],
-        ]
-        var help = ""
-        for command in commands {
-            let finished = try await ProgramUnderTest.run("orderctl", command + ["--help"])
-            #expect(finished.exit == .code(0))
-            help += finished.output.replacing(/\s+/, with: " ")
-        }
-        let quoted =
-            try ["Reference/Settings", "Guides/Services", "Guides/Operation", "Guides/Tour"]
-            .flatMap { try Self.page($0).quoted }
-            + DocumentationPage().quoted
-        for variable in Set(help.matches(of: /\(([A-Z]+(_[A-Z]+)+)[;)]/).map { String($0.1) }) {
-            let key = variable.lowercased().replacing("_", with: ".")
-            #expect(quoted.contains(variable) || quoted.contains(key), "\(variable) is on no page")
-        }
-        // Of docker compose and of the services.
-        let others: Set = ["--build", "--scale", "--profile", "--http-port", "--check-settings"]
-        for flag in Set(quoted.flatMap { $0.matches(of: /--[a-z][a-z-]+/).map { String($0.0) } }) {
-            #expect(help.contains("\(flag) ") || others.contains(flag), "orderctl has no \(flag)")
-        }
-    }
-
-    private static func files(below folder: String, ending: String) throws -> [String] {
+    static func files(below folder: String, ending: String) throws -> [String] {
         let path = PackageLayout.root.pushing(FilePath(folder)).string
         return try FileManager.default.subpathsOfDirectory(atPath: path)
             .filter { $0.hasSuffix(ending) }

@@ -54,6 +54,12 @@ struct DocumentationPage: Sendable {
         zip(prose, prose.dropFirst()).filter { $0.0.hasPrefix("| ") && !"\($0.0)\($0.1)".contains("| ---") }.map(\.0)
     }
 
+    /// The fragments with which links name the headings.
+    var anchors: [String] {
+        prose.compactMap { $0.wholeMatch(of: /#+ (.+)/) }
+            .map { $0.1.lowercased().replacing(/[^a-z0-9 -]/, with: "").replacing(" ", with: "-") }
+    }
+
     /// All text in backquotes outside the code blocks.
     var quoted: [String] {
         prose.flatMap { line in line.matches(of: /`([^`]+)`/).map { String($0.1) } }

@@ -1,0 +1,57 @@
+import BrokerNode
+import TestSupport
+import Testing
+
+extension DocumentationTests {
+    @Test("the reference of orderctl has a row for each command of --help, with flags that this command has")
+    func commandReference() async throws {
+        let help = try await Self.help()
+        let rows = try Self.page("Reference/orderctl").prose.split(separator: "")
+            .filter { $0.first?.hasPrefix("| Command |") == true }.joined()
+            .compactMap { $0.wholeMatch(of: /\| `([a-z -]+)` \|(.+)/) }
+        #expect(rows.map { String($0.1) }.sorted() == help.keys.sorted())
+        for row in rows {
+            for flag in Self.flags(in: String(row.2)) {
+                #expect(help[String(row.1)]?.contains("\(flag) ") == true, "\(row.1) has no \(flag)")
+            }
+        }
+    }
+
+    @Test("every flag of orderctl that a page names exists, and every variable is explained")
+    func orderctl() async throws {
+        let help = try await Self.help().values.joined(separator: " ")
+        let pages = [
+            "Reference/Settings", "Reference/orderctl", "Reference/Limits", "Guides/Services", "Guides/Orders",
+            "Guides/Tour", "Guides/Production", "Guides/Scaling", "Guides/Troubleshooting", "Guides/Dashboard",
+            "Guides/PostgreSQL", "Guides/Backup", "Guides/Data",
+        ]
+        let quoted = try pages.flatMap { try Self.page($0).quoted } + DocumentationPage().quoted
+        for variable in Set(help.matches(of: /\(([A-Z]+(_[A-Z]+)+)[;)]/).map { String($0.1) }) {
+            let key = variable.lowercased().replacing("_", with: ".")
+            #expect(quoted.contains(variable) || quoted.contains(key), "\(variable) is on no page")
+        }
+        // Of docker compose, systemctl and the services.
+        let others: Set = ["--build", "--scale", "--profile", "--now", "--http-port", "--check-settings"]
+        for flag in Set(quoted.flatMap(Self.flags)) {
+            #expect(help.contains("\(flag) ") || others.contains(flag), "orderctl has no \(flag)")
+        }
+    }
+
+    /// The help of each command that has no subcommands, on one line, by its name such as `events list`.
+    private static func help(below command: [String] = []) async throws -> [String: String] {
+        let finished = try await ProgramUnderTest.run("orderctl", command + ["--help"])
+        #expect(finished.exit == .code(0))
+        guard let list = finished.output.split(separator: "SUBCOMMANDS:").dropFirst().first else {
+            return [command.joined(separator: " "): finished.output.replacing(/\s+/, with: " ")]
+        }
+        var all: [String: String] = [:]
+        for name in list.matches(of: /\n  ([a-z-]+)\s/) {
+            all.merge(try await help(below: command + [String(name.1)])) { first, _ in first }
+        }
+        return all
+    }
+
+    private static func flags(in text: String) -> [String] {
+        text.matches(of: /--[a-z][a-z-]+/).map { String($0.0) }
+    }
+}
