@@ -1,5 +1,4 @@
 import ServiceKit
-import ServiceLifecycle
 import Synchronization
 
 /// Lets events wait, in the order of their arrival, until a transport has a free connection.
@@ -30,7 +29,7 @@ final class ConnectionLimit: Sendable {
         guard mustWait else { return nil }
         await withTaskGroup { group in
             group.addTask { for await _ in turn {} }
-            group.addTask { try? await cancelWhenGracefulShutdown { try await Task.sleep(until: deadline) } }
+            group.addTask { try? await Task.sleep(until: deadline) }
             await group.next()
             group.cancelAll()
         }

@@ -75,7 +75,15 @@ struct Notifier: Sendable {
                     return .serverFailed(.postpone(outage, after: .seconds(1)), reason: outage)
                 }
                 if let result = await outlet.rate?.wait(until: deadline) { return .inconclusive(result) }
-                switch try await claim(eventID, for: event) {
+                // Other messages can use the connection while this one waits for another message about its order.
+                let permission = try await claim(eventID, for: event) { pause in
+                    connection.take()?.release()
+                    try? await Task.sleep(for: pause)
+                    let result = await outlet.connections?.acquire(until: deadline)
+                    if result == nil { connection = outlet.connections }
+                    return result
+                }
+                switch permission {
                 case .granted(let claim):
                     return await send(message, claim, through: outlet.transport) { connection.take()?.release() }
                 case .refused(let result): return .inconclusive(result)
@@ -103,12 +111,20 @@ struct Notifier: Sendable {
         case refused(HandlerResult)
     }
 
-    private func claim(_ eventID: String, for event: CustomerEvent) async throws -> Permission {
+    /// - Parameter wait: Waits before another attempt; returns a result instead if there should be none.
+    private func claim(
+        _ eventID: String,
+        for event: CustomerEvent,
+        wait: (Duration) async -> HandlerResult? = { pause in
+            try? await Task.sleep(for: pause)
+            return nil
+        }
+    ) async throws -> Permission {
         var claimResult = try await claims.claim(eventID, for: event)
         // The other delivery of this event, or the confirmation of this order, is usually finished within a second.
         for milliseconds in [50, 200, 750] {
             guard case .claimedElsewhere = claimResult else { break }
-            try? await Task.sleep(for: .milliseconds(milliseconds))
+            if let result = await wait(.milliseconds(milliseconds)) { return .refused(result) }
             claimResult = try await claims.claim(eventID, for: event)
         }
         switch claimResult {
