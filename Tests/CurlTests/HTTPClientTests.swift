@@ -60,6 +60,18 @@ struct HTTPClientTests {
         }
     }
 
+    @Test(
+        "an error names the server, but no other part of the URL",
+        arguments: ["me:secret@127.0.0.1:1", "127.0.0.1:1/hooks/secret", "127.0.0.1:1?token=secret"]
+    )
+    func secrets(address: String) async throws {
+        let error = await #expect(throws: HTTPClientError.self) {
+            try await HTTPClient().send(HTTPRequest("GET", "http://\(address)"))
+        }
+        #expect(error?.description.hasPrefix("GET http://127.0.0.1:1: ") == true)
+        #expect(error?.description.contains("secret") == false)
+    }
+
     @Test("a GET whose connection closes without a response is sent again over a new connection")
     func again() async throws {
         try await withServer { client, url async throws in

@@ -54,13 +54,14 @@ extension HTTPClient {
             return ["localhost", "127.0.0.1", "[::1]"].contains { host == $0 || host.hasPrefix($0 + ":") }
         }
 
-        /// The URL without its login.
+        /// The scheme, the host and the port. The login, the path and the query may contain secrets.
         ///
         /// A password may contain an unencoded `/`, so everything before the last `@` is removed.
-        var urlWithoutLogin: String {
-            guard let at = url.unicodeScalars.lastIndex(of: "@") else { return url }
+        var server: String {
             let scheme = url.firstRange(of: "://").map { url[..<$0.upperBound] } ?? ""
-            return String(scheme + url[url.unicodeScalars.index(after: at)...])
+            let scalars = url.unicodeScalars
+            let start = scalars.lastIndex(of: "@").map(scalars.index(after:)) ?? scheme.endIndex
+            return "\(scheme)\(String(scalars[start...].prefix { !"/?#&".unicodeScalars.contains($0) }))"
         }
     }
 

@@ -57,13 +57,13 @@ public struct HTTPClientError: Error, Equatable, CustomStringConvertible {
     public let kind: Kind
     /// The reason, without the URL.
     public let reason: String
-    /// Method, URL without the login, and reason.
+    /// The method, the server and the reason.
     public let description: String
 
     fileprivate init(_ kind: Kind, _ request: HTTPRequest, _ reason: String) {
         self.kind = kind
         self.reason = reason
-        description = "\(request.method) \(request.urlWithoutLogin): \(reason)"
+        description = "\(request.method) \(request.server): \(reason)"
     }
 }
 
