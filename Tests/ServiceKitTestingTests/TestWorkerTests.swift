@@ -44,6 +44,19 @@ struct TestWorkerTests {
         }
     }
 
+    @Test("an erasure runs every function that is registered for it")
+    func erasure() async throws {
+        let program = notes { worker in
+            for table in ["points", "coupons"] {
+                worker.onErasure { ids, tx in try tx.execute(sql: "INSERT INTO notes VALUES (\(table + ids[0]))") }
+            }
+        }
+        let worker = try await TestWorker(program)
+        let response = try await worker.request("/erasures/purge", method: "POST", json: #"{"customer_ids":["@a"]}"#)
+        #expect(response.status == 200)
+        #expect(try await worker.notes == ["coupons@a", "points@a"])
+    }
+
     @Test("two handlers of one type prevent the start")
     func twoHandlers() async throws {
         let program = notes { worker in

@@ -12,7 +12,7 @@ public final class WorkerSetup {
         DataRetention.Table("event_receipts", id: "event_id"),
         DataRetention.Table("possible_poison_messages", id: "event_id"),
     ]
-    private var erase: (@Sendable ([String], Transaction) throws -> Void)?
+    private var erasers: [@Sendable ([String], Transaction) throws -> Void] = []
     /// Calls that prevent the start.
     private var mistakes: [String] = []
 
@@ -178,7 +178,8 @@ public final class WorkerSetup {
     }
 
     /// Lets `data.retention` delete from a table with a row per order or event. Events of an order that is older than
-    /// the deleted rows then become dead letters. Call it before the handlers are registered.
+    /// the deleted rows then become dead letters, except in ``onExternal(_:_:)``, whose handler must check this itself.
+    /// Call it before the handlers are registered.
     ///
     /// - Parameter id: The column with the id of the order or event. It needs an index, and
     ///   `Migration.comparingBytes(_:in:)`.
@@ -188,12 +189,12 @@ public final class WorkerSetup {
         transactional.hasRowsPerOrder = true
     }
 
-    /// Sets the function that deletes the service's rows about customers whose ids are email addresses, for
-    /// `orderctl erase`. Other ids are not erased.
+    /// Adds a function that deletes the service's rows about customers whose ids are email addresses, for
+    /// `orderctl erase`. Other ids are not erased. All functions run in one transaction.
     ///
     /// - Parameter erase: Receives 1 to 1,000 ids. The rules of `Database.write` apply.
     public func onErasure(_ erase: @escaping @Sendable (_ customerIDs: [String], Transaction) throws -> Void) {
-        self.erase = erase
+        erasers.append(erase)
     }
 
     /// `GET /retention` for `orderctl audit`, and the route for `orderctl erase`.
@@ -202,9 +203,9 @@ public final class WorkerSetup {
             let horizon = try await database.read(timeout: .seconds(10)) { try RetentionHorizon(in: $0) }
             return Response.json { $0.member("deleted_before", horizon.time) }
         }
-        let purge = PurgeRoute(database) { [database, erase] ids in
-            guard let erase, !ids.isEmpty else { return }
-            try await database.write(timeout: .seconds(30)) { try erase(ids, $0) }
+        let purge = PurgeRoute(database) { [database, erasers] ids in
+            guard !erasers.isEmpty, !ids.isEmpty else { return }
+            try await database.write(timeout: .seconds(30)) { tx in for erase in erasers { try erase(ids, tx) } }
         }
         purge.add(to: routes)
     }
