@@ -47,7 +47,7 @@ package struct LoginFolder {
             try put("postgres://\(user):\(password)@\(database)\n", "database", in: path.appending(user))
             let schema = user == BrokerLogins.operatorName ? "dashboard" : user
             script += """
-                \(Database.ownershipScript(for: schema, owner: "'\(user)'"));
+                \(Database.ownershipScript(for: schema, owner: "'\(user)'", keepsAccess: false));
                 ALTER ROLE "\(user)" LOGIN PASSWORD '\(password)';
 
                 """

@@ -31,7 +31,7 @@ extension Database {
         }
         let login = "\(service)_\(Hex.text(Digest.sha256(Array(password.utf8)).prefix(4)))"
         let owner = "left('\(service)_' || current_database(), 63)"
-        try connection.run(ownershipScript(for: service, owner: owner), during: .open)
+        try connection.run(ownershipScript(for: service, owner: owner, keepsAccess: true), during: .open)
         try connection.run(
             """
             DO $do$
@@ -62,8 +62,10 @@ extension Database {
 
     /// A repeatable statement that creates a role and a schema, and gives the schema and its tables to the role.
     ///
-    /// - Parameter owner: A SQL expression for the name of the role.
-    package static func ownershipScript(for schema: String, owner: String) -> String {
+    /// - Parameters:
+    ///   - owner: A SQL expression for the name of the role.
+    ///   - keepsAccess: Whether the former owners of the tables become members of the role.
+    package static func ownershipScript(for schema: String, owner: String, keepsAccess: Bool) -> String {
         """
         DO $do$
         DECLARE
@@ -88,7 +90,7 @@ extension Database {
                 WHERE relnamespace = '"\(schema)"'::regnamespace AND relkind IN ('r', 'p')
                     AND relowner <> quote_ident(owner)::regrole
             LOOP
-                EXECUTE format('GRANT %I TO %s', owner, relation.owner);
+                IF \(keepsAccess) THEN EXECUTE format('GRANT %I TO %s', owner, relation.owner); END IF;
                 EXECUTE format('ALTER TABLE %s OWNER TO %I', relation.name, owner);
             END LOOP;
         END
