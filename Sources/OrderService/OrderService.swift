@@ -146,7 +146,7 @@ enum OrderService {
                 }
             },
         ]
-        return Worker(
+        let worker = Worker(
             service: "order-service",
             handlers: handlers,
             settings: WorkerSettings(
@@ -163,5 +163,7 @@ enum OrderService {
             topology: .orderService(retry: settings.retry),
             logger: context.logger
         )
+        context.metrics.addCollector { worker.updateMetrics() }
+        return worker
     }
 }

@@ -51,6 +51,24 @@ struct StorageFaultTests {
         await service.stop()
     }
 
+    @Test("while the order service cannot store outcomes, its metrics show that they wait", .frozenFiles)
+    func outcomes() async throws {
+        let system = try await LooseSystem()
+        let service = try await system.start("order-service")
+        try await system.runWorker(of: "inventory") { _ in }
+        try await system.place(orderBody(), at: service.address()).accepted()
+        try await eventually("the event is published") { try await system.messages(in: "inventory") == 1 }
+        try await FrozenFiles.with(database: system.databasePath(of: "order-service")) {
+            try await system.runWorker(of: "inventory") { _ in
+                try await eventually("a handler is busy") {
+                    try await system.get("/metrics", of: service).text
+                        .contains(/worker_busy_handlers\{service="order-service"\} [1-9]/)
+                }
+            }
+        }
+        await service.stop()
+    }
+
     @Test(
         "a program with a damaged database file exits with 70 and a clear error",
         arguments: ["order-service", "inventory-worker"]
