@@ -3,7 +3,7 @@ import Curl
 import TestSupport
 import Testing
 
-@Suite("An order that exceeds the stock, through the whole system", .serialized, .broker)
+@Suite("An order that exceeds the stock, through the whole system", .serialized, .brokerInstalled)
 struct NotificationApologyTests {
     @Test("the customer receives one confirmation and one apology by email")
     func apology() async throws {
