@@ -50,7 +50,8 @@ public struct SQLStatement: ExpressibleByStringInterpolation, Sendable {
         /// In a subquery, the columns are `column1`, `column2` and so on. To change existing rows, add `ON CONFLICT`
         /// instead of a join: PostgreSQL would keep the plan that it made while the table was small.
         ///
-        /// - Parameter rows: Rows of the same length. Each column has either text or integers, and may have nil.
+        /// - Parameter rows: Rows of the same length. Each column has either text or integers, and may have nil. In a
+        ///   subquery, `CAST` such a column: if all its values are nil, PostgreSQL treats it as text.
         public mutating func appendInterpolation(rows: [[any SQLConvertible]]) {
             parts.append(.rows(Result { () throws(DatabaseError) in try RowList(rows) }))
         }
