@@ -14,13 +14,6 @@ package struct BrokerTrait: SuiteTrait, TestTrait, TestScoping {
 
     fileprivate let kind: Kind
 
-    // Unstructured because several suites wait for one start, and none of them may cancel it for the others.
-    private static let sharedNode = Task {
-        // Messages stay in memory until the write-ahead log is full. With the default of 512 MB, the messages of all
-        // tests together could raise the memory alarm.
-        try await TestBroker.start(additionalConfiguration: "raft.wal_max_size_bytes = 64000000\n")
-    }
-
     package var isRecursive: Bool { kind == .virtualHost }
 
     package func prepare(for test: Test) async throws {
@@ -47,12 +40,18 @@ package struct BrokerTrait: SuiteTrait, TestTrait, TestScoping {
             .provideScope(for: test, testCase: testCase) {
                 switch kind {
                 case .virtualHost where !test.isSuite:
-                    try await Self.sharedNode.value.addVirtualHost()
-                        .provide(to: function) {
-                            try await $0.host.manage("DELETE", "vhosts/{vhost}")
-                        }
+                    try await SharedNodes.ofProcess.withVirtualHost { broker in
+                        try await TestBroker.$inScope.withValue(broker) { try await function() }
+                    }
                 case .node(let users):
-                    try await TestBroker.start(additionalUsers: users).provide(to: function) { await $0.stop() }
+                    let broker = try await TestBroker.start(additionalUsers: users)
+                    do {
+                        try await TestBroker.$inScope.withValue(broker) { try await function() }
+                    } catch {
+                        await broker.stop()
+                        throw error
+                    }
+                    await broker.stop()
                 case .virtualHost, .installation:
                     try await function()
                 }
@@ -61,7 +60,7 @@ package struct BrokerTrait: SuiteTrait, TestTrait, TestScoping {
 }
 
 extension Trait where Self == BrokerTrait {
-    /// A new virtual host for each test, on the node that all suites of the process share; combine with `.serialized`.
+    /// A new virtual host for each test, on a node that the suites of the process share; combine with `.serialized`.
     ///
     /// A test must change nothing outside its virtual host.
     package static var broker: BrokerTrait { BrokerTrait(kind: .virtualHost) }
@@ -76,19 +75,4 @@ extension Trait where Self == BrokerTrait {
 
     /// Requires RabbitMQ to be installed, but starts no node; the programs under test do.
     package static var brokerInstalled: BrokerTrait { BrokerTrait(kind: .installation) }
-}
-
-extension TestBroker {
-    fileprivate func provide(
-        to function: @concurrent @Sendable () async throws -> Void,
-        cleanUp: (TestBroker) async throws -> Void
-    ) async throws {
-        do {
-            try await Self.$inScope.withValue(self) { try await function() }
-        } catch {
-            try? await cleanUp(self)
-            throw error
-        }
-        try await cleanUp(self)
-    }
 }
