@@ -11,6 +11,9 @@ import Testing
 private final class Follower: Sendable {
     private struct State {
         var text = ""
+        /// Collected as they arrive, because the text can have 100 MB.
+        var ids: [Int] = []
+        var unfinishedLine: [UInt8] = []
         var status: Int?
         var end: String?
     }
@@ -54,9 +57,7 @@ private final class Follower: Sendable {
     var status: Int? { state.withLock { $0.status } }
     /// How the stream ended; nil until then.
     var end: String? { state.withLock { $0.end } }
-    var ids: [Int] {
-        text.split(separator: "\n").filter { $0.hasPrefix("id: ") }.compactMap { Int($0.dropFirst(4)) }
-    }
+    var ids: [Int] { state.withLock { $0.ids } }
 
     func leave() { task.withLock { $0?.cancel() } }
 
@@ -64,7 +65,12 @@ private final class Follower: Sendable {
         state.withLock { state in
             switch part {
             case .head(let head): state.status = head.status
-            case .bytes(let bytes): state.text += String(decoding: bytes, as: UTF8.self)
+            case .bytes(let bytes):
+                state.text += String(decoding: bytes, as: UTF8.self)
+                let lines = (state.unfinishedLine + bytes).split(separator: 0x0A, omittingEmptySubsequences: false)
+                state.ids += lines.dropLast().filter { $0.starts(with: "id: ".utf8) }
+                    .compactMap { Int(String(decoding: $0.dropFirst(4), as: UTF8.self)) }
+                state.unfinishedLine = Array(lines.last?.prefix(32) ?? [])
             }
         }
         return true

@@ -116,6 +116,9 @@ package actor FaultProxy {
     package func refuseConnections() async {
         try? await listener?.close()
         listener = nil
+        // A program that another test is starting has a copy of the socket until it calls exec.
+        let port = port
+        try? await eventually("the port is closed") { FreePort.isFree(port) }
     }
 
     package func acceptConnections() async throws {
