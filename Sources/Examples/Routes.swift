@@ -36,6 +36,7 @@ let routes: WorkerProgram<Void> = WorkerProgram(
         tx.onCommit { added.increment() }
         return .done("Order added")
     }
+    worker.onErasure { customers, tx in try tx.execute(sql: "DELETE FROM spending WHERE customer \(in: customers)") }
 
     let database = worker.database
     worker.routes.get("/spending/{customer}") { _, context in

@@ -122,6 +122,24 @@ struct ScaleTests {
         }
     }
 
+    @Test("an audit and an erasure include a service that up does not know", .broker)
+    func unknownService() async throws {
+        try await OrderSystem.run([], environment: Self.environment) { system in
+            let environment = ["UP_DIRECTORY": system.directory.text, "EXAMPLE": "routes"]
+            try await ProgramUnderTest.with("Examples", environment: environment) { worker in
+                _ = try await worker.line(containing: "spending-worker consume")
+                try await system.place(#"{"customer_id":"a@b.example","items":[{"sku":"1","quantity":1,"price":5}]}"#)
+                    .accepted()
+                let route = "/spending/a@b.example"
+                try await eventually("the order is added") { try await system.get(route, of: worker).status == 200 }
+                let audit = try await system.orderctl("audit")
+                #expect(audit.exit == .code(0) && audit.output.contains(/\nspending\s+1\s/), "\(audit.output)")
+                #expect(try await system.orderctl("erase", "--email", "a@b.example").exit == .code(0))
+                #expect(try await system.get(route, of: worker).status == 404)
+            }
+        }
+    }
+
     @Test("a worker that is started by hand sends its messages like the workers of the system", .broker)
     func sameSettings() async throws {
         let environment = Self.environment.merging(["NOTIFICATION_TRANSPORT": "file", "OTHER_TOKEN": "topsecret"]) {

@@ -34,7 +34,7 @@ package struct Audit {
 
     package init(_ location: SystemLocation, accepted: Set<String>?, isComplete: Bool, readsQueues: Bool) {
         client = ServiceClient(location)
-        services = location.services
+        services = location.servicesWithWorkers
         self.accepted = accepted ?? []
         self.isComplete = isComplete
         self.readsQueues = readsQueues

@@ -20,7 +20,7 @@ struct AuditPeriod {
 
     /// Reads how far each service has deleted. They continue during the audit, so the start can move.
     mutating func update(_ client: ServiceClient) async throws {
-        for service in [Topology.orderServiceName] + client.location.services {
+        for service in [Topology.orderServiceName] + client.location.servicesWithWorkers {
             let retention = try await client.json("/retention", from: service)?.object
             var time = retention?["deleted_before"]?.string.flatMap { Timestamp($0) }
             if service == Topology.orderServiceName {

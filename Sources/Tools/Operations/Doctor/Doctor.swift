@@ -38,7 +38,7 @@ package struct Doctor {
         let http = HTTPClient(connections: 1)
         var findings: [Finding] = []
         var workers = 0
-        let services = Set(location.services + location.startedByHand.map(\.service)).sorted()
+        let services = location.servicesWithWorkers
         for service in [Topology.orderServiceName] + services {
             let isOrderService = service == Topology.orderServiceName
             let check = isOrderService ? "order service" : service

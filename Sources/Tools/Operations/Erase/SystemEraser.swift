@@ -143,7 +143,7 @@ package struct SystemEraser {
     private mutating func purgeWorkers(customerIDs: [String]) async {
         let given = [erasure.customerID, erasure.email].compactMap(\.self).filter(Contact.isEmail)
         let ids = Set(customerIDs + given).sorted()
-        for service in Set(client.location.services + ["analytics", "inventory"]).sorted() {
+        for service in Set(client.location.servicesWithWorkers + ["analytics", "inventory"]).sorted() {
             // The outbox of inventory has contained rejections, so that step fails without a worker.
             if client.addresses(of: service).isEmpty, service != "inventory" {
                 report.notReached.append("The database of \(service), because no worker of it is known.")

@@ -29,6 +29,9 @@ package struct SystemLocation: Sendable {
     /// The services whose workers `up` runs or the settings name, sorted.
     package var services: [String] { workers.keys.sorted() }
 
+    /// The same, and the services whose workers were started by hand.
+    package var servicesWithWorkers: [String] { Set(services + startedByHand.map(\.service)).sorted() }
+
     /// The base URLs of a service's workers, including those that were started by hand.
     func workers(of service: String) -> [String] {
         let listed = workers[service] ?? []

@@ -31,7 +31,7 @@ struct AuditCommand: AsyncParsableCommand {
     func run() async throws {
         let orders = try accepted.map(AcceptedOrders.read)
         let location = try await location.locate(databases: databases)
-        guard !location.services.isEmpty else {
+        guard !location.servicesWithWorkers.isEmpty else {
             throw CommandError.unavailable(
                 "No worker address is configured; is `orderctl up` running? Without it, set INVENTORY_URL."
             )
