@@ -286,10 +286,7 @@ let package = Package(
         ),
         tests(
             "ServiceKitTestingTests",
-            [
-                "Examples", "LoyaltyWorker", "OrderEvents", "ServiceKit", "ServiceKitTesting", hummingbird, metrics,
-                nioCore,
-            ]
+            ["Examples", "LoyaltyWorker", "OrderEvents", "ServiceKit", "ServiceKitTesting", hummingbird, metrics]
         ),
         tests("CurlTests", ["Curl", "SMTP"]),
         tests(

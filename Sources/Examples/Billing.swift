@@ -13,7 +13,7 @@ struct OrderBilled: EventPayload, Codable, Equatable {
 }
 
 /// Sends the amount of each order to an accounting server.
-let billing = WorkerProgram(
+let billing = WorkerProgram<String>(
     service: "billing",
     summary: "bills the orders",
     migrations: [Migration("billing-1", sql: "CREATE TABLE bills (order_id TEXT PRIMARY KEY, amount BIGINT NOT NULL)")],

@@ -50,6 +50,15 @@ struct MoneyTests {
         #expect(try Money.parse(json) == money)
     }
 
+    @Test("adds and subtracts exactly, or not at all")
+    func adding() throws {
+        let (net, tax) = (try Money.parse("0.1"), try Money.parse("0.2"))
+        #expect(net.plus(tax).map { "\($0)" } == "0.30")
+        #expect(net.minus(tax).map { "\($0)" } == "-0.10")
+        #expect(Money(minorUnits: .max).plus(net) == nil)
+        #expect(Money(minorUnits: .min).minus(net) == nil)
+    }
+
     @Test("multiplies exactly, or not at all")
     func multiplying() throws {
         #expect(try Money.parse("999.99").times(2) == Money.parse("1999.98"))

@@ -1,5 +1,4 @@
 import Hummingbird
-import NIOCore
 import OrderEvents
 import ServiceKit
 import ServiceKitTesting
@@ -13,19 +12,8 @@ struct BillingTests {
     private func withWorker(status: HTTPResponse.Status, _ body: (TestWorker) async throws -> Void) async throws {
         let router = Router()
         router.post("/bills") { request, _ in request.headers[.contentType] == nil ? .badRequest : status }
-        let (ports, port) = AsyncStream.makeStream(of: Int?.self, bufferingPolicy: .bufferingNewest(1))
-        let server = Application(
-            router: router,
-            configuration: .init(address: .hostname("127.0.0.1", port: 0)),
-            onServerRunning: { port.yield($0.localAddress?.port) }
-        )
-        try await withThrowingTaskGroup { group in
-            group.addTask { try await server.run() }
-            defer { group.cancelAll() }
-            for await case let port? in ports {
-                let settings = ["accounting.url": "http://127.0.0.1:\(port)/bills"]
-                return try await body(TestWorker(billing, settings: settings))
-            }
+        try await TestServer.run(router) { url in
+            try await body(TestWorker(billing, settings: ["accounting.url": "\(url)/bills"]))
         }
     }
 

@@ -1,5 +1,5 @@
 /// An amount of money in hundredths, also in currencies without decimals. Nothing is ever rounded.
-public struct Money: Hashable, Sendable, Comparable {
+public struct Money: Hashable, Sendable, Comparable, CustomStringConvertible {
     /// The reason why a string is not an amount of money.
     public enum ParseError: Error, Hashable, Sendable {
         /// Not a JSON number.
@@ -29,6 +29,18 @@ public struct Money: Hashable, Sendable, Comparable {
         left.minorUnits < right.minorUnits
     }
 
+    /// The sum, or nil if it does not fit 64 bits.
+    public func plus(_ other: Money) -> Money? {
+        let (sum, overflow) = minorUnits.addingReportingOverflow(other.minorUnits)
+        return overflow ? nil : Money(minorUnits: sum)
+    }
+
+    /// The difference, or nil if it does not fit 64 bits.
+    public func minus(_ other: Money) -> Money? {
+        let (difference, overflow) = minorUnits.subtractingReportingOverflow(other.minorUnits)
+        return overflow ? nil : Money(minorUnits: difference)
+    }
+
     /// The amount multiplied by `count`, or nil if the product does not fit 64 bits.
     public func times(_ count: Int) -> Money? {
         let (product, overflow) = minorUnits.multipliedReportingOverflow(by: Int64(count))
@@ -40,6 +52,9 @@ public struct Money: Hashable, Sendable, Comparable {
         let (units, cents) = minorUnits.magnitude.quotientAndRemainder(dividingBy: 100)
         return "\(minorUnits < 0 ? "-" : "")\(units).\(cents < 10 ? "0" : "")\(cents)"
     }
+
+    /// The same as ``decimalText``.
+    public var description: String { decimalText }
 
     /// The shortest exact decimal number, for JSON: `10`, `10.5`, `999.99`.
     public var jsonText: String {
