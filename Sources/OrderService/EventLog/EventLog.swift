@@ -35,23 +35,15 @@ struct EventLog: Sendable {
     }
 
     private static func rows(_ query: Query, after: String?, count: Int, in tx: Transaction) throws -> [Row] {
-        var conditions: [String] = []
-        var arguments: [SQLValue] = [.integer(Int64(count))]
-        func add(_ condition: String, _ value: SQLValue) {
-            arguments.append(value)
-            conditions.append("\(condition) $\(arguments.count)")
-        }
-        if let after { add(query.newestFirst ? "id <" : "id >", .text(after)) }
-        if let type = query.type { add("type =", .text(type)) }
-        if let subject = query.subject {
-            arguments.append(.text(subject))
-            conditions.append("subject IN ($\(arguments.count), LOWER($\(arguments.count)))")
-        }
-        if let since = query.since { add("events.at_ms >=", .integer(since.milliseconds)) }
-        if let until = query.until { add("events.at_ms <=", .integer(until.milliseconds)) }
-        let condition = conditions.isEmpty ? "" : "WHERE \(conditions.joined(separator: " AND "))"
-        let order = query.newestFirst ? "DESC" : "ASC"
-        return try tx.query("\(select) \(condition) ORDER BY id \(order) LIMIT $1", arguments)
+        var sql: SQLStatement = "\(unescaped: select) WHERE true"
+        func add(_ condition: SQLStatement) { sql = "\(sql: sql) AND \(sql: condition)" }
+        if let after { add(query.newestFirst ? "id < \(after)" : "id > \(after)") }
+        if let type = query.type { add("type = \(type)") }
+        if let subject = query.subject { add("subject IN (\(subject), LOWER(\(subject)))") }
+        if let since = query.since { add("events.at_ms >= \(since)") }
+        if let until = query.until { add("events.at_ms <= \(until)") }
+        let order: SQLStatement = query.newestFirst ? "DESC" : "ASC"
+        return try tx.query(sql: "\(sql: sql) ORDER BY id \(sql: order) LIMIT \(count)")
     }
 
     func event(_ id: String) async throws -> Entry? {

@@ -50,10 +50,7 @@ final class OutboxOwner: Sendable {
         let registered = try transaction.query("SELECT id FROM instances").map { try $0.text("id") }
         var count = 0
         for owner in owners where !registered.contains(owner) {
-            count += try transaction.execute(
-                "UPDATE outbox SET owner = $1 WHERE owner = $2",
-                [.text(instance), .text(owner)]
-            )
+            count += try transaction.execute(sql: "UPDATE outbox SET owner = \(instance) WHERE owner = \(owner)")
         }
         return count
     }
