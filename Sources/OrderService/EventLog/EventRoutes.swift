@@ -45,7 +45,7 @@ struct EventRoutes: Sendable {
         try query.finish()
         let page = try await log.events(selection)
         return Response.json { writer in
-            writer.member("events", array: { writer in for event in page.elements { writer.event(event) } })
+            writer.member("events", objects: page.elements) { $0.members(of: $1) }
             writer.member(next: page.next)
         }
     }
@@ -54,9 +54,7 @@ struct EventRoutes: Sendable {
         guard let id = context.parameters.get("id"), let entry = try await log.event(id) else {
             throw HTTPProblem(.notFound, "There is no event with this id.")
         }
-        var writer = JSONWriter()
-        writer.event(entry)
-        return .json(writer.bytes)
+        return .json { $0.members(of: entry) }
     }
 
     private func service(_ context: ServiceRequestContext) throws -> String {
@@ -65,19 +63,17 @@ struct EventRoutes: Sendable {
 }
 
 extension JSONWriter {
-    fileprivate mutating func event(_ entry: EventLog.Entry) {
+    fileprivate mutating func members(of entry: EventLog.Entry) {
         let event = entry.event
-        object { writer in
-            writer.member("id", event.id)
-            writer.member("type", event.type)
-            writer.member("version", event.version)
-            writer.member("source", event.source)
-            writer.member("subject", event.subject)
-            writer.member("time", event.at)
-            writer.member("traceparent", event.traceparent)
-            writer.member("state", entry.isPublished ? "published" : "pending")
-            writer.member("order_status", entry.orderStatus)
-            writer.member("data", json: event.body)
-        }
+        member("id", event.id)
+        member("type", event.type)
+        member("version", event.version)
+        member("source", event.source)
+        member("subject", event.subject)
+        member("time", event.at)
+        member("traceparent", event.traceparent)
+        member("state", entry.isPublished ? "published" : "pending")
+        member("order_status", entry.orderStatus)
+        member("data", json: event.body)
     }
 }

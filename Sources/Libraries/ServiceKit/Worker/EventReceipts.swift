@@ -72,23 +72,6 @@ public struct EventReceipts: Sendable {
         results[eventID] ?? (horizon.covers(eventID) ? Self.expired : nil)
     }
 
-    /// One row of the table.
-    package struct Receipt: Hashable, Sendable {
-        package let eventID: String
-        package let state: Outcome.State
-        package let detail: String?
-        package let handledAt: Timestamp
-
-        func write(to json: inout JSONWriter) {
-            json.object { json in
-                json.member("event_id", eventID)
-                json.member("state", state.rawValue)
-                json.member("detail", detail)
-                json.member("handled_at", handledAt)
-            }
-        }
-    }
-
     /// The result of an event whose receipt may have been deleted.
     package static let expired: HandlerResult = .deadLetter(
         "the event or its order is older than the receipts that data.retention has kept, so it may have been handled"
@@ -142,23 +125,26 @@ public struct EventReceipts: Sendable {
     }
 
     /// Receipts in the order of the event ids, for `GET /receipts`.
-    package static func receipts(after eventID: String, limit: Int, in database: Database) async throws -> [Receipt] {
+    package static func receipts(after eventID: String, limit: Int, in database: Database) async throws -> [Row] {
         try await database.read { transaction in
             try transaction.query(
-                """
-                SELECT event_id, state, detail, handled_at FROM event_receipts
-                WHERE event_id > $1 ORDER BY event_id LIMIT $2
-                """,
-                [.text(eventID), .integer(Int64(limit))]
+                sql: """
+                    SELECT event_id, state, detail, handled_at FROM event_receipts
+                    WHERE event_id > \(eventID) ORDER BY event_id LIMIT \(limit)
+                    """
             )
-            .map { row in
-                Receipt(
-                    eventID: try row.text("event_id"),
-                    state: try row.text("state") == "done" ? .done : .rejected,
-                    detail: try row.textIfPresent("detail"),
-                    handledAt: Timestamp(milliseconds: try row.integer("handled_at"))
-                )
-            }
+        }
+    }
+}
+
+extension JSONWriter {
+    /// Writes a row of `EventReceipts.receipts(after:limit:in:)`.
+    mutating func receipt(_ row: Row) throws {
+        try object { json in
+            json.member("event_id", try row.text("event_id"))
+            json.member("state", try row.text("state"))
+            json.member("detail", try row.textIfPresent("detail"))
+            json.member("handled_at", try row.value("handled_at", as: Timestamp.self))
         }
     }
 }

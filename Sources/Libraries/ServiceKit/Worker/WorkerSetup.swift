@@ -218,10 +218,11 @@ public final class WorkerSetup {
             let after = query.text("after") ?? ""
             try query.finish()
             let receipts = try await EventReceipts.receipts(after: after, limit: limit, in: database)
-            return Response.json { json in
-                json.member("receipts", array: { json in for receipt in receipts { receipt.write(to: &json) } })
-                json.member(next: receipts.count == limit ? receipts.last?.eventID : nil)
+            let page = try JSONWriter.object { json in
+                try json.member("receipts", array: { json in for row in receipts { try json.receipt(row) } })
+                json.member(next: try receipts.count == limit ? receipts.last?.text("event_id") : nil)
             }
+            return Response.json(page)
         }
     }
 }
