@@ -17,8 +17,7 @@ final class Timeouts: Sendable {
         let wait = Wait(deadline: .now.advanced(by: timeout), reply: reply, error: error)
         let mustStart = waits.withLock { waits in
             waits.list.append(wait)
-            defer { waits.isRunning = true }
-            return !waits.isRunning
+            return !exchange(&waits.isRunning, with: true)
         }
         // Unstructured because it serves all callers; it ends when none waits.
         if mustStart { Task { await run() } }

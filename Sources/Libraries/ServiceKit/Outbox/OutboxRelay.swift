@@ -155,25 +155,17 @@ final class OutboxRelay: Sendable {
 
     /// Counts the outcomes, and returns the first failure.
     private func count(_ outcomes: [PublishOutcome]) -> Failure? {
-        var failure: Failure?
         for outcome in outcomes {
             switch outcome {
             case .confirmed: counters["published"]?.increment()
-            case .unroutable(let reason):
-                counters["unroutable"]?.increment()
-                failure = failure ?? .unroutable(reason)
-            case .refused, .unsendable:
-                counters["refused"]?.increment()
-                failure = failure ?? .broker("\(outcome)")
-            case .unknown:
-                counters["unknown"]?.increment()
-                failure = failure ?? .broker("\(outcome)")
-            case .notSent:
-                counters["not_sent"]?.increment()
-                failure = failure ?? .broker("\(outcome)")
+            case .unroutable: counters["unroutable"]?.increment()
+            case .refused, .unsendable: counters["refused"]?.increment()
+            case .unknown: counters["unknown"]?.increment()
+            case .notSent: counters["not_sent"]?.increment()
             }
         }
-        return failure
+        guard let failed = outcomes.first(where: { !$0.isConfirmed }) else { return nil }
+        return if case .unroutable(let reason) = failed { .unroutable(reason) } else { .broker("\(failed)") }
     }
 
     private func report(_ failure: Failure?) {

@@ -109,8 +109,7 @@ package final class LineWriter: Sendable {
                 return (false, false)
             }
             state.waiting += lines
-            defer { state.isSendScheduled = true }
-            return (true, !state.isSendScheduled)
+            return (true, !exchange(&state.isSendScheduled, with: true))
         }
         if mustSchedule { queue.asyncAfter(deadline: .now() + Self.collectionTime) { self.sendWaiting() } }
         return isAppended
@@ -119,18 +118,16 @@ package final class LineWriter: Sendable {
     /// Runs on the queue.
     private func sendWaiting() {
         let lines = state.withLock { state in
-            defer { state.waiting = [] }
             state.isSendScheduled = false
             state.sending = state.waiting.count
-            return state.waiting
+            return exchange(&state.waiting, with: [])
         }
         if lines.isEmpty { return }
         send(lines)
         let dropped = state.withLock { state in
-            defer { state.dropped = 0 }
             state.sending = 0
             state.hasStopped = false
-            return state.dropped
+            return exchange(&state.dropped, with: 0)
         }
         // On another queue, because the report may wait for this one.
         if dropped > 0 { DispatchQueue.global().async { self.reportDropped(self, dropped) } }

@@ -34,10 +34,9 @@ package final class OutageLog: Sendable {
     /// Logs the first failure, as an error.
     package func failed(_ metadata: @autoclosure () -> Logger.Metadata) {
         let isFirst = state.withLock { state in
-            defer { state.isFailing = true }
             state.failures += 1
             state.lastSucceeded = false
-            return !state.isFailing
+            return !exchange(&state.isFailing, with: true)
         }
         if isFirst { logger.error(began, metadata: metadata()) }
     }
