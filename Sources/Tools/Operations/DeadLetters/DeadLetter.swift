@@ -73,3 +73,22 @@ package struct DeadLetter: Hashable, Sendable {
         ((try? EventEnvelope(message))?.subject ?? message.properties.subject).flatMap { UUIDv7($0) }?.description
     }
 }
+
+/// An entry of `dead-letters list`, without the message.
+extension DeadLetter: Encodable {
+    private enum CodingKeys: CodingKey {
+        case id, type, reason, error, attempts, firstFailedAt, lastFailedAt
+    }
+
+    /// Encodes unknown values as null, so that every object has all members.
+    package func encode(to encoder: any Encoder) throws {
+        var container = encoder.container(keyedBy: CodingKeys.self)
+        try container.encode(id, forKey: .id)
+        try container.encode(type, forKey: .type)
+        try container.encode(reason, forKey: .reason)
+        try container.encode(error, forKey: .error)
+        try container.encode(attempts, forKey: .attempts)
+        try container.encode(firstFailedAt, forKey: .firstFailedAt)
+        try container.encode(lastFailedAt, forKey: .lastFailedAt)
+    }
+}

@@ -20,8 +20,8 @@ struct DeadLettersCommand: AsyncParsableCommand {
         @OptionGroup var options: DeadLetterOptions
 
         func run() async throws {
-            let letters = try await options.read().map(DeadLetterSummary.init)
-            try DeadLetterSummary.print(letters, asJSON: options.location.json)
+            let letters = try await options.read()
+            if options.location.json { try Console.json(letters) } else { Console.line(letters.text) }
         }
     }
 

@@ -73,14 +73,14 @@ struct DeadLetterOptions: ParsableArguments {
             }
             if dryRun { queue.putBack(letters) }
             let result = dryRun ? nil : try await work(letters, queue, location)
-            return (letters.map(DeadLetterSummary.init), result)
+            return (letters, result)
         }
         let (done, failed) = (result?.done ?? 0, result?.failed ?? 0)
         if location.json {
             let ids = letters.map(\.id)
             try Console.json(Outcome(verb: verb, dryRun: dryRun, done: done, failed: failed, ids: ids))
         } else if dryRun {
-            try DeadLetterSummary.print(letters, asJSON: false)
+            Console.line(letters.text)
             Console.line("\(letters.count) would be \(verb).")
         } else {
             Console.line("\(done) \(verb).")
