@@ -1,3 +1,4 @@
+import HTTPTypes
 import Hummingbird
 import HummingbirdCore
 import Operations
@@ -55,7 +56,6 @@ struct DashboardAccess: Sendable {
 extension HeaderName {
     fileprivate static let forwardedProtocol = Self("X-Forwarded-Proto") ?? .origin
     fileprivate static let secFetchSite = Self("Sec-Fetch-Site") ?? .origin
-    fileprivate static let csp = Self("Content-Security-Policy") ?? .origin
     fileprivate static let referrerPolicy = Self("Referrer-Policy") ?? .origin
 }
 
@@ -81,7 +81,7 @@ struct AccessMiddleware: RouterMiddleware {
             let text = problem?.detail ?? known ?? "\(error)"
             response = .page(pages.error(text, at: request.uri.path), status)
         }
-        response.headers[.csp] =
+        response.headers[.contentSecurityPolicy] =
             "default-src 'none'; style-src 'self'; script-src 'self'; connect-src 'self'; img-src data:; "
             + "form-action 'self'; base-uri 'none'; frame-ancestors 'none'"
         response.headers[.referrerPolicy] = "same-origin"

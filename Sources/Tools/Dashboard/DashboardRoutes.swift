@@ -102,12 +102,11 @@ struct DashboardRoutes: Sendable {
                         let regions = await livePages.regions(of: address)
                         var text = ""
                         for region in regions where sent[region.id] != region.html {
-                            var json = JSONWriter()
-                            json.object { json in
+                            let json = JSONWriter.object { json in
                                 json.member("id", region.id)
                                 json.member("html", region.html)
                             }
-                            text += "event: region\ndata: \(String(decoding: json.bytes, as: UTF8.self))\n\n"
+                            text += "event: region\ndata: \(String(decoding: json, as: UTF8.self))\n\n"
                             sent[region.id] = region.html
                         }
                         try await writer.write(ByteBuffer(string: text.isEmpty ? ": \n\n" : text))

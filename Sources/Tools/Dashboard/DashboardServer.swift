@@ -52,11 +52,13 @@ package enum DashboardServer {
             // `orderctl up` prints the address itself.
             if !isStartedByUp { announce("http://127.0.0.1:\(port)/?token=\(token)") }
         }
-        let background = Background {
-            await withTaskGroup(of: Void.self) { group in
-                group.addTask { await engine.run() }
-                group.addTask { try? await monitor.run() }
-                group.addTask { try? await recorder.run() }
+        let background = ClosureService {
+            await cancelWhenGracefulShutdown {
+                await withTaskGroup(of: Void.self) { group in
+                    group.addTask { await engine.run() }
+                    group.addTask { try? await monitor.run() }
+                    group.addTask { try? await recorder.run() }
+                }
             }
         }
         let group = ServiceGroupConfiguration(
@@ -65,14 +67,5 @@ package enum DashboardServer {
             logger: BrokerSession.silent
         )
         try await ServiceGroup(configuration: group).run()
-    }
-}
-
-/// Work that ends when the program stops.
-private struct Background: Service {
-    let work: @Sendable () async -> Void
-
-    func run() async throws {
-        await cancelWhenGracefulShutdown { await work() }
     }
 }

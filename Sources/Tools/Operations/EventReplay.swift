@@ -109,11 +109,12 @@ package struct EventReplay {
     }
 
     private func replay(from start: Position, _ report: Report) async throws -> Report {
-        let interruption = Interruption()
+        // Ctrl-C ends a replay between two batches, so that the next run repeats no event.
+        let isInterrupted = Atomic(false)
         let signals = await UnixSignalsSequence(trapping: .sigint, .sigterm)
         return try await withThrowingTaskGroup(of: Void.self) { group in
-            group.addTask {
-                for await _ in signals { interruption.hasOccurred.store(true, ordering: .relaxed) }
+            group.addTask { @Sendable in
+                for await _ in signals { isInterrupted.store(true, ordering: .relaxed) }
             }
             defer { group.cancelAll() }
             return try await BrokerSession.withPublisher(client.location.broker) { publisher in
@@ -122,7 +123,7 @@ package struct EventReplay {
                 // Four batches per second.
                 let size = max(1, min(Self.maxBatchSize, rate / 4))
                 var next = ContinuousClock.now
-                while !interruption.hasOccurred.load(ordering: .relaxed) {
+                while !isInterrupted.load(ordering: .relaxed) {
                     let page = try await client.events(position.filter, after: position.position, limit: size)
                     guard let last = page.events.last else {
                         let response = try await client.send("DELETE", "/replays/\(to)")
@@ -183,11 +184,6 @@ package struct EventReplay {
             try await Task.sleep(for: .milliseconds(500))
         }
     }
-}
-
-/// Ctrl-C ends a replay between two batches, so that the next run repeats no event.
-private final class Interruption: Sendable {
-    let hasOccurred = Atomic(false)
 }
 
 extension EventReplay.Report {

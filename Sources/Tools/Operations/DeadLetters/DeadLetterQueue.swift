@@ -44,7 +44,7 @@ package struct DeadLetterQueue: Sendable {
                     logger: BrokerSession.silent
                 )
             }
-        let received = Count()
+        let received = Atomic(0)
         let stop: @Sendable () -> Void = { for consumer in consumers { consumer.stop() } }
         let letters = await withTaskGroup(of: [DeadLetter].self) { group in
             for consumer in consumers {
@@ -52,19 +52,19 @@ package struct DeadLetterQueue: Sendable {
                     try? await consumer.runUntilStopped()
                     return []
                 }
-                group.addTask {
+                group.addTask { @Sendable in
                     var letters: [DeadLetter] = []
                     while let delivery = await consumer.next() {
                         letters.append(DeadLetter(delivery))
-                        if received.increment() == expected { stop() }
+                        if received.add(1, ordering: .relaxed).newValue == expected { stop() }
                     }
                     return letters
                 }
             }
-            group.addTask {
+            group.addTask { @Sendable in
                 // Stops if no message arrives for 15 s, for example because another program has taken the rest.
                 var last = -1
-                while case let count = received.value, count < expected, count != last {
+                while case let count = received.load(ordering: .relaxed), count < expected, count != last {
                     last = count
                     guard (try? await Task.sleep(for: .seconds(15))) != nil else { break }
                 }
@@ -203,13 +203,4 @@ package struct DeadLetterQueue: Sendable {
             }
         }
     }
-}
-
-/// A number that several tasks increment.
-private final class Count: Sendable {
-    private let number = Atomic(0)
-
-    var value: Int { number.load(ordering: .relaxed) }
-
-    func increment() -> Int { number.add(1, ordering: .relaxed).newValue }
 }

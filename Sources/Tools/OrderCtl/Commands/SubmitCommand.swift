@@ -97,12 +97,11 @@ struct SubmitCommand: AsyncParsableCommand {
 
     private func report(_ orders: [JSONValue], in time: Duration) {
         if location.json {
-            var writer = JSONWriter()
-            writer.object { writer in
+            let json = JSONWriter.object { writer in
                 writer.member("accepted", orders.count)
                 writer.member("orders", JSONValue.array(orders))
             }
-            Console.line(LogText.escapedJSON(writer.bytes))
+            Console.line(LogText.escapedJSON(json))
         } else if count == 1, let order = orders.first {
             Console.line(ShowCommand.table(order))
         } else {
