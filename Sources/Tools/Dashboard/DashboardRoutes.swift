@@ -9,13 +9,6 @@ import ServiceLifecycle
 struct DashboardRoutes: Sendable {
     let pages: DashboardPages
     let access: DashboardAccess
-    private let livePages: LivePages
-
-    init(pages: DashboardPages, access: DashboardAccess) {
-        self.pages = pages
-        self.access = access
-        livePages = LivePages(pages: pages)
-    }
 
     func router() -> Router<ServiceRequestContext> {
         let router = Router(context: ServiceRequestContext.self)
@@ -34,7 +27,8 @@ struct DashboardRoutes: Sendable {
             }
         }
         router.get("/search") { request, _ in try await search(request) }
-        router.get("/live") { request, _ in live(request) }
+        let livePages = LivePages(pages: pages)
+        router.get("/live") { request, _ in live(request, livePages) }
         router.post("/login") { request, _ in try await logIn(request) }
         let actions = DashboardActions(pages: pages)
         router.post("/place") { request, _ in try await actions.placeOrders(request) }
@@ -87,7 +81,7 @@ struct DashboardRoutes: Sendable {
     }
 
     /// Sends the regions of a page that change, as Server-Sent Events.
-    private func live(_ request: Request) -> Response {
+    private func live(_ request: Request, _ livePages: LivePages) -> Response {
         let address = PageAddress(
             URI(String(request.uri.queryParameters["page"] ?? "/")),
             mayChange: access.user(of: request)?.mayChange == true

@@ -11,12 +11,9 @@ enum ExampleOrders {
 
     /// Whether workers with this environment use the sample catalog and send no messages to other servers.
     static func areHarmless(environment: [String: String]) -> Bool {
-        func setting(_ key: String, of program: String, default value: String) -> String {
-            var reader = SettingsReader(of: program, environment: environment)
-            return reader.text(key, default: value, "")
-        }
+        var notification = SettingsReader(of: "notification-worker", environment: environment)
         let transports = ["notification.transport", "notification.sms.transport"]
-            .map { setting($0, of: "notification-worker", default: "log") }
+            .map { notification.text($0, default: "log", "") }
         var reader = SettingsReader(of: "inventory-worker", environment: environment)
         let file: String = Catalog.file(reading: &reader)
         let catalog: [UInt8]? =

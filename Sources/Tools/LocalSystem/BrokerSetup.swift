@@ -3,7 +3,6 @@ import Curl
 import FoundationEssentials
 import Operations
 import RabbitMQ
-import ServiceKit
 import SystemPackage
 
 /// Declares all exchanges, queues and bindings before the programs start: an event that is published before a service

@@ -1,7 +1,5 @@
 import Curl
-import FoundationEssentials
 import Operations
-import OrderEvents
 import RabbitMQ
 import ServiceKit
 

@@ -17,7 +17,7 @@ extension DashboardPages {
                 FailureList.Service(
                     name: service.name,
                     count: counted(service.dead, "dead letter"),
-                    groups: groups.map { GroupSummary($0, service.name) }
+                    groups: groups.map { GroupSummary($0) }
                 )
             )
         }

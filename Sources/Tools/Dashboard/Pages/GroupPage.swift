@@ -49,7 +49,7 @@ struct GroupDetails {
         self.mayChange = mayChange
         self.root = root
         self.service = service
-        summary = GroupSummary(group, service)
+        summary = GroupSummary(group)
         seen = group.letters.last?.lastFailedAt ?? ""
         letters = group.letters.prefix(Self.shown)
             .map { letter in

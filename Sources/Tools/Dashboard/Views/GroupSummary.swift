@@ -13,7 +13,7 @@ struct GroupSummary {
     let values: String
     let hasValues: Bool
 
-    init(_ group: FailureGroup, _ service: String) {
+    init(_ group: FailureGroup) {
         id = group.id
         count = group.letters.count
         cause = group.title

@@ -13,15 +13,9 @@ import ServiceKit
 package struct CatchUp: Sendable {
     package typealias Send = ([OutgoingMessage]) async throws -> Void
 
-    private let folder: BackupFolder
-    private let manifest: BackupFolder.Manifest
-    private let snapshots: [DatabaseSnapshot]
-
-    init(_ folder: BackupFolder, _ manifest: BackupFolder.Manifest, databases: [DatabaseSnapshot]) {
-        self.folder = folder
-        self.manifest = manifest
-        snapshots = databases
-    }
+    let folder: BackupFolder
+    let manifest: BackupFolder.Manifest
+    let snapshots: [DatabaseSnapshot]
 
     /// - Returns: The number of messages by queue.
     func run(_ send: Send) async throws -> [String: Int] {

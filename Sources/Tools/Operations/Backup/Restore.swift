@@ -33,7 +33,7 @@ package enum Restore {
             do {
                 try directory?.begin()
                 for database in databases { try await database.restore(from: folder) }
-                let catchUp = CatchUp(folder, manifest, databases: databases)
+                let catchUp = CatchUp(folder: folder, manifest: manifest, snapshots: databases)
                 let messages =
                     if let directory, !system.hasBrokerSetting {
                         try await directory.store(catchUp, for: manifest.services)

@@ -1,7 +1,6 @@
 import ArgumentParser
 import Operations
 import RabbitMQ
-import ServiceKit
 import SystemPackage
 
 struct DeadLettersCommand: AsyncParsableCommand {

@@ -19,10 +19,6 @@ struct RestoreCommand: AsyncParsableCommand {
 
     func run() async throws {
         let (report, system) = try await Restore.run(from: FilePath(folder), directory: options.directory, force: force)
-        try show(report, system)
-    }
-
-    private func show(_ report: Restore.Report, _ system: SystemData) throws {
         guard !options.json else { return try Console.json(report) }
         var lines = ["Restored from \(report.startedAt): \(report.databases.joined(separator: ", "))."]
         var table = Table("QUEUE", "MESSAGES")

@@ -2,7 +2,6 @@ import ArgumentParser
 import Curl
 import Operations
 import OrderEvents
-import RabbitMQ
 import ServiceKit
 
 struct SubmitCommand: AsyncParsableCommand {
