@@ -19,7 +19,7 @@ package struct BrokerCluster: Sendable {
                 environment: ["PATH": "/usr/bin:/bin"]
             )
         )
-        await ProcessJanitor.shared.watch(portMapper.pid)
+        await ProcessJanitor.shared.watch(portMapper)
         let configuration = PackageLayout.configuration.appending("rabbitmq")
         // The nodes share their users.
         let logins = try BrokerLogins(for: BrokerDefinitions(inFolder: configuration).users)
@@ -73,6 +73,5 @@ package struct BrokerCluster: Sendable {
     package func stop() async {
         for node in nodes { await node.stop() }
         await portMapper.kill()
-        await ProcessJanitor.shared.forget(portMapper.pid)
     }
 }

@@ -44,7 +44,7 @@ package final class ProgramUnderTest: Sendable {
                 output: .streams(output: { output.append($0) }, error: { errors.append($0) })
             )
         )
-        await ProcessJanitor.shared.watch(process.pid)
+        await ProcessJanitor.shared.watch(process)
         return ProgramUnderTest(name: name, process: process, output: output, errors: errors)
     }
 
@@ -141,7 +141,6 @@ package final class ProgramUnderTest: Sendable {
         guard let exit = await process.waitForExit(within: timeout) else {
             throw TestFailure(description: "\(name) did not end within \(timeout); it printed:\n\(transcript)")
         }
-        await ProcessJanitor.shared.forget(process.pid)
         return exit
     }
 
@@ -153,7 +152,6 @@ package final class ProgramUnderTest: Sendable {
     /// Ends the program with SIGTERM or, after the timeout, with SIGKILL.
     package func stop(within timeout: Duration = .seconds(40)) async {
         await process.stop(within: timeout)
-        await ProcessJanitor.shared.forget(process.pid)
     }
 }
 

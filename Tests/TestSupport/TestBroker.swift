@@ -84,7 +84,6 @@ package struct TestBroker: Sendable {
         } catch {
             throw NodeError(error.kind, "\(error)\n\(logTail)")
         }
-        for pid in await node.pids { await ProcessJanitor.shared.watch(pid) }
     }
 
     private var logTail: String {
@@ -99,10 +98,8 @@ package struct TestBroker: Sendable {
 
     /// Ends the node and removes its directory.
     package func stop() async {
-        let pids = await node.pids
         // With SIGKILL, because an orderly stop takes 6 s and the data is removed anyway.
         await node.kill()
-        for pid in pids { await ProcessJanitor.shared.forget(pid) }
         try? FileManager.default.removeItem(atPath: node.settings.directory.string)
     }
 }
