@@ -281,7 +281,7 @@ let package = Package(
             "ServiceKitTests",
             [
                 "CrashPoints", "Operations", "OrderEvents", "RabbitMQ", "ServiceKit", coreMetrics, hummingbird,
-                inMemoryLogging, lifecycle, logging, nioCore, system,
+                inMemoryLogging, lifecycle, logging, nioCore, system, tracing,
             ]
         ),
         tests(

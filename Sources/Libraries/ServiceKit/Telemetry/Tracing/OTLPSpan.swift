@@ -5,7 +5,7 @@ package import Tracing
 package final class OTLPSpan: Span {
     package let context: ServiceContext
     private let exporter: OTLPExporter?
-    private let recorded: Mutex<RecordedSpan>
+    let recorded: Mutex<RecordedSpan>
 
     init(_ recorded: RecordedSpan, context: ServiceContext, exporter: OTLPExporter?) {
         self.context = context
@@ -38,7 +38,9 @@ package final class OTLPSpan: Span {
         attributes: SpanAttributes,
         at instant: @autoclosure () -> Instant
     ) {
-        addEvent(SpanEvent(name: "exception", at: instant(), attributes: ["exception.type": "\(type(of: error))"]))
+        var all: SpanAttributes = ["exception.type": "\(type(of: error))"]
+        all.merge(attributes)
+        addEvent(SpanEvent(name: "exception", at: instant(), attributes: all))
     }
 
     package func addLink(_ link: SpanLink) {

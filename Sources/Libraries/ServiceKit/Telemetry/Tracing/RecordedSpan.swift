@@ -57,21 +57,34 @@ extension JSONWriter {
                 attributes.forEach { name, value in
                     json.object { json in
                         json.member("key", name)
-                        json.member(
-                            "value",
-                            object: { json in
-                                switch value {
-                                case .int32(let number): json.member("intValue", "\(number)")
-                                case .int64(let number): json.member("intValue", "\(number)")
-                                case .bool(let value): json.member("boolValue", value)
-                                case .string(let text): json.member("stringValue", text)
-                                default: json.member("stringValue", "\(value)")
-                                }
-                            }
-                        )
+                        json.member("value", object: { $0.member(typed: value) })
                     }
                 }
             }
         )
+    }
+
+    /// The only member of an `AnyValue`, whose name is the type.
+    private mutating func member(typed value: SpanAttribute) {
+        switch value {
+        case .int32(let number): member("intValue", "\(number)")
+        case .int64(let number): member("intValue", "\(number)")
+        case .double(let number) where number.isFinite: member("doubleValue", json: Array("\(number)".utf8))
+        case .double(let number): member("doubleValue", number.isNaN ? "NaN" : number < 0 ? "-Infinity" : "Infinity")
+        case .bool(let value): member("boolValue", value)
+        case .string(let text): member("stringValue", text)
+        case .stringConvertible(let value): member("stringValue", value.description)
+        case .int32Array(let values): member(typed: values.map(SpanAttribute.int32))
+        case .int64Array(let values): member(typed: values.map(SpanAttribute.int64))
+        case .doubleArray(let values): member(typed: values.map(SpanAttribute.double))
+        case .boolArray(let values): member(typed: values.map(SpanAttribute.bool))
+        case .stringArray(let values): member(typed: values.map(SpanAttribute.string))
+        case .stringConvertibleArray(let values): member(typed: values.map(SpanAttribute.stringConvertible))
+        default: member("stringValue", "\(value)")
+        }
+    }
+
+    private mutating func member(typed values: [SpanAttribute]) {
+        member("arrayValue", object: { json in json.member("values", objects: values) { $0.member(typed: $1) } })
     }
 }
