@@ -16,6 +16,10 @@ inventory:
 notification:
   # url: http://127.0.0.1:9102
 
+other:
+  # Services from other packages. Give each of them a url, like the three above.
+  # services: none
+
 rabbitmq:
   # The URL contains a password, so set RABBITMQ_URL instead. Several URLs, separated by commas, are tried in turn.
   # url: amqp://guest:guest@127.0.0.1:5672/

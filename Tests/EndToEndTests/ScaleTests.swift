@@ -140,6 +140,37 @@ struct ScaleTests {
         }
     }
 
+    @Test("an erasure names a service on another machine, and reaches it with other.services", .broker)
+    func remoteService() async throws {
+        try await OrderSystem.run([], environment: Self.environment) { system in
+            let environment = [
+                "RABBITMQ_URL": try system.host.url, "ADMIN_PORT": "0", "EXAMPLE": "routes",
+                "DATABASE_URL": "sqlite:\(system.directory.text(of: "remote.db"))",
+                "HTTP_KEYS": "open,\(try system.logins().operatorKeyEntry)",
+            ]
+            try await ProgramUnderTest.with("Examples", environment: environment) { worker in
+                _ = try await worker.line(containing: "spending-worker consume")
+                try await system.place(#"{"customer_id":"a@b.example","items":[{"sku":"1","quantity":1,"price":5}]}"#)
+                    .accepted()
+                let route = "/spending/a@b.example"
+                try await eventually("the order is added") { try await system.get(route, of: worker).status == 200 }
+                let partial = try await system.orderctl("erase", "--email", "a@b.example")
+                #expect(partial.output.contains("The database of spending, because no worker of it is known."))
+
+                let settings = [
+                    "UP_DIRECTORY": system.directory.text, "OTHER_SERVICES": "billing, spending",
+                    "SPENDING_URL": try await worker.address(),
+                ]
+                let audit = try await ProgramUnderTest.run("orderctl", ["audit"], environment: settings)
+                #expect(audit.exit == .code(0) && audit.output.contains(/\nspending\s+1\s/), "\(audit.output)")
+                let erase = ["erase", "--email", "a@b.example"]
+                let whole = try await ProgramUnderTest.run("orderctl", erase, environment: settings)
+                #expect(whole.exit == .code(0) && !whole.output.contains("spending"), "\(whole.output)")
+                #expect(try await system.get(route, of: worker).status == 404)
+            }
+        }
+    }
+
     @Test("a worker that is started by hand sends its messages like the workers of the system", .broker)
     func sameSettings() async throws {
         let environment = Self.environment.merging(["NOTIFICATION_TRANSPORT": "file", "OTHER_TOKEN": "topsecret"]) {

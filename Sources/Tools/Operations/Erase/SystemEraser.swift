@@ -35,13 +35,14 @@ package struct SystemEraser {
         let mentions = Set(found.mentions).subtracting(found.orders).sorted()
         (report.orders, report.mentions) = (found.orders, mentions.count)
         let messages = MessageEraser(erasure, orders: found.orders, emails: found.emails)
-        for service in await servicesWithDeadLetters() {
+        let services = await servicesWithDeadLetters()
+        for service in services {
             await attempt("\(service).dead") { try await $0.eraseDeadLetters(of: service, messages) }
         }
         await attempt("The dashboard's database") { try await $0.eraseRepairs(messages) }
         guard !report.dryRun else { return report }
         let areMessagesErased = report.failures.isEmpty
-        await purgeWorkers(customerIDs: found.customerIds)
+        await purgeWorkers(of: services, customerIDs: found.customerIds)
         guard areMessagesErased else {
             report.failures.append("The orders are unchanged, because the next run needs them to find the messages.")
             return report
@@ -140,10 +141,12 @@ package struct SystemEraser {
         }
     }
 
-    private mutating func purgeWorkers(customerIDs: [String]) async {
+    private mutating func purgeWorkers(of services: [String], customerIDs: [String]) async {
         let given = [erasure.customerID, erasure.email].compactMap(\.self).filter(Contact.isEmail)
         let ids = Set(customerIDs + given).sorted()
-        for service in Set(client.location.servicesWithWorkers + ["analytics", "inventory"]).sorted() {
+        // Notification stores only the ids of events and orders.
+        let expected = services.filter { $0 != Topology.orderServiceName && $0 != "notification" }
+        for service in Set(client.location.servicesWithWorkers + expected + ["analytics", "inventory"]).sorted() {
             // The outbox of inventory has contained rejections, so that step fails without a worker.
             if client.addresses(of: service).isEmpty, service != "inventory" {
                 report.notReached.append("The database of \(service), because no worker of it is known.")

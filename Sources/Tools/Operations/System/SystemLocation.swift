@@ -90,7 +90,19 @@ package struct SystemLocation: Sendable {
             default: .seconds(86_400),
             "time limit for the backup or restore of one PostgreSQL database"
         )
-        let services = Set(["analytics", "inventory", "notification"] + ProgramFolder.own.builtServices())
+        let others: [String] = reader.value(
+            "other.services",
+            default: [],
+            shownAs: "none",
+            "services from other packages, each of which has a setting <service>.url"
+        ) { text throws(InvalidValue) in
+            let names = text.split(separator: /\s*,\s*/).map(String.init)
+            guard names.allSatisfy({ $0.isServiceName && $0 != Topology.orderServiceName }) else {
+                throw InvalidValue("must be names of workers' services, separated by commas, such as billing,fraud")
+            }
+            return names
+        }
+        let services = Set(["analytics", "inventory", "notification"] + ProgramFolder.own.builtServices() + others)
         for service in services where !reader.keys.contains("\(service).url") {
             workers[service] = reader.value(
                 "\(service).url",
