@@ -105,7 +105,7 @@ struct SubmitCommand: AsyncParsableCommand {
             Console.line(ShowCommand.table(order))
         } else {
             let tenths = Int((time / .milliseconds(100)).rounded())
-            Console.line("\(orders.count) orders placed in \(tenths / 10).\(tenths % 10) s.")
+            Console.line("\(counted(orders.count, "order")) placed in \(tenths / 10).\(tenths % 10) s.")
         }
     }
 }
