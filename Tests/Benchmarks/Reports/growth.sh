@@ -69,11 +69,13 @@ growth_of_backlog() {
   done
 }
 
-# Handles only a part of the backlog.
+# Handles only a part of the backlog. On a slow machine, the shortest one is smaller than that part.
 drained_behind() {
+  local events
+  events=$(queue_figure inventory messages)
   begin inventory.1 "$work/inventory.1.log" env ADMIN_PORT=off DATABASE_URL="sqlite:$work/backlog-$1.db" \
     "$programs/inventory-worker"
-  run "$work/drained" python3 Tests/Benchmarks/handled.py "$work/backlog-$1.db" 15000
+  run "$work/drained" python3 Tests/Benchmarks/handled.py "$work/backlog-$1.db" $((events < 15000 ? events : 15000))
   of_process "${begun[inventory.1]}" VmHWM | awk '{ printf "{\"MB\":%.3f}", $1 * 1024 / 1e6 }' >"$work/held"
   end inventory.1
   point backlog "$1" rate "$work/drained" drain
