@@ -122,22 +122,19 @@ struct LeastPrivilegeTests {
                     let outcome = await publisher.publish(probe(number), within: .seconds(30))
                     #expect(outcome == .confirmed)
                 }
-                var reported: [Outcome] = []
-                try await eventually(within: .seconds(60), "16 outcomes are reported, not \(reported)") {
+                let steps = ["event-1 done", "event-2 retrying", "event-2 done", "event-3 dead-lettered"]
+                let expected = Set(PermissionRig.workers.flatMap { service in steps.map { "\(service) \($0)" } })
+                // A set, because an outcome is published again if its confirm is lost.
+                var reported: Set<String> = []
+                try await eventually(within: .seconds(60), "these are reported: \(expected.subtracting(reported))") {
                     while let delivery = try await admin.get(from: "order-service", within: .seconds(20)) {
-                        reported += try OutcomeBatch(json: delivery.body, version: 1).outcomes
+                        let batch = try OutcomeBatch(json: delivery.body, version: 1)
+                        reported.formUnion(batch.outcomes.map { "\(batch.service) \($0.eventID) \($0.state.rawValue)" })
                         admin.settle(delivery.tag, .acknowledge)
                     }
-                    return reported.count >= 16
+                    return reported.isSuperset(of: expected)
                 }
-                let counts = Dictionary(grouping: reported) { "\($0.eventID) \($0.state.rawValue)" }
-                    .mapValues(\.count)
-                #expect(
-                    counts == [
-                        "event-1 done": 4, "event-2 retrying": 4, "event-2 done": 4,
-                        "event-3 dead-lettered": 4,
-                    ]
-                )
+                #expect(reported == expected)
                 for service in PermissionRig.workers {
                     let dead = try await admin.queue("\(service).dead", within: .seconds(20))
                     #expect(dead?.messages == 1, "\(service)")
