@@ -12,7 +12,7 @@ package actor ProcessJanitor {
     private let list = temporaryPath("order-events-tests")
     private var lines = ""
 
-    /// `kill -s`, because dash refuses `kill -TERM --`. The start time shows whether an id has been reused.
+    /// Uses `kill -s` because dash refuses `kill -TERM --`. The start time shows whether a process id has been reused.
     private static let script = """
         while kill -s 0 "$1" 2>/dev/null; do sleep 0.3; done
         groups=$(sed -n 's/^group //p' "$2" | while read -r pid start; do

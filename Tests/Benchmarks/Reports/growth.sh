@@ -69,7 +69,7 @@ growth_of_backlog() {
   done
 }
 
-# Handles only a part of the backlog. On a slow machine, the shortest one is smaller than that part.
+# Measures the first 15,000 events of the backlog, or all of them if there are fewer.
 drained_behind() {
   local events
   events=$(queue_figure inventory messages)
