@@ -13,9 +13,10 @@ struct WatchTests {
         )
     }
 
-    /// Runs a publisher that declares nothing, and a consumer that checks its topology every 300 ms.
+    /// Runs a publisher that declares nothing, and a consumer that checks its topology every second.
     private func run(
         _ name: String,
+        declaring declared: Topology? = nil,
         _ body: (Publisher, Consumer, BrokerAdmin, RecordingLog) async throws -> Void
     ) async throws {
         let log = RecordingLog()
@@ -25,8 +26,8 @@ struct WatchTests {
             settings: try .suite(),
             queue: name,
             prefetch: 10,
-            topology: topology(name),
-            checkInterval: .milliseconds(300),
+            topology: declared ?? topology(name),
+            checkInterval: .seconds(1),
             logger: log.logger
         )
         try await running(publisher, inspector, consumer) {
@@ -82,13 +83,45 @@ struct WatchTests {
         }
     }
 
-    @Test("a missing binding is restored after another client declared the exchange again")
+    @Test(
+        "messages are routed again after an exchange was deleted while another instance declared its binding",
+        arguments: [false, true]
+    )
+    func exchangeDeletedWhileBinding(bindsExchange: Bool) async throws {
+        let name = "watch.race.\(bindsExchange)"
+        let binding =
+            bindsExchange
+            ? Topology(exchangeBindings: [ExchangeBinding(source: name, destination: "\(name).inner")])
+            : Topology(bindings: [Binding(exchange: name, queue: name)])
+        let inner = Topology(
+            exchanges: [ExchangeDeclaration(name, kind: .fanout), ExchangeDeclaration("\(name).inner", kind: .fanout)],
+            queues: topology(name).queues,
+            bindings: [Binding(exchange: "\(name).inner", queue: name)]
+        )
+        let other = BrokerAdmin(settings: try .suite(), logger: quiet)
+        let declared = (bindsExchange ? inner : topology(name)) + binding
+        try await run(name, declaring: declared) { publisher, consumer, inspector, _ in
+            try await running(other) {
+                // The deletion usually overlaps with one of the requests, but not always.
+                for round in 1...3 {
+                    try await eventually("the consumer works") { consumer.status.isOpen }
+                    try await other.apply(binding, within: .seconds(20))
+                    async let deletion: Void = inspector.deleteExchange(name, within: .seconds(20))
+                    for _ in 0..<20 {
+                        guard (try? await other.apply(binding, within: .seconds(20))) != nil else { break }
+                    }
+                    try await deletion
+                    try await deliver("round-\(round)", name, publisher, consumer)
+                }
+            }
+        }
+    }
+
+    @Test("a missing binding is restored")
     func binding() async throws {
-        try await run("watch.binding") { publisher, consumer, inspector, _ in
+        try await run("watch.binding") { publisher, consumer, _, _ in
             try await deliver("before", "watch.binding", publisher, consumer)
-            try await inspector.deleteExchange("watch.binding", within: .seconds(20))
-            let bare = Topology(exchanges: [ExchangeDeclaration("watch.binding", kind: .fanout)])
-            try await inspector.apply(bare, within: .seconds(20))
+            try await TestBroker.current().host.manage("DELETE", "bindings/{vhost}/e/watch.binding/q/watch.binding/~")
             try await deliver("after", "watch.binding", publisher, consumer)
         }
     }

@@ -151,6 +151,26 @@ struct ConnectionTests {
         )
     }
 
+    @Test(
+        "bindings are removed and declared again only if their exchange has been deleted",
+        arguments: [
+            ("exchange 'own'", false, "own"), ("exchange 'own'", true, "own"), ("exchange 'foreign'", true, "foreign"),
+            // It may not have been declared yet.
+            ("exchange 'foreign'", false, nil), ("exchange 'own.other'", true, nil), ("queue 'own'", true, nil),
+        ] as [(String, Bool, String?)]
+    )
+    func renewedBindings(missing: String, wasOpen: Bool, renewed: String?) {
+        let topology = Topology(
+            exchanges: [ExchangeDeclaration("own", kind: .fanout)],
+            bindings: ["own", "foreign"].map { Binding(exchange: $0, queue: "q") }
+        )
+        let error = RabbitMQError(.refused(.notFound), during: .consume, "NOT_FOUND - no \(missing) in vhost '/'")
+        let deleted = topology.deletedExchange(reportedBy: error, wasOpen: wasOpen)
+        let removed = topology.declarations(renewingBindingsOf: deleted.map { [$0] } ?? [])
+            .filter { !topology.declarations.contains($0) }
+        #expect(removed == renewed.map { [.queueUnbind(Binding(exchange: $0, queue: "q"))] } ?? [])
+    }
+
     @Test("the next of several endpoints is tried at once, and the client waits only when all have failed")
     func pauses() throws {
         let settings = BrokerSettings(

@@ -13,6 +13,7 @@ struct ConsumerChannelTests {
         queue: "q",
         prefetch: 64,
         checks: Topology(queues: [QueueDeclaration("q")]).checks,
+        foreignExchangeChecks: Topology(bindings: [Binding(exchange: "e", queue: "q")]).foreignExchangeChecks,
         checkInterval: .seconds(10),
         logger: Logger(label: "test")
     )
@@ -138,7 +139,7 @@ struct ConsumerChannelTests {
         var channel = try channel()
         #expect(try written(by: &channel, at: start) == [])
         for round in 1...2 {
-            #expect(try written(by: &channel, at: after(round * 10)) == configuration.checks)
+            #expect(try written(by: &channel, at: after(round * 10)).starts(with: configuration.checks))
             let answer = InboundMethod.queueDeclareOk(name: "q", messages: 5, consumers: 1)
             if round == 1 {
                 try channel.received(answer)
@@ -161,6 +162,18 @@ struct ConsumerChannelTests {
             case 1: try channel.received(.queueDeclareOk(name: "q", messages: 0, consumers: 1))
             default: try channel.received(.queueDeclareOk(name: "q", messages: 5, consumers: 1))
             }
+        }
+    }
+
+    @Test("the exchanges of other programs are checked last, until the broker refuses that")
+    func foreignExchanges() throws {
+        var channel = try channel()
+        let passive = OutboundMethod.exchangeDeclare(ExchangeDeclaration("e", kind: .direct), isPassive: true)
+        for (code, last) in [(ReplyCode.notFound, [passive]), (.accessRefused, [])] {
+            channel.closed(RabbitMQError(.refused(code), during: .consume, ""))
+            channel.opened()
+            _ = try written(by: &channel, at: start)
+            #expect(try written(by: &channel, at: after(10)) == configuration.checks + last)
         }
     }
 

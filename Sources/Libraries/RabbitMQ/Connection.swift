@@ -39,6 +39,8 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
     /// Why the broker does not accept publishes, while a resource alarm is active.
     private var blockReason: String?
     private var loggedMismatches: Set<MismatchedObject> = []
+    /// Found to be deleted since the topology was last declared.
+    private var deletedExchanges: Set<String> = []
 
     /// The negotiated interval.
     private var heartbeat: Duration?
@@ -186,7 +188,7 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
     /// It sends one request at a time, because the broker responds to a refused declaration by closing the channel,
     /// without naming the declaration.
     private mutating func declareTopology() throws(RabbitMQError) {
-        for method in handle.topology.declarations + channel.setup {
+        for method in handle.topology.declarations(renewingBindingsOf: deletedExchanges) + channel.setup {
             step = (.declare, "the setup of \(method.subject)")
             try encoder.write(method)
             guard case .channelClose(let code, let text) = try waitForReply() else { continue }
@@ -195,6 +197,7 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
             try encoder.write(.channelOpen)
             _ = try waitForReply()
         }
+        deletedExchanges = []
         step = nil
         isOpen = true
         openedAt = .now
@@ -240,6 +243,9 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
     /// Logs an error, and waits before the next attempt.
     private mutating func disconnect(after error: RabbitMQError) {
         let wasOpen = isOpen
+        if let name = handle.topology.deletedExchange(reportedBy: error, wasOpen: wasOpen) {
+            deletedExchanges.insert(name)
+        }
         if isOpen {
             isOpen = false
             // The socket may still work, for example if the broker closed only the channel.

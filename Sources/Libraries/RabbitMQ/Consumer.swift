@@ -51,6 +51,7 @@ public final class Consumer: Service {
             // Quorum queues support at most 2,000.
             prefetch: UInt16(clamping: min(max(prefetch, 1), 2_000)),
             checks: (isDeclared ? topology : topology + Topology(queues: [QueueDeclaration(queue)])).checks,
+            foreignExchangeChecks: topology.foreignExchangeChecks,
             checkInterval: checkInterval,
             logger: logger
         )

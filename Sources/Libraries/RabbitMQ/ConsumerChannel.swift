@@ -15,6 +15,7 @@ struct ConsumerChannel: BrokerChannel {
         let prefetch: UInt16
         /// They include the queue, because the reply contains the number of waiting messages.
         let checks: [OutboundMethod]
+        let foreignExchangeChecks: [OutboundMethod]
         let checkInterval: Duration
         let logger: Logger
         let buffer = DeliveryBuffer()
@@ -59,6 +60,8 @@ struct ConsumerChannel: BrokerChannel {
 
     private var nextCheck: Deadline?
     private var isCheckPending = false
+    /// RabbitMQ 4.2.6 and 4.3.0 refuse these checks without the permission to configure the exchange.
+    private var checksForeignExchanges = true
     /// Successive checks that found messages in the queue although nothing was delivered.
     private var suspiciousChecks = 0
 
@@ -90,6 +93,7 @@ struct ConsumerChannel: BrokerChannel {
         nextCheck = nil
         isCheckPending = false
         suspiciousChecks = 0
+        if error.kind == .refused(.accessRefused) { checksForeignExchanges = false }
         unsettled.startNewChannel()
         configuration.buffer.discard()
         if isCancelled || error.kind == .shutDown { configuration.buffer.finish() }
@@ -218,6 +222,7 @@ extension ConsumerChannel {
             throw resubscribe("no reply to the last check of the queue")
         }
         for method in configuration.checks { try sink.write(method) }
+        for method in configuration.foreignExchangeChecks where checksForeignExchanges { try sink.write(method) }
         isCheckPending = true
     }
 

@@ -14,8 +14,10 @@ enum OutboundMethod: Equatable, Sendable {
     case exchangeDeclare(ExchangeDeclaration, isPassive: Bool)
     case exchangeDelete(String)
     case exchangeBind(ExchangeBinding)
+    case exchangeUnbind(ExchangeBinding)
     case queueDeclare(QueueDeclaration, isPassive: Bool)
     case queueBind(Binding)
+    case queueUnbind(Binding)
     case queueDelete(String)
     case basicQos(prefetch: UInt16)
     case basicConsume(queue: String, consumerTag: String)
@@ -96,7 +98,35 @@ struct InboundMessage: Equatable, Sendable {
 extension Topology {
     /// The methods that declare the topology, in the order that ``Topology`` describes.
     var declarations: [OutboundMethod] {
-        methods(isPassive: false)
+        declarations(renewingBindingsOf: [])
+    }
+
+    /// The declarations, which also remove each binding of the named exchanges before they declare it.
+    ///
+    /// If an exchange is deleted while a binding is declared, RabbitMQ 4.3 keeps that binding without the exchange. When
+    /// the exchange exists again, the binding is listed but routes nothing, and declaring it again has no effect. See
+    /// `WatchTests.exchangeDeletedWhileBinding`.
+    func declarations(renewingBindingsOf deleted: Set<String>) -> [OutboundMethod] {
+        var methods: [OutboundMethod] = exchanges.map { .exchangeDeclare($0, isPassive: false) }
+        methods += queues.map { .queueDeclare($0, isPassive: false) }
+        for binding in exchangeBindings {
+            if deleted.contains(binding.source) { methods.append(.exchangeUnbind(binding)) }
+            methods.append(.exchangeBind(binding))
+        }
+        for binding in bindings {
+            if deleted.contains(binding.exchange) { methods.append(.queueUnbind(binding)) }
+            methods.append(.queueBind(binding))
+        }
+        return methods
+    }
+
+    /// The exchange that has been deleted, according to an error.
+    ///
+    /// Before a connection is open, another program's exchange may simply not exist yet. Its bindings must not be renewed
+    /// then: other instances may have declared them in the meantime, and would miss a message while they are removed.
+    func deletedExchange(reportedBy error: RabbitMQError, wasOpen: Bool) -> String? {
+        guard error.kind == .refused(.notFound) else { return nil }
+        return (wasOpen ? sources : exchanges.map(\.name)).first { error.detail.contains("no exchange '\($0)'") }
     }
 
     /// The methods with which a consumer checks the topology.
@@ -104,15 +134,22 @@ extension Topology {
     /// Exchanges and queues are declared passively, because a queue that exists with different arguments would refuse
     /// the full declaration and close the channel. A missing one also closes the channel, and the next connection
     /// declares it. Bindings cannot be queried, so they are declared again, which has no effect on existing ones.
+    ///
+    /// The exchanges come last, so that a deletion that overlaps with a binding is noticed before another program declares
+    /// the exchange again; see ``declarations(renewingBindingsOf:)``.
     var checks: [OutboundMethod] {
-        methods(isPassive: true)
+        queues.map { .queueDeclare($0, isPassive: true) }
+            + exchangeBindings.map(OutboundMethod.exchangeBind) + bindings.map(OutboundMethod.queueBind)
+            + exchanges.map { .exchangeDeclare($0, isPassive: true) }
     }
 
-    private func methods(isPassive: Bool) -> [OutboundMethod] {
-        exchanges.map { .exchangeDeclare($0, isPassive: isPassive) }
-            + queues.map { .queueDeclare($0, isPassive: isPassive) }
-            + exchangeBindings.map(OutboundMethod.exchangeBind) + bindings.map(OutboundMethod.queueBind)
+    /// The end of the ``checks``, for the sources of bindings that other programs declare.
+    var foreignExchangeChecks: [OutboundMethod] {
+        Set(sources).subtracting(exchanges.map(\.name)).sorted()
+            .map { .exchangeDeclare(ExchangeDeclaration($0, kind: .direct), isPassive: true) }
     }
+
+    private var sources: [String] { exchangeBindings.map(\.source) + bindings.map(\.exchange) }
 }
 
 extension OutboundMethod {
@@ -121,8 +158,9 @@ extension OutboundMethod {
         switch self {
         case .exchangeDeclare(let exchange, _): "exchange \(exchange.name)"
         case .queueDeclare(let queue, _): "queue \(queue.name)"
-        case .queueBind(let binding): "binding \(binding.exchange) -> \(binding.queue)"
-        case .exchangeBind(let binding): "binding \(binding.source) -> exchange \(binding.destination)"
+        case .queueBind(let binding), .queueUnbind(let binding): "binding \(binding.exchange) -> \(binding.queue)"
+        case .exchangeBind(let binding), .exchangeUnbind(let binding):
+            "binding \(binding.source) -> exchange \(binding.destination)"
         case .basicConsume(let queue, _): "the consumer of \(queue)"
         default: "the channel"
         }
@@ -156,8 +194,10 @@ extension OutboundMethod {
             case let target?:
                 "configure and read on \(queue.name) and write on \(target.isEmpty ? "amq.default" : target)"
             }
-        case .queueBind(let binding): "write on \(binding.queue) and read on \(binding.exchange)"
-        case .exchangeBind(let binding): "write on \(binding.destination) and read on \(binding.source)"
+        case .queueBind(let binding), .queueUnbind(let binding):
+            "write on \(binding.queue) and read on \(binding.exchange)"
+        case .exchangeBind(let binding), .exchangeUnbind(let binding):
+            "write on \(binding.destination) and read on \(binding.source)"
         case .basicConsume(let queue, _): "read on \(queue)"
         default: nil
         }

@@ -157,6 +157,13 @@ struct FrameEncoder: ~Copyable, FrameSink {
             unsafe fields.routing_key = pool.bytes(binding.routingKey)
             unsafe fields.arguments = pool.table(binding.arguments)
             return unsafe writeMethod(AMQP_EXCHANGE_BIND_METHOD, fields)
+        case .exchangeUnbind(let binding):
+            var fields = unsafe amqp_exchange_unbind_t()
+            unsafe fields.source = pool.bytes(binding.source)
+            unsafe fields.destination = pool.bytes(binding.destination)
+            unsafe fields.routing_key = pool.bytes(binding.routingKey)
+            unsafe fields.arguments = pool.table(binding.arguments)
+            return unsafe writeMethod(AMQP_EXCHANGE_UNBIND_METHOD, fields)
         case .queueDeclare(let queue, let isPassive):
             var fields = unsafe amqp_queue_declare_t()
             unsafe fields.queue = pool.bytes(queue.name)
@@ -173,6 +180,13 @@ struct FrameEncoder: ~Copyable, FrameSink {
             unsafe fields.routing_key = pool.bytes(binding.routingKey)
             unsafe fields.arguments = pool.table(binding.arguments)
             return unsafe writeMethod(AMQP_QUEUE_BIND_METHOD, fields)
+        case .queueUnbind(let binding):
+            var fields = unsafe amqp_queue_unbind_t()
+            unsafe fields.queue = pool.bytes(binding.queue)
+            unsafe fields.exchange = pool.bytes(binding.exchange)
+            unsafe fields.routing_key = pool.bytes(binding.routingKey)
+            unsafe fields.arguments = pool.table(binding.arguments)
+            return unsafe writeMethod(AMQP_QUEUE_UNBIND_METHOD, fields)
         case .queueDelete(let name):
             var fields = unsafe amqp_queue_delete_t()
             unsafe fields.queue = pool.bytes(name)
