@@ -37,8 +37,7 @@ package struct BrokerCluster: Sendable {
                 directory: temporaryPath("order-events-node-\(name)"),
                 configuration: configuration,
                 ports: ports,
-                logins: logins,
-                startTimeout: .seconds(180)
+                logins: logins
             )
             settings.cluster = NodeCluster(member: name, members: names, cookie: cookie)
             return try TestBroker(node: RabbitMQNode(settings))

@@ -69,8 +69,7 @@ package struct TestBroker: Sendable {
                 ?? BrokerLogins(
                     for: BrokerDefinitions(inFolder: configuration).users + additionalUsers
                 ),
-            additionalUsers: additionalUsers,
-            startTimeout: .seconds(150)
+            additionalUsers: additionalUsers
         )
         let broker = try TestBroker(node: RabbitMQNode(settings))
         try await broker.startAgain()

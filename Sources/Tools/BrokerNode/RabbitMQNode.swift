@@ -236,8 +236,9 @@ package struct NodeSettings: Sendable {
     package var marks: [String: String] = [:]
     /// The cluster of the node; `nil` is a single node with its own port mapper.
     package var cluster: NodeCluster?
-    /// A start takes 8 to 14 s on two idle cores.
-    package var startTimeout: Duration
+    /// A start takes 8 to 14 s on two idle cores, and several times as long on busy ones. A node that fails to start
+    /// exits, so this limit only applies to one that hangs.
+    package let startTimeout: Duration = .seconds(300)
     /// A stop takes 6 s.
     package var stopTimeout = Duration.seconds(30)
 
@@ -246,15 +247,13 @@ package struct NodeSettings: Sendable {
         configuration: FilePath,
         ports: NodePorts,
         logins: BrokerLogins = BrokerLogins(),
-        additionalUsers: [String] = [],
-        startTimeout: Duration = .seconds(60)
+        additionalUsers: [String] = []
     ) {
         self.directory = directory
         self.configuration = configuration
         self.ports = ports
         self.logins = logins
         self.additionalUsers = additionalUsers
-        self.startTimeout = startTimeout
     }
 
     /// The AMQP address with the operator's login.
