@@ -60,6 +60,11 @@ lane() {
 
 count() { cat "$logs"/*.tests | grep -av '^[^ ]* Test \(run with\|case\) ' | grep -acE "$1" || true; }
 
+# Each failure with up to 20 lines of its message, which often contains the output of a program.
+failures() {
+  awk '/^✘/ { left = 21 } /^(◇|✔|➜)/ { left = 0 } left-- > 0' "$logs"/*.tests | head -n 200 | cut -c 1-600
+}
+
 summarize() {
   local status=$? numbers
   numbers="$(count '^[^ ]+ Test .* passed after [0-9.]+ seconds') tests passed"
@@ -70,7 +75,7 @@ summarize() {
     rm -rf "$logs"
     echo "OK in $SECONDS s: $numbers"
   else
-    grep -ah -m 40 '^✘' "$logs"/*.tests | cut -c 1-600 || true
+    failures || true
     echo "The logs are in $logs."
     echo "FAILED${current_step:+ ($current_step)} after $SECONDS s: $numbers"
   fi
