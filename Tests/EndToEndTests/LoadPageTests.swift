@@ -32,8 +32,12 @@ struct LoadPageTests {
                         try await browser.text().contains(/notification\t1\t[1-9]/)
                     }
 
-                    kill(try system.pid(of: "rabbitmq"), SIGKILL)
+                    let broker = try system.pid(of: "rabbitmq")
+                    kill(broker, SIGKILL)
                     try await browser.shows("No current data for the charts")
+                    try await eventually(within: .brokerStart, "the broker runs again") {
+                        try system.pid(of: "rabbitmq") != broker
+                    }
                     try await chart("Workers", says: "now 1,", browser)
                     let curve =
                         "return document.querySelector('[aria-label^=\"Workers of notification\"] .curve').outerHTML"

@@ -10,6 +10,11 @@ package struct TestFailure: Error, CustomStringConvertible {
     }
 }
 
+extension Duration {
+    /// For a wait that includes the start of a broker. It is longer than the limit of `orderctl up`, which names the cause.
+    package static let brokerStart = Duration.seconds(330)
+}
+
 /// Waits until a condition is true.
 ///
 /// Tests use this function and never sleep for a fixed time.

@@ -63,7 +63,7 @@ final class OrderSystem: TestSystem {
         }
         try await ProgramUnderTest.with(program, all, environment: environment) { up in
             let system = OrderSystem(directory: directory, up: up, databaseURL: environment["DATABASE_URL"])
-            _ = try await up.line(containing: "Everything is ready", within: .seconds(150))
+            _ = try await up.line(containing: "Everything is ready", within: .brokerStart)
             try await body(system)
         }
     }
@@ -86,7 +86,8 @@ final class OrderSystem: TestSystem {
     func killAndAwaitRestart(_ name: String) async throws {
         let before = try pid(of: name)
         kill(before, SIGKILL)
-        try await eventually(within: .seconds(90), "\(name) runs again; output of up:\n\(up.transcript)") {
+        let timeout: Duration = name == "rabbitmq" ? .brokerStart : .seconds(90)
+        try await eventually(within: timeout, "\(name) runs again; output of up:\n\(up.transcript)") {
             try pid(of: name) != before
         }
     }
