@@ -139,12 +139,19 @@ package struct SeededGenerator: RandomNumberGenerator {
 }
 
 /// Runs a function for each number below `count`, all at the same time, and returns the results in that order.
+///
+/// Set `limit` to the number of connections of an HTTP client, because the timeout of a request includes its wait for one.
 package func concurrently<Value: Sendable>(
     _ count: Int,
+    limit: Int = .max,
     _ body: @escaping @Sendable (Int) async throws -> Value
 ) async throws -> [Value] {
     try await withThrowingTaskGroup(of: (Int, Value).self) { group in
-        for number in 0..<count { group.addTask { (number, try await body(number)) } }
-        return try await group.reduce(into: []) { $0.append($1) }.sorted { $0.0 < $1.0 }.map(\.1)
+        var results: [(Int, Value)] = []
+        for number in 0..<count {
+            if number >= limit, let result = try await group.next() { results.append(result) }
+            group.addTask { (number, try await body(number)) }
+        }
+        return try await group.reduce(into: results) { $0.append($1) }.sorted { $0.0 < $1.0 }.map(\.1)
     }
 }
