@@ -11,7 +11,7 @@ package struct TestFailure: Error, CustomStringConvertible {
 }
 
 extension Duration {
-    /// For a wait that includes the start of a broker. It is longer than the limit of `orderctl up`, which names the cause.
+    /// For a wait that includes the start of a broker. `orderctl up` times out earlier, with a clearer error.
     package static let brokerStart = Duration.seconds(330)
 }
 
@@ -138,7 +138,7 @@ package struct SeededGenerator: RandomNumberGenerator {
     }
 }
 
-/// Runs a function for each number below `count`, all at the same time, and returns the results in that order.
+/// Runs a function for each number below `count`, up to `limit` at a time, and returns the results in that order.
 ///
 /// Set `limit` to the number of connections of an HTTP client, because the timeout of a request includes its wait for one.
 package func concurrently<Value: Sendable>(

@@ -39,7 +39,7 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
     /// Why the broker does not accept publishes, while a resource alarm is active.
     private var blockReason: String?
     private var loggedMismatches: Set<MismatchedObject> = []
-    /// Found to be deleted since the topology was last declared.
+    /// The next connection renews the bindings of these exchanges.
     private var deletedExchanges: Set<String> = []
 
     /// The negotiated interval.

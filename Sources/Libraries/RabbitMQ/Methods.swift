@@ -120,7 +120,7 @@ extension Topology {
         return methods
     }
 
-    /// The exchange that has been deleted, according to an error.
+    /// Returns the name of the exchange if the error shows that it has been deleted.
     ///
     /// Before a connection is open, another program's exchange may simply not exist yet. Its bindings must not be renewed
     /// then: other instances may have declared them in the meantime, and would miss a message while they are removed.
@@ -143,7 +143,7 @@ extension Topology {
             + exchanges.map { .exchangeDeclare($0, isPassive: true) }
     }
 
-    /// The end of the ``checks``, for the sources of bindings that other programs declare.
+    /// The methods that follow ``checks``, for exchanges that have a binding here but that another program declares.
     var foreignExchangeChecks: [OutboundMethod] {
         Set(sources).subtracting(exchanges.map(\.name)).sorted()
             .map { .exchangeDeclare(ExchangeDeclaration($0, kind: .direct), isPassive: true) }
