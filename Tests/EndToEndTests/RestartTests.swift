@@ -26,9 +26,39 @@ struct RestartTests {
         do {
             try await rounds(system, &dice, &running)
         } catch {
+            let state = await state(of: system, running)
             for program in running { await program.stop(within: .zero) }
-            throw error
+            throw TestFailure(description: "\(error); \(state)")
         }
+    }
+
+    /// Where the events are, in the first line; then the problems that the programs and the broker have logged.
+    private func state(of system: LooseSystem, _ running: [ProgramUnderTest]) async -> String {
+        struct Queue: Decodable {
+            var name: String
+            var state: String?
+            var messages: Int?
+            var consumers: Int?
+        }
+        var facts: [String] = []
+        let receipts = Self.programs.dropFirst().map { ($0.replacing("-worker", with: ""), "event_receipts") }
+        for (service, table) in [("order-service", "orders"), ("order-service", "outbox")] + receipts {
+            let count = try? await system.count(table, of: service)
+            facts.append("\(table == "event_receipts" ? service : table) \(count.map(String.init) ?? "?")")
+        }
+        let queues = try? await decode([Queue].self, system.management("GET", "queues/{vhost}").text)
+        facts.append("\(queues?.count ?? 0) queues")
+        for queue in queues ?? [] where queue.state != "running" || queue.messages != 0 {
+            facts.append(
+                "queue \(queue.name) \(queue.state ?? "?"): \(queue.messages ?? -1) for \(queue.consumers ?? -1) consumers"
+            )
+        }
+        facts += running.compactMap { program in program.process.exit.map { "\(program.name) ended (\($0))" } }
+        let problems = running.flatMap {
+            ($0.lines + $0.errorLines).filter { !$0.contains(#""level":"info""#) }.suffix(3)
+        }
+        let errors = system.broker.logLines(containing: "[error]").suffix(40)
+        return ([facts.joined(separator: ", ")] + problems + errors).joined(separator: "\n")
     }
 
     private func rounds(

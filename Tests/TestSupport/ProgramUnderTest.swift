@@ -6,9 +6,9 @@ package import SystemPackage
 ///
 /// It ends with the test process at the latest.
 package final class ProgramUnderTest: Sendable {
+    package let name: String
     package let process: ChildProcess
 
-    private let name: String
     private let output: OutputLines
     private let errors: OutputLines
 

@@ -86,13 +86,15 @@ package struct TestBroker: Sendable {
     }
 
     private var logTail: String {
-        ["output.log", "rabbit.log"]
-            .flatMap { name in
-                let path = node.settings.directory.appending("log").appending(name)
-                let text = FileManager.default.contents(atPath: path.string) ?? Data()
-                return String(decoding: text, as: UTF8.self).split(separator: "\n").suffix(15)
-            }
-            .joined(separator: "\n")
+        ["output.log", "rabbit.log"].flatMap { log($0).suffix(15) }.joined(separator: "\n")
+    }
+
+    package func logLines(containing text: String) -> [String] { log("rabbit.log").filter { $0.contains(text) } }
+
+    private func log(_ name: String) -> [String] {
+        let path = node.settings.directory.appending("log").appending(name)
+        let text = FileManager.default.contents(atPath: path.string) ?? Data()
+        return String(decoding: text, as: UTF8.self).split(separator: "\n").map(String.init)
     }
 
     /// Ends the node and removes its directory.
