@@ -105,6 +105,9 @@ services:
         [ $$HOSTNAME = rabbitmq ] || [ -d /var/lib/rabbitmq/mnesia/rabbit@$$HOSTNAME ] ||
           until (</dev/tcp/rabbitmq/5672) 2>/dev/null; do sleep 1; done
         exec docker-entrypoint.sh rabbitmq-server
+    environment:
+      # Otherwise, a retry that is due while the broker starts can wait for 3 more minutes.
+      RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: -rabbit dead_letter_worker_publisher_confirm_timeout 10000
     # Quorum queues store the node's name.
     hostname: rabbitmq
     # Programs connect to any node of a cluster.

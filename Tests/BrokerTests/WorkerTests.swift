@@ -32,6 +32,24 @@ struct WorkerTests {
         }
     }
 
+    // This also happens while a broker starts, because it recovers the queues before the exchanges.
+    @Test("a retry that is due while its exchange is missing returns soon after the exchange")
+    func retryWithoutExchange() async throws {
+        let rig = try WorkerRig("late", delays: [.milliseconds(100)]) { _, _ in .done }
+        let broker = try TestBroker.current()
+        try await rig.run {
+            try await rig.inspector.deleteExchange("late.failures", within: .seconds(20))
+            let retry = message("", id: "due", key: "late.retry.100ms")
+            #expect(await rig.publisher.publish(retry, within: .seconds(20)) == .confirmed)
+            try await eventually("the broker has tried to return it") {
+                broker.logLines(containing: "Cannot forward").contains { $0.contains("late.retry.100ms") }
+            }
+            let topology = ServiceTopology("late").topology(exchange: rig.exchange, retry: rig.retry)
+            try await rig.inspector.apply(topology, within: .seconds(20))
+            try await eventually(within: .seconds(60), "it is in the queue") { try await rig.count("late") == 1 }
+        }
+    }
+
     /// The queue that dead-lettered the message last, according to the broker.
     private func lastQueue(_ context: EventContext) -> String? {
         guard case .array(let deaths) = context.envelope.properties.headers["x-death"],

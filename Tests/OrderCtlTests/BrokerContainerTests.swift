@@ -1,3 +1,4 @@
+import BrokerNode
 import FoundationEssentials
 import TestSupport
 import Testing
@@ -16,5 +17,11 @@ struct BrokerContainerTests {
         )
         let memory = try #require(limits.firstMatch(of: /\nvm_memory_high_watermark\.absolute = (\w+)/))
         #expect(limits.contains("\ndisk_free_limit.absolute = \(memory.1)\n"))
+    }
+
+    @Test("it returns delayed retries as soon as the private broker does")
+    func deadLetterTimeout() throws {
+        let compose = try String(contentsOfFile: "\(PackageLayout.root)/compose.yaml", encoding: .utf8)
+        #expect(compose.contains("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: \(NodeSettings.deadLetterArguments)\n"))
     }
 }

@@ -223,6 +223,10 @@ package actor RabbitMQNode {
 
 /// The settings of a private node.
 package struct NodeSettings: Sendable {
+    /// A starting broker recovers its queues before its exchanges, so it can fail to return a retry that is due. It then
+    /// tries again after 10 s instead of 3 minutes. `rabbitmq.conf` has no key for this.
+    package static let deadLetterArguments: String = "-rabbit dead_letter_worker_publisher_confirm_timeout 10000"
+
     /// The directory of its data, logs and copied configuration; created if missing, kept when the node stops.
     package var directory: FilePath
     /// The folder with `rabbitmq.conf`, `enabled_plugins` and `definitions.json`. Each has a built-in default.
@@ -459,7 +463,8 @@ private struct NodeFiles {
             "RABBITMQ_PID_FILE": home.appending("rabbitmq.pid").string,
             "RABBITMQ_CTL_DIST_PORT_MIN": "\(ports.commandLine)",
             "RABBITMQ_CTL_DIST_PORT_MAX": "\(ports.commandLine)",
-            "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": "-kernel inet_dist_use_interface {127,0,0,1}",
+            "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS":
+                "-kernel inet_dist_use_interface {127,0,0,1} \(NodeSettings.deadLetterArguments)",
             "ERL_EPMD_PORT": "\(ports.epmd)",
             "ERL_EPMD_ADDRESS": "127.0.0.1",
         ]
