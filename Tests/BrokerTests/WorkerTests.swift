@@ -33,7 +33,7 @@ struct WorkerTests {
     }
 
     // This also happens while a broker starts, because it recovers the queues before the exchanges.
-    @Test("a retry that is due while its exchange is missing returns soon after the exchange")
+    @Test("a retry that is due while its exchange is missing returns soon after the exchange is declared again")
     func retryWithoutExchange() async throws {
         let rig = try WorkerRig("late", delays: [.milliseconds(100)]) { _, _ in .done }
         let broker = try TestBroker.current()

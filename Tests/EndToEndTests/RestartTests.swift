@@ -49,9 +49,8 @@ struct RestartTests {
         let queues = try? await decode([Queue].self, system.management("GET", "queues/{vhost}").text)
         facts.append("\(queues?.count ?? 0) queues")
         for queue in queues ?? [] where queue.state != "running" || queue.messages != 0 {
-            facts.append(
-                "queue \(queue.name) \(queue.state ?? "?"): \(queue.messages ?? -1) for \(queue.consumers ?? -1) consumers"
-            )
+            let counts = "\(queue.messages ?? -1) messages and \(queue.consumers ?? -1) consumers"
+            facts.append("queue \(queue.name) (\(queue.state ?? "?")) has \(counts)")
         }
         facts += running.compactMap { program in program.process.exit.map { "\(program.name) ended (\($0))" } }
         let problems = running.flatMap {

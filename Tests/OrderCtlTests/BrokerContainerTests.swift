@@ -19,7 +19,7 @@ struct BrokerContainerTests {
         #expect(limits.contains("\ndisk_free_limit.absolute = \(memory.1)\n"))
     }
 
-    @Test("it returns delayed retries as soon as the private broker does")
+    @Test("it has the same dead-letter timeout as the private broker")
     func deadLetterTimeout() throws {
         let compose = try String(contentsOfFile: "\(PackageLayout.root)/compose.yaml", encoding: .utf8)
         #expect(compose.contains("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: \(NodeSettings.deadLetterArguments)\n"))
