@@ -117,6 +117,53 @@ struct WatchTests {
         }
     }
 
+    @Test(
+        "an instance that reconnects late does not interrupt a binding that another instance has restored",
+        arguments: [
+            (.fanout, false), (.fanout, true), (.direct, false), (.topic, false), (.headers, false),
+        ] as [(ExchangeDeclaration.Kind, Bool)]
+    )
+    func lateInstance(kind: ExchangeDeclaration.Kind, bindsExchange: Bool) async throws {
+        let name = "watch.late.\(kind).\(bindsExchange)"
+        let inner = "\(name).inner"
+        let declared = Topology(
+            exchanges: [ExchangeDeclaration(name, kind: kind), ExchangeDeclaration(inner, kind: .fanout)],
+            queues: [QueueDeclaration(name)],
+            exchangeBindings: bindsExchange ? [ExchangeBinding(source: name, destination: inner)] : [],
+            bindings: [Binding(exchange: bindsExchange ? inner : name, queue: name)]
+        )
+        let event = message(name, id: "event", key: "")
+        var settings = try BrokerSettings.suite()
+        let publisher = Publisher(settings: settings, topology: Topology(), logger: quiet)
+        let other = BrokerAdmin(settings: settings, logger: quiet)
+        try await FaultProxy.with(upstream: settings.endpoints[0].port) { proxy in
+            settings.endpoints[0].port = proxy.port
+            let late = Publisher(settings: settings, topology: declared, logger: quiet)
+            try await running(publisher, other, late) {
+                try await eventually("the instance works") { late.status.isOpen }
+                await proxy.refuseConnections()
+                try await other.deleteExchange(name, within: .seconds(20))
+                #expect(await late.publish(event, within: .seconds(20)) != .confirmed)
+                try await eventually("the instance is disconnected") { !late.status.isOpen }
+                try await other.apply(declared, within: .seconds(20))
+
+                // Several messages are published between any two of its requests.
+                await proxy.apply(.delay(.milliseconds(100)), to: [.toClient])
+                try await proxy.acceptConnections()
+                var outcomes: [PublishOutcome] = []
+                try await eventually(every: .milliseconds(5), "the instance works again") {
+                    let isOpen = late.status.isOpen
+                    outcomes.append(await publisher.publish(event, within: .seconds(20)))
+                    return isOpen
+                }
+                #expect(outcomes.count { $0 != .confirmed } == 0)
+                #expect(try await other.queue(name, within: .seconds(20)).map { Int($0.messages) } == outcomes.count)
+            }
+        }
+        let bindings = try await TestBroker.current().host.manage("GET", "exchanges/{vhost}/\(name)/bindings/source")
+        #expect(bindings.ranges(of: #""destination":"#).count == 1, "\(bindings)")
+    }
+
     @Test("a missing binding is restored")
     func binding() async throws {
         try await run("watch.binding") { publisher, consumer, _, _ in

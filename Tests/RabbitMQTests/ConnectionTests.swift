@@ -166,9 +166,15 @@ struct ConnectionTests {
         )
         let error = RabbitMQError(.refused(.notFound), during: .consume, "NOT_FOUND - no \(missing) in vhost '/'")
         let deleted = topology.deletedExchange(reportedBy: error, wasOpen: wasOpen)
-        let removed = topology.declarations(renewingBindingsOf: deleted.map { [$0] } ?? [])
+        let added = topology.declarations(renewingBindingsOf: deleted.map { [$0] } ?? [], client: 7)
             .filter { !topology.declarations.contains($0) }
-        #expect(removed == renewed.map { [.queueUnbind(Binding(exchange: $0, queue: "q"))] } ?? [])
+        let expected: [OutboundMethod]? = renewed.map { exchange in
+            let temporary = Binding(exchange: exchange, queue: "q", arguments: ["x-renewal": .int64(7)])
+            return [
+                .queueBind(temporary), .queueUnbind(Binding(exchange: exchange, queue: "q")), .queueUnbind(temporary),
+            ]
+        }
+        #expect(added == expected ?? [])
     }
 
     @Test("the next of several endpoints is tried at once, and the client waits only when all have failed")

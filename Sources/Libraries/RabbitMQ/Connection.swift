@@ -41,6 +41,8 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
     private var loggedMismatches: Set<MismatchedObject> = []
     /// The next connection renews the bindings of these exchanges.
     private var deletedExchanges: Set<String> = []
+    /// The same for all attempts, so that each one removes the temporary binding that an interrupted one has left.
+    private let renewalID: Int64 = .random(in: 1...Int64(Int32.max))
 
     /// The negotiated interval.
     private var heartbeat: Duration?
@@ -188,7 +190,8 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
     /// It sends one request at a time, because the broker responds to a refused declaration by closing the channel,
     /// without naming the declaration.
     private mutating func declareTopology() throws(RabbitMQError) {
-        for method in handle.topology.declarations(renewingBindingsOf: deletedExchanges) + channel.setup {
+        let declarations = handle.topology.declarations(renewingBindingsOf: deletedExchanges, client: renewalID)
+        for method in declarations + channel.setup {
             step = (.declare, "the setup of \(method.subject)")
             try encoder.write(method)
             guard case .channelClose(let code, let text) = try waitForReply() else { continue }

@@ -98,32 +98,46 @@ struct InboundMessage: Equatable, Sendable {
 extension Topology {
     /// The methods that declare the topology, in the order that ``Topology`` describes.
     var declarations: [OutboundMethod] {
-        declarations(renewingBindingsOf: [])
+        declarations(renewingBindingsOf: [], client: 0)
     }
 
-    /// The declarations, which also remove each binding of the named exchanges before they declare it.
+    /// The declarations, which replace each binding of the named exchanges.
     ///
     /// If an exchange is deleted while a binding is declared, RabbitMQ 4.3 keeps that binding without the exchange. When
     /// the exchange exists again, the binding is listed but routes nothing, and declaring it again has no effect. See
     /// `WatchTests.exchangeDeletedWhileBinding`.
-    func declarations(renewingBindingsOf deleted: Set<String>) -> [OutboundMethod] {
+    ///
+    /// Another instance may already have restored the binding, so a temporary one routes the messages while it is replaced.
+    /// Its argument `x-renewal` does not affect routing, and keeps the clients from removing each other's.
+    func declarations(renewingBindingsOf deleted: Set<String>, client: Int64) -> [OutboundMethod] {
+        let mark: FieldTable = ["x-renewal": .int64(client)]
         var methods: [OutboundMethod] = exchanges.map { .exchangeDeclare($0, isPassive: false) }
         methods += queues.map { .queueDeclare($0, isPassive: false) }
         for binding in exchangeBindings {
-            if deleted.contains(binding.source) { methods.append(.exchangeUnbind(binding)) }
-            methods.append(.exchangeBind(binding))
+            var temporary = binding
+            temporary.arguments = binding.arguments.merging(mark)
+            methods +=
+                deleted.contains(binding.source)
+                ? [
+                    .exchangeBind(temporary), .exchangeUnbind(binding), .exchangeBind(binding),
+                    .exchangeUnbind(temporary),
+                ]
+                : [.exchangeBind(binding)]
         }
         for binding in bindings {
-            if deleted.contains(binding.exchange) { methods.append(.queueUnbind(binding)) }
-            methods.append(.queueBind(binding))
+            var temporary = binding
+            temporary.arguments = binding.arguments.merging(mark)
+            methods +=
+                deleted.contains(binding.exchange)
+                ? [.queueBind(temporary), .queueUnbind(binding), .queueBind(binding), .queueUnbind(temporary)]
+                : [.queueBind(binding)]
         }
         return methods
     }
 
     /// Returns the name of the exchange if the error shows that it has been deleted.
     ///
-    /// Before a connection is open, another program's exchange may simply not exist yet. Its bindings must not be renewed
-    /// then: other instances may have declared them in the meantime, and would miss a message while they are removed.
+    /// Before a connection is open, another program's exchange may simply not exist yet.
     func deletedExchange(reportedBy error: RabbitMQError, wasOpen: Bool) -> String? {
         guard error.kind == .refused(.notFound) else { return nil }
         return (wasOpen ? sources : exchanges.map(\.name)).first { error.detail.contains("no exchange '\($0)'") }
@@ -136,7 +150,7 @@ extension Topology {
     /// declares it. Bindings cannot be queried, so they are declared again, which has no effect on existing ones.
     ///
     /// The exchanges come last, so that a deletion that overlaps with a binding is noticed before another program declares
-    /// the exchange again; see ``declarations(renewingBindingsOf:)``.
+    /// the exchange again; see ``declarations(renewingBindingsOf:client:)``.
     var checks: [OutboundMethod] {
         queues.map { .queueDeclare($0, isPassive: true) }
             + exchangeBindings.map(OutboundMethod.exchangeBind) + bindings.map(OutboundMethod.queueBind)
