@@ -185,6 +185,25 @@ struct ConsumerChannelTests {
         #expect(throws: RabbitMQError.self) { try written(by: &channel, at: after(20)) }
     }
 
+    @Test("the broker has 10 s to answer a check, even if the checks are more frequent")
+    func slowAnswer() throws {
+        var channel = ConsumerChannel(
+            ConsumerChannel.Configuration(
+                queue: "q",
+                prefetch: 64,
+                checks: configuration.checks,
+                foreignExchangeChecks: [],
+                checkInterval: .seconds(1),
+                logger: configuration.logger
+            )
+        )
+        channel.opened()
+        _ = try written(by: &channel, at: start)
+        #expect(try written(by: &channel, at: after(1)) == configuration.checks)
+        for second in 2...10 { #expect(try written(by: &channel, at: after(second)) == []) }
+        #expect(throws: RabbitMQError.self) { try written(by: &channel, at: after(11)) }
+    }
+
     @Test("after a read with several messages, the next read waits for more", arguments: [3, 4])
     func readPause(count: UInt64) throws {
         var channel = try channel(deliveries: count)

@@ -40,6 +40,7 @@ struct ConsumerChannel: BrokerChannel {
     // closes. Finished messages would then be delivered again.
     private static let closeDelay = Duration.milliseconds(200)
     private static let cancelTimeout = Duration.seconds(2)
+    private static let checkTimeout: Duration = .seconds(10)
 
     private let configuration: Configuration
     /// The number of acknowledgements that are sent together, while the broker still delivers the rest of the prefetch.
@@ -59,7 +60,8 @@ struct ConsumerChannel: BrokerChannel {
     private var hasWrittenSettlements = false
 
     private var nextCheck: Deadline?
-    private var isCheckPending = false
+    /// Set while a check waits for its reply.
+    private var checkDeadline: Deadline?
     /// RabbitMQ 4.2.6 and 4.3.0 refuse these checks without the permission to configure the exchange.
     private var checksForeignExchanges = true
     /// Successive checks that found messages in the queue although nothing was delivered.
@@ -91,7 +93,7 @@ struct ConsumerChannel: BrokerChannel {
         flushDeadline = nil
         idleAt = nil
         nextCheck = nil
-        isCheckPending = false
+        checkDeadline = nil
         suspiciousChecks = 0
         if error.kind == .refused(.accessRefused) { checksForeignExchanges = false }
         unsettled.startNewChannel()
@@ -131,7 +133,7 @@ struct ConsumerChannel: BrokerChannel {
         }
         arrived.append(Delivery(tag, isRedelivered: isRedelivered, message))
         suspiciousChecks = 0
-        isCheckPending = false
+        checkDeadline = nil
     }
 
     mutating func received(_ method: InboundMethod) throws(RabbitMQError) {
@@ -218,12 +220,13 @@ extension ConsumerChannel {
         let isFirst = nextCheck == nil
         nextCheck = now.advanced(by: configuration.checkInterval)
         guard !isFirst else { return }
-        if isCheckPending, unsettled.isEmpty {
+        if let checkDeadline, unsettled.isEmpty {
+            guard checkDeadline.isPast(at: now) else { return }
             throw resubscribe("no reply to the last check of the queue")
         }
         for method in configuration.checks { try sink.write(method) }
         for method in configuration.foreignExchangeChecks where checksForeignExchanges { try sink.write(method) }
-        isCheckPending = true
+        checkDeadline = now.advanced(by: Self.checkTimeout)
     }
 
     /// If two checks in a row find messages in the queue although this consumer has nothing to do, the broker has lost
@@ -231,8 +234,8 @@ extension ConsumerChannel {
     private mutating func checked(readyMessages: UInt32) throws(RabbitMQError) {
         configuration.statistics.completedChecks.add(1, ordering: .relaxed)
         // A delivery since the request proves that the consumer works.
-        guard isCheckPending else { return }
-        isCheckPending = false
+        guard checkDeadline != nil else { return }
+        checkDeadline = nil
         suspiciousChecks = readyMessages > 0 && unsettled.isEmpty ? suspiciousChecks + 1 : 0
         if suspiciousChecks == 2 {
             throw resubscribe("messages are waiting, but the broker does not deliver them")
