@@ -15,7 +15,7 @@ public struct BrokerSettings: Hashable, Sendable {
     public var connectionName: String
     /// Additional client properties, shown by the management API; not secret.
     public var clientProperties: FieldTable = [:]
-    /// The time limit for one attempt to connect, log in and declare the topology; default 10 s.
+    /// The time limit for one attempt to connect and log in, and then for each declaration of the topology; default 10 s.
     public var connectTimeout: Duration
 
     /// Creates settings with at least one endpoint.

@@ -17,7 +17,7 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
 
     /// What the connection is waiting for, such as `the login`; `nil` while it is open.
     private var step: (operation: RabbitMQError.Operation, name: String)?
-    /// The time limit for all steps of an attempt to connect, or for closing.
+    /// The time limit for connecting and logging in, for one declaration, or for closing.
     private var timeout = Duration.zero
     private var deadline = Deadline.now
     private var isOpen = false
@@ -188,11 +188,13 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
     /// Declares the topology and prepares the channel.
     ///
     /// It sends one request at a time, because the broker responds to a refused declaration by closing the channel,
-    /// without naming the declaration.
+    /// without naming the declaration. Each has its own timeout: with one for all, a client of a slow broker would start
+    /// over forever.
     private mutating func declareTopology() throws(RabbitMQError) {
         let declarations = handle.topology.declarations(renewingBindingsOf: deletedExchanges, client: renewalID)
         for method in declarations + channel.setup {
             step = (.declare, "the setup of \(method.subject)")
+            limit(to: handle.settings.connectTimeout)
             try encoder.write(method)
             guard case .channelClose(let code, let text) = try waitForReply() else { continue }
             logMismatch(try method.mismatch(code, text))
