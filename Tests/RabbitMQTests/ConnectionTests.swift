@@ -166,7 +166,7 @@ struct ConnectionTests {
         )
         let error = RabbitMQError(.refused(.notFound), during: .consume, "NOT_FOUND - no \(missing) in vhost '/'")
         let deleted = topology.deletedExchange(reportedBy: error, wasOpen: wasOpen)
-        let added = topology.declarations(renewingBindingsOf: deleted.map { [$0] } ?? [], client: 7)
+        let added = topology.declarations(renewingBindingsOf: deleted.map { [$0] } ?? [], renewalID: 7)
             .filter { !topology.declarations.contains($0) }
         let expected: [OutboundMethod]? = renewed.map { exchange in
             let temporary = Binding(exchange: exchange, queue: "q", arguments: ["x-renewal": .int64(7)])

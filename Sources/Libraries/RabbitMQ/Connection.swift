@@ -41,7 +41,7 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
     private var loggedMismatches: Set<MismatchedObject> = []
     /// The next connection renews the bindings of these exchanges.
     private var deletedExchanges: Set<String> = []
-    /// The same for all attempts, so that each one removes the temporary binding that an interrupted one has left.
+    /// Identifies temporary bindings. It is constant, so that a new connection removes those of an interrupted one.
     private let renewalID: Int64 = .random(in: 1...Int64(Int32.max))
 
     /// The negotiated interval.
@@ -188,10 +188,10 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
     /// Declares the topology and prepares the channel.
     ///
     /// It sends one request at a time, because the broker responds to a refused declaration by closing the channel,
-    /// without naming the declaration. Each has its own timeout: with one for all, a client of a slow broker would start
-    /// over forever.
+    /// without naming the declaration. Each request has its own timeout, because a slow broker could exceed a shared
+    /// timeout on every attempt.
     private mutating func declareTopology() throws(RabbitMQError) {
-        let declarations = handle.topology.declarations(renewingBindingsOf: deletedExchanges, client: renewalID)
+        let declarations = handle.topology.declarations(renewingBindingsOf: deletedExchanges, renewalID: renewalID)
         for method in declarations + channel.setup {
             step = (.declare, "the setup of \(method.subject)")
             limit(to: handle.settings.connectTimeout)

@@ -1,7 +1,7 @@
 extension Topology {
     /// The methods that declare the topology, in the order that ``Topology`` describes.
     var declarations: [OutboundMethod] {
-        declarations(renewingBindingsOf: [], client: 0)
+        declarations(renewingBindingsOf: [], renewalID: 0)
     }
 
     /// The declarations, which replace each binding of the named exchanges.
@@ -11,14 +11,15 @@ extension Topology {
     /// `WatchTests.exchangeDeletedWhileBinding`.
     ///
     /// Another instance may already have restored the binding, so a temporary one routes the messages while it is replaced.
-    /// Its argument `x-renewal` does not affect routing, and keeps the clients from removing each other's.
-    func declarations(renewingBindingsOf deleted: Set<String>, client: Int64) -> [OutboundMethod] {
-        let mark: FieldTable = ["x-renewal": .int64(client)]
+    /// Its argument `x-renewal` does not affect routing. The value differs between clients, so that one client does not
+    /// remove the temporary binding of another.
+    func declarations(renewingBindingsOf deleted: Set<String>, renewalID: Int64) -> [OutboundMethod] {
+        let renewal: FieldTable = ["x-renewal": .int64(renewalID)]
         var methods: [OutboundMethod] = exchanges.map { .exchangeDeclare($0, isPassive: false) }
         methods += queues.map { .queueDeclare($0, isPassive: false) }
         for binding in exchangeBindings {
             var temporary = binding
-            temporary.arguments = binding.arguments.merging(mark)
+            temporary.arguments = binding.arguments.merging(renewal)
             methods +=
                 deleted.contains(binding.source)
                 ? [
@@ -29,7 +30,7 @@ extension Topology {
         }
         for binding in bindings {
             var temporary = binding
-            temporary.arguments = binding.arguments.merging(mark)
+            temporary.arguments = binding.arguments.merging(renewal)
             methods +=
                 deleted.contains(binding.exchange)
                 ? [.queueBind(temporary), .queueUnbind(binding), .queueBind(binding), .queueUnbind(temporary)]
@@ -53,7 +54,7 @@ extension Topology {
     /// declares it. Bindings cannot be queried, so they are declared again, which has no effect on existing ones.
     ///
     /// The exchanges come last, so that a deletion that overlaps with a binding is noticed before another program declares
-    /// the exchange again; see ``declarations(renewingBindingsOf:client:)``.
+    /// the exchange again; see ``declarations(renewingBindingsOf:renewalID:)``.
     var checks: [OutboundMethod] {
         queues.map { .queueDeclare($0, isPassive: true) }
             + exchangeBindings.map(OutboundMethod.exchangeBind) + bindings.map(OutboundMethod.queueBind)
