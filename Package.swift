@@ -101,6 +101,16 @@ func tests(_ name: String, _ dependencies: [Target.Dependency]) -> Target {
     .testTarget(name: name, dependencies: dependencies + ["TestSupport"], swiftSettings: settings)
 }
 
+/// Built as in a user's package: with the public API and the default settings.
+func readmeService(of release: String) -> Target {
+    .executableTarget(
+        name: "ReadmeService\(release)",
+        dependencies: ["OrderEvents", "ServiceKit"],
+        path: "Tests/CompatibilityTests/Releases/\(release)/ReadmeService",
+        packageAccess: false
+    )
+}
+
 func fuzzers(_ dependencies: [Target.Dependency]) -> Target {
     guard let fuzzerLibrary else {
         return .testTarget(
@@ -335,12 +345,7 @@ let package = Package(
             exclude: ["Releases", "Scripts"],
             swiftSettings: settings
         ),
-        // Built as in a user's package: with the public API and the default settings.
-        .executableTarget(
-            name: "ReadmeService3c00dd2",
-            dependencies: ["OrderEvents", "ServiceKit"],
-            path: "Tests/CompatibilityTests/Releases/3c00dd2/ReadmeService",
-            packageAccess: false
-        ),
+        readmeService(of: "3c00dd2"),
+        readmeService(of: "34981c8"),
     ] + (hasLaboratory ? [laboratory] : [])
 )

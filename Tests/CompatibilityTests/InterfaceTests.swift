@@ -35,7 +35,7 @@ struct InterfaceTests {
             let texts = lists.joined().filter { $0.name == name }
                 .map { migration in
                     migration.sql.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-                        .replacing(/\d{4}-\d\d-\d\dT[\d:.]+Z|\d{13}/, with: "<now>")
+                        .replacing(/\d{4}-\d\d-\d\dT[\d:.]+Z|\b\d{13}\b/, with: "<now>")
                 }
             #expect(Set(texts) == [sql], "\(name) is released; add a migration instead of changing it")
         }

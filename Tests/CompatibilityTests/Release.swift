@@ -7,7 +7,9 @@ import Testing
 /// An earlier release, whose fixtures are in `Releases`.
 struct Release {
     /// The releases that `Scripts/record.py` has recorded.
-    static let recorded = [Release(name: "3c00dd2")]
+    static let recorded = [Release(name: "3c00dd2")] + withBackups
+    /// The releases that have baskets and backups.
+    static let withBackups = [Release(name: "34981c8")]
     private static let tests = PackageLayout.root.appending("Tests/CompatibilityTests")
 
     let name: String

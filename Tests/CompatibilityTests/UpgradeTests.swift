@@ -16,6 +16,16 @@ struct UpgradeTests {
         try await release.check("data", on: .current())
     }
 
+    @Test("baskets, cancellations and erasures work as before", arguments: Release.withBackups)
+    func baskets(release: Release) async throws {
+        try await release.check("same_baskets", on: .current())
+    }
+
+    @Test("a backup is restored with its orders, stock, dead letters and backlog", arguments: Release.withBackups)
+    func backup(release: Release) async throws {
+        try await release.check("backup", on: .current())
+    }
+
     @Test("the databases of the first release, which had only SQLite, are migrated", .sqliteOnly)
     func firstFormat() async throws {
         try await Release(name: "753b093").check("first_format", on: .current())

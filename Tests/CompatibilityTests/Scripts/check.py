@@ -7,9 +7,10 @@ import sys
 from collections import Counter
 from pathlib import Path
 
+import baskets
 import behavior
 import interfaces
-from system import NO_WORKERS, RELEASES, WORKERS, System, assert_kept, eventually, load
+from system import NO_WORKERS, RELEASES, WORKERS, System, assert_kept, eventually, load, run
 
 PROGRAMS = Path(os.environ["PROGRAMS"])
 # The names of the orders are those of `record_data` in record.py.
@@ -32,12 +33,30 @@ def same_behavior(release):
         assert_kept(load(release / "behavior.json"), behavior.observe(system, f"ReadmeService{release.name}"))
 
 
+def same_baskets(release):
+    with System.current(release) as system, system.up():
+        assert_kept(load(release / system.engine / "baskets.json"), baskets.observe(system))
+
+
+def backup(release):
+    with System.current(release) as system:
+        folder = release / system.engine
+        run("tar", "--extract", "--no-same-owner", "--file", folder / "backup.tar.gz", "-C", system.directory)
+        command = ["restore", system.directory / "backup", "--directory", system.directory]
+        run(PROGRAMS / "orderctl", *command, env=system.settings | {"PATH": os.environ["PATH"]}, cwd=system.checkout)
+        with system.up():
+            baskets.await_idle(system)
+            assert_kept(load(folder / "restored.json"), baskets.contents(system))
+            assert len(list((system.directory / "mail/new").iterdir())) == 1, "only the queued order gets an email"
+
+
 def data(release):
     with System.current(release) as system:
         orders = Orders(system, release)
         with system.up("--workers", "loyalty=1"):
             orders.assert_stored()
             orders.await_sold(SOLD)
+            orders.await_statuses(dict.fromkeys(SOLD, "reserved") | dict.fromkeys(REJECTED, "rejected"))
             orders.await_audit(dead=1)
             units = sum(order["quantity"] for order in orders.placed.values())
             assert_kept(units, system.number("loyalty", "SELECT SUM(points) FROM points"))
@@ -171,7 +190,9 @@ class Orders:
             assert_kept(422, self.system.request("POST", "/orders", order["request"] | {"price": 1}, name).status)
             journey = order.get("journey", [])
             assert_kept(journey, self.get(name)["journey"][: len(journey)])
-        assert_kept(list(reversed(self.placed.values())), self.system.get("/orders")["orders"])
+        # The status in a response is that of the moment when the order was placed.
+        stored = [{name: order[name] for name in order.keys() - {"status"}} for order in self.placed.values()]
+        assert_kept(stored[::-1], self.system.get("/orders")["orders"])
 
     def await_statuses(self, expected):
         eventually("the statuses", lambda: {name: self.get(name)["status"] for name in expected}, expected)

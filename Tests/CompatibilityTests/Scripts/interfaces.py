@@ -8,7 +8,7 @@ from pathlib import Path
 
 from system import WORKERS, load, run
 
-LIBRARIES = ["OrderEvents", "RabbitMQ", "ServiceKit"]
+LIBRARIES = ["Curl", "OrderEvents", "RabbitMQ", "ServiceKit", "ServiceKitTesting"]
 
 
 def commands(programs):

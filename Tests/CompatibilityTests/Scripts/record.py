@@ -11,12 +11,16 @@ import re
 import shutil
 import socket
 import sys
+import tarfile
 import tempfile
 from pathlib import Path
 
+import baskets
 import behavior
 import interfaces
 from system import NO_WORKERS, RELEASES, WORKERS, System, eventually, http, load, process
+
+EXAMPLES = ["Examples", "LoyaltyWorker"]
 
 
 def record(checkout, folder):
@@ -39,17 +43,20 @@ def record(checkout, folder):
             for postgres in [None, os.environ["TEST_POSTGRES_URL"]]:
                 with System(*arguments, postgres) as system:
                     record_data(system, folder)
+                with System(*arguments, postgres) as system:
+                    record_backup(system, folder)
 
 
 def migrations(checkout):
     """The text of each migration, from the source. `<now>` stands for the time at which it runs."""
-    source = "".join(path.read_text(encoding="utf-8") for path in sorted((checkout / "Sources").rglob("*.swift")))
+    paths = [path for path in sorted((checkout / "Sources").rglob("*.swift")) if path.parent.name not in EXAMPLES]
+    source = "".join(path.read_text(encoding="utf-8") for path in paths)
     constants = dict(re.findall(r'let (\w+)(?:: String)? = """(.*?)"""', source, re.DOTALL))
     found = {}
-    for name, text, constant in re.findall(
-        r'Migration\(\s*"([a-z-]+\d+)",\s*sql: (?:"""(.*?)"""|(\w+))', source, re.DOTALL
+    for name, text, line, constant in re.findall(
+        r'Migration\(\s*"([a-z-]+\d+)",\s*sql: (?:"""(.*?)"""|"(.*?)"|(\w+))', source, re.DOTALL
     ):
-        text = re.sub(r"\\\(Timestamp\.now\.\w+\)", "<now>", text or constants[constant])
+        text = re.sub(r"\\\(Timestamp\.now\.\w+\)", "<now>", text or line or constants[constant])
         found[name] = " ".join(re.sub(r"\\\((?:\w+\.)?(\w+)\)", lambda match: constants[match[1]], text).split())
     return found
 
@@ -103,6 +110,21 @@ def record_data(system, release):
         (folder / f"{service}.sql").write_text(system.dump(service), encoding="utf-8")
     topology = system.broker("GET", "definitions/{}")
     save(release / "topology.json", {kind: topology[kind] for kind in ["exchanges", "queues", "bindings"]})
+
+
+def record_backup(system, release):
+    """Makes a backup with baskets in each status, a dead letter, and an order that no worker has handled."""
+    folder = release / system.engine
+    with system.up():
+        save(folder / "baskets.json", baskets.observe(system))
+        system.orderctl("scale", *(f"{service}=0" for service in WORKERS))
+        system.request("POST", "/orders", baskets.BASKET | {"reference": "queued"})
+        system.orderctl("backup", system.directory / "backup")
+        system.orderctl("scale", *(f"{service}=1" for service in WORKERS))
+        baskets.await_idle(system)
+        save(folder / "restored.json", baskets.contents(system))
+    with tarfile.open(folder / "backup.tar.gz", "w:gz") as archive:
+        archive.add(system.directory / "backup", "backup")
 
 
 def save(path, value):
