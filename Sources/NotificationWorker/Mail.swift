@@ -116,7 +116,7 @@ struct Mailbox: Sendable {
 }
 
 extension Mailbox {
-    /// Reads `local@domain` or `Name <local@domain>`.
+    /// Reads `local@domain`, `Name <local@domain>` or `"Name" <local@domain>`.
     init?(_ text: String) {
         guard text.hasSuffix(">"), let open = text.lastIndex(of: "<") else {
             guard let address = MailAddress(text) else { return nil }
@@ -126,6 +126,8 @@ extension Mailbox {
         guard let address = MailAddress(String(text[open...].dropFirst().dropLast())) else { return nil }
         var name = text[..<open]
         while name.last == " " { name.removeLast() }
+        // A quoted string (RFC 5322, section 3.2.4).
+        if let quoted = name.wholeMatch(of: /\s*"((?:[^"\\]|\\.)*)"/) { name = quoted.1.replacing(/\\(.)/) { $0.1 } }
         self.init(name: String(name), address: address)
     }
 }

@@ -41,6 +41,18 @@ private func content(
 
 @Suite("Emails")
 struct MailTests {
+    @Test(
+        "quotation marks around the sender's name are not a part of it",
+        arguments: [
+            (#""Shop, Inc." <a@b.example>"#, "Shop, Inc."),
+            (#""The \"A\" \\ Läden"<a@b.example>"#, #"The "A" \ Läden"#),
+            (#""A" and "B" <a@b.example>"#, #""A" and "B""#), (#""" <a@b.example>"#, ""),
+        ]
+    )
+    func quotedSender(text: String, name: String) {
+        #expect(Mailbox(text)?.name == name)
+    }
+
     @Test("an email without HTML")
     func plain() throws {
         #expect(
