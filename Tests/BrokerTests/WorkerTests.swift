@@ -2,6 +2,7 @@ import Operations
 import RabbitMQ
 import ServiceKit
 import ServiceLifecycle
+import Synchronization
 import TestSupport
 import Testing
 
@@ -48,6 +49,26 @@ struct WorkerTests {
             try await rig.inspector.apply(topology, within: .seconds(20))
             try await eventually(within: .seconds(60), "it is in the queue") { try await rig.count("late") == 1 }
         }
+    }
+
+    @Test(
+        "a postponed event does not circulate if no retry queue is long enough",
+        arguments: [[], [Duration.milliseconds(10)]]
+    )
+    func postponedWithoutQueue(delays: [Duration]) async throws {
+        let calls = Mutex<[ContinuousClock.Instant]>([])
+        let rig = try WorkerRig("postponed-\(delays.count)", delays: delays) { _, _ in
+            calls.withLock { $0.append(.now) }
+            return .postpone("not yet", after: .milliseconds(500))
+        }
+        try await rig.run {
+            try await running(rig.worker()) {
+                #expect(await rig.publish(id: "early") == .confirmed)
+                try await eventually("it returns twice") { calls.withLock { $0.count } >= 3 }
+            }
+        }
+        #expect(calls.withLock { $0[2] - $0[0] } >= .milliseconds(980))
+        #expect(rig.handler.contexts.allSatisfy { $0.attempt == 1 })
     }
 
     /// The queue that dead-lettered the message last, according to the broker.

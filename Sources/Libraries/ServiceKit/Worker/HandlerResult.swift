@@ -7,7 +7,8 @@ public enum HandlerResult: Hashable, Sendable {
     /// The attempt failed and may succeed later. `retry.delays` sets the delay, unless the handler asks for one.
     case retry(String, after: Duration? = nil)
     /// The attempt failed for a reason unrelated to the event, such as a server that is down. The attempt is not
-    /// counted.
+    /// counted. The delay is rounded up to one in `retry.delays`, and is at most the longest of them; if there is none,
+    /// the event waits in the worker for up to 5 s.
     case postpone(String, after: Duration)
     /// The worker is stopping, so the event returns to the queue.
     case release

@@ -289,6 +289,11 @@ package final class Worker: Service {
         after requested: Duration
     ) async {
         let delay = settings.retry.delay(roundingUp: requested)
+        // Without a retry queue that is long enough, the event would circulate as fast as the broker delivers it.
+        let minimum = min(max(requested, .milliseconds(10)), delay == nil ? .seconds(5) : .seconds(1))
+        if case let pause = minimum - (delay ?? .zero), pause > .zero {
+            try? await cancelWhenGracefulShutdown { try await Task.sleep(for: pause) }
+        }
         let copy = delivery.copy(exchange: service.failures, routingKey: ServiceTopology.retryKey(delay))
         guard await replace(delivery, event, with: copy) else { return }
         metrics.count(.postponed)
