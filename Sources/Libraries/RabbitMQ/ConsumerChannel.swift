@@ -163,6 +163,12 @@ struct ConsumerChannel: BrokerChannel {
     }
 
     mutating func write(to sink: inout some FrameSink & ~Copyable, at now: Deadline) throws(RabbitMQError) {
+        // Before the settlements, so that a requeued message goes to another consumer.
+        if mustSendCancel {
+            mustSendCancel = false
+            try sink.write(.basicCancel(consumerTag: Self.consumerTag))
+            cancelDeadline = now.advanced(by: Self.cancelTimeout)
+        }
         // If nothing else is in progress, the next message may depend on this acknowledgement.
         if let flushDeadline,
             flushDeadline.isPast(at: now) || isCancelled || unsettled.inProgress == 0
@@ -173,11 +179,6 @@ struct ConsumerChannel: BrokerChannel {
             hasWrittenSettlements = true
         }
         if idleAt?.isPast(at: now) == true { idleAt = nil }
-        if mustSendCancel {
-            mustSendCancel = false
-            try sink.write(.basicCancel(consumerTag: Self.consumerTag))
-            cancelDeadline = now.advanced(by: Self.cancelTimeout)
-        }
         if cancelDeadline?.isPast(at: now) == true { endReceiving() }
         if !isCancelled { try check(at: now, &sink) }
     }

@@ -1,5 +1,6 @@
 internal import CrashPoints
 public import OrderEvents
+internal import ServiceLifecycle
 internal import Synchronization
 
 /// Creates handlers whose effect is outside the database.
@@ -18,6 +19,7 @@ struct ExternalHandlers: Sendable {
             if let result = await resultWithoutRunning(event, context) { return result }
             var external = ExternalContext(context)
             func attempt() async -> CircuitBreaker.Attempt {
+                if Task.isShuttingDownGracefully { return .inconclusive(.release) }
                 // An earlier attempt that exceeded its timeout may still add writes.
                 external = ExternalContext(context)
                 return await Self.run(within: timeout) { [external] in try await handle(event, external) }

@@ -68,6 +68,7 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
         var retention: Duration?
         var worker: WorkerSettings
         var hasDefaultConcurrency: Bool
+        var hasDefaultPrefetch: Bool
         var admin: AdminSettings
         var own: Settings
     }
@@ -106,6 +107,7 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
                     retention: reader.dataRetention(),
                     worker: WorkerSettings(reading: &reader),
                     hasDefaultConcurrency: !reader.isSet("worker.concurrency"),
+                    hasDefaultPrefetch: !reader.isSet("worker.prefetch"),
                     admin: AdminSettings(reading: &reader),
                     own: readSettings(&reader)
                 )
@@ -134,6 +136,10 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
                 // PostgreSQL 1 ms away, `Config/bench scale` shows about a third more events per second.
                 if settings.hasDefaultConcurrency, setup.handlers.count == setup.batchHandlerCount {
                     workerSettings.concurrency = max(workerSettings.concurrency, workerSettings.prefetch / 2)
+                }
+                if let limit = setup.prefetchLimit, settings.hasDefaultPrefetch {
+                    if settings.hasDefaultConcurrency { workerSettings.concurrency = limit }
+                    workerSettings.prefetch = workerSettings.concurrency
                 }
                 let worker = Worker(
                     service: service,

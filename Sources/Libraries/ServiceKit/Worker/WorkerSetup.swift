@@ -1,12 +1,14 @@
 public import Hummingbird
 public import Logging
 public import OrderEvents
+internal import ServiceLifecycle
 
 /// Registers the handlers of a worker, and provides what they need.
 public final class WorkerSetup {
     private var transactional: TransactionalHandlers
     private(set) var handlers: [EventHandler] = []
     private(set) var batchHandlerCount: Int = 0
+    private(set) var prefetchLimit: Int?
     private(set) var durableOutcomes: DurableOutcomes?
     private(set) var expiringTables: [DataRetention.Table] = [
         DataRetention.Table("event_receipts", id: "event_id"),
@@ -123,7 +125,8 @@ public final class WorkerSetup {
     ///
     /// `done` and `rejected` are stored in a receipt, together with what the handler has published and stored through
     /// its context. An event with a receipt does not run the handler again. Until then, a crash, a timeout or a second
-    /// delivery can repeat the handler, so send `context.eventID` to the other server as an idempotency key.
+    /// delivery can repeat the handler, so send `context.eventID` to the other server as an idempotency key. After
+    /// SIGTERM, no further handler starts.
     ///
     /// - Parameters:
     ///   - timeout: After this time, the handler is cancelled and the event is retried. Keep it below five minutes,
@@ -165,7 +168,17 @@ public final class WorkerSetup {
         _ type: Event.Type,
         _ handle: @escaping @Sendable (Event, EventContext) async -> HandlerResult
     ) {
-        handlers.append(EventHandler(type, handle))
+        handlers.append(EventHandler(type) { Task.isShuttingDownGracefully ? .release : await handle($0, $1) })
+    }
+
+    /// Makes the worker take only this many events from the queue at a time, unless `worker.prefetch` is set.
+    ///
+    /// Use it if the handlers wait for a slow server. The other events then stay in the queue, where a worker that is
+    /// started later receives them.
+    ///
+    /// - Parameter count: 1 to 1,000. If `worker.concurrency` is set, that value is used instead.
+    public func limitPrefetch(to count: Int) {
+        prefetchLimit = min(max(count, 1), 1_000)
     }
 
     /// A second handler would never run, because an event has one receipt.
