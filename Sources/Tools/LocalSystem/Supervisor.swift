@@ -104,8 +104,14 @@ package actor Supervisor {
         UpFile.remove(in: plan.directory)
         // The programs end before the broker, so that they can finish their work.
         await withTaskGroup(of: Void.self) { group in
-            for program in programs.values {
-                group.addTask { await program.process.stop(within: Self.stopTimeout) }
+            for (name, program) in programs {
+                group.addTask { [printer] in
+                    program.process.send(SIGTERM)
+                    if await program.process.waitForExit(within: Self.stopTimeout) == nil {
+                        printer.print(Self.killNote(name))
+                    }
+                    await program.process.kill()
+                }
             }
         }
         await node?.stop()
@@ -119,7 +125,10 @@ package actor Supervisor {
                 system.cancel()
                 continue
             }
-            for program in programs.values { program.process.sendToGroup(SIGKILL) }
+            for (name, program) in programs {
+                if program.process.isRunning { printer.print("Killing \(name).") }
+                program.process.sendToGroup(SIGKILL)
+            }
             await node?.kill()
         }
     }
@@ -299,7 +308,10 @@ package actor Supervisor {
     private func drainSurplusWorkers() {
         for (name, running) in programs {
             if let since = running.drainingSince {
-                if since.duration(to: .now) > Self.stopTimeout { running.process.sendToGroup(SIGKILL) }
+                guard since.duration(to: .now) > Self.stopTimeout else { continue }
+                printer.print(Self.killNote(name))
+                programs[name]?.drainingSince = .now
+                running.process.sendToGroup(SIGKILL)
             } else if surplus.contains(name) {
                 printer.print("Stopping \(name) after its events in progress.")
                 programs[name]?.drainingSince = .now
@@ -357,6 +369,10 @@ package actor Supervisor {
         while (try? await Task.sleep(for: .seconds(2))) != nil {
             if isFileOutdated { saveFile() }
         }
+    }
+
+    private static func killNote(_ name: String) -> String {
+        "Killing \(name), which has not stopped within \(stopTimeout.text). Its events in progress are delivered again."
     }
 
     private static func text(_ error: any Error, starting name: String) -> String {
