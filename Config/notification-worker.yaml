@@ -27,6 +27,7 @@ http:
   # keys: none
 
 worker:
+  # With a mail server or webhook, both default to 4 events per connection, and at least 16.
   # prefetch: 256       # maximum number of unacknowledged messages
   # concurrency: 64     # events handled at the same time
   # drain: 25s          # time to finish the events in progress when the worker stops
@@ -63,8 +64,10 @@ smtp:                                 # for the transport smtp
   # Set SMTP_PASSWORD instead.
   # password: none
   # tls: required                     # STARTTLS for smtp://: required, opportunistic (if the server offers it), none
-  # timeout: 30s                      # for one email, at most 45s
+  # timeout: 30s                      # for sending one email, at most 45s
   # connections: 4                    # emails sent at the same time
+  reply:
+    # timeout: 5m                     # for the server's reply after the whole email was sent, at most 10m
   ca:
     # file: system                    # PEM file of trusted CA certificates
   connect:

@@ -1,35 +1,35 @@
 import ServiceKit
+import ServiceLifecycle
 import Synchronization
 
 /// Lets events wait, in the order of their arrival, until a transport has a free connection.
 ///
-/// They wait before their claim. In the client, the wait would use up the timeout of the message, which must end before
-/// the claim does; see `SlowMailServerTests`.
+/// They wait before their claim. In the client, the wait would use up the timeout of the message; see
+/// `SlowMailServerTests`.
 final class ConnectionLimit: Sendable {
     private struct State {
-        var free: Int
+        var used: Int = 0
+        /// The connections that are out of use, by the event that was refused; with an end after the event has left.
+        var withheld: [String: ContinuousClock.Instant?] = [:]
         /// At most `worker.concurrency`.
         var waiting: [AsyncStream<Void>.Continuation] = []
     }
 
-    private let state: Mutex<State>
+    let connections: Int
+    private let state: Mutex<State> = Mutex(State())
 
     init(_ connections: Int) {
-        state = Mutex(State(free: connections))
+        self.connections = connections
     }
 
     /// Takes a connection, which ``release()`` returns; returns a result instead if the event should not wait for it.
-    func acquire(until deadline: ContinuousClock.Instant) async -> HandlerResult? {
+    func acquire(isUrgent: Bool, until deadline: ContinuousClock.Instant) async -> HandlerResult? {
         let (turn, signal) = AsyncStream.makeStream(of: Void.self)
-        let mustWait = state.withLock { state in
-            let mustWait = state.free == 0
-            if mustWait { state.waiting.append(signal) } else { state.free -= 1 }
-            return mustWait
-        }
-        guard mustWait else { return nil }
+        update { $0.waiting.insert(signal, at: isUrgent ? 0 : $0.waiting.count) }
+        guard state.withLock({ $0.waiting.contains(signal) }) else { return nil }
         await withTaskGroup { group in
             group.addTask { for await _ in turn {} }
-            group.addTask { try? await Task.sleep(until: deadline) }
+            group.addTask { try? await cancelWhenGracefulShutdown { try await Task.sleep(until: deadline) } }
             await group.next()
             group.cancelAll()
         }
@@ -41,11 +41,30 @@ final class ConnectionLimit: Sendable {
     }
 
     func release() {
-        let next: AsyncStream<Void>.Continuation? = state.withLock { state in
-            guard state.waiting.isEmpty else { return state.waiting.removeFirst() }
-            state.free += 1
-            return nil
+        update { $0.used -= 1 }
+    }
+
+    /// Takes one connection out of use for this event, but never the last one.
+    func withhold(for eventID: String) {
+        update { if $0.withheld.count < connections - 1 { $0.withheld[eventID] = .some(nil) } }
+    }
+
+    /// Ends ``withhold(for:)``.
+    func restore(for eventID: String, after delay: Duration = .zero) {
+        update { if $0.withheld[eventID] != nil { $0.withheld[eventID] = .now + delay } }
+    }
+
+    /// Changes the state, and gives the free connections to waiting events.
+    private func update(_ change: (inout State) -> Void) {
+        let next = state.withLock { state in
+            change(&state)
+            state.withheld = state.withheld.filter { $0.value.map { $0 > .now } ?? true }
+            let free = connections - state.withheld.count - state.used
+            let next = Array(state.waiting.prefix(max(0, free)))
+            state.waiting.removeFirst(next.count)
+            state.used += next.count
+            return next
         }
-        next?.finish()
+        for signal in next { signal.finish() }
     }
 }

@@ -56,5 +56,12 @@ extension NotificationClaims {
                 """
         ),
         .comparingBytes("notification-retention-1", in: ["notification_claims", "notification_closings"]),
+        Migration(
+            "notification-5",
+            sql: """
+                ALTER TABLE notification_claims ADD COLUMN unknown_outcomes BIGINT NOT NULL DEFAULT 0;
+                CREATE TABLE notification_acceptances (transport TEXT PRIMARY KEY, accepted_at BIGINT NOT NULL);
+                """
+        ),
     ]
 }

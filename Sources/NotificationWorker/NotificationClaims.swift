@@ -18,9 +18,11 @@ struct NotificationClaims: Sendable {
         let eventID: String
         let orderID: String
         /// Milliseconds since 1970; also distinguishes this claim from later ones of the same event.
-        let expiresAt: Int64
+        var expiresAt: Int64
         /// Whether an earlier attempt may have sent the message.
         let isRepeat: Bool
+        /// How often the server has not responded after it received the message.
+        var unknownOutcomes: Int64
 
         fileprivate var keys: [String] { [eventID, orderID] }
     }
@@ -36,7 +38,7 @@ struct NotificationClaims: Sendable {
         case claimedElsewhere(Duration)
     }
 
-    /// Longer than any attempt to send a message; see `smtp.timeout` and `webhook.timeout`.
+    /// After a crash, the message waits for this time. A longer attempt renews its claim.
     static let lifetime = Duration.seconds(60)
     /// A claim that expires later than the lifetime and this time from now is from before the clock was set back.
     private static let clockTolerance = Duration.seconds(600)
@@ -92,6 +94,7 @@ struct NotificationClaims: Sendable {
         )
         let receipts = try EventReceipts(rows[0])
         let expiries = try rows[1].keyed(by: "event_id") { try $0.integer("expires_at") }
+        let unknownOutcomes = try rows[1].keyed(by: "event_id") { try $0.integer("unknown_outcomes") }
         let closings = try rows[2]
             .keyed(by: "order_id") { (try $0.text("event_id"), try $0.integer("may_have_sent") == 1) }
         let sending = try (rows.dropFirst(3).first ?? []).keyed(by: "order_id") { try $0.integer("expires_at") }
@@ -102,7 +105,13 @@ struct NotificationClaims: Sendable {
             if let result = receipts.settledResult(of: eventID) { return .handled(result) }
             if let remaining = remaining(expiries[eventID], at: request.now) { return .claimedElsewhere(remaining) }
             let expiry = request.now + lifetime.components.seconds * 1_000
-            let claim = Claim(eventID: eventID, orderID: orderID, expiresAt: expiry, isRepeat: expiries[eventID] != nil)
+            let claim = Claim(
+                eventID: eventID,
+                orderID: orderID,
+                expiresAt: expiry,
+                isRepeat: expiries[eventID] != nil,
+                unknownOutcomes: unknownOutcomes[eventID] ?? 0
+            )
             // A rejection from before the table notification_closings existed has only a receipt or a claim.
             let wasRejected = receipts[rejectionID] != nil || expiries[rejectionID] != nil
             if let (other, mayHaveSent) = closings[orderID] ?? (wasRejected ? (rejectionID, true) : nil),
@@ -143,6 +152,21 @@ struct NotificationClaims: Sendable {
         }
     }
 
+    /// Renews a claim regularly until the task is cancelled, and returns its current form.
+    func keep(_ claim: Claim, renewingEvery interval: Duration = lifetime / 4) async -> Claim {
+        var claim = claim
+        while (try? await Task.sleep(for: interval)) != nil {
+            let expiry = Timestamp.now.milliseconds + Self.lifetime.components.seconds * 1_000
+            let renewed = try? await database.write { [claim] in
+                try $0.execute(
+                    sql: "UPDATE notification_claims SET expires_at = \(expiry) WHERE \(sql: SQL.matches(claim))"
+                )
+            }
+            if renewed == 1 { claim.expiresAt = expiry }
+        }
+        return claim
+    }
+
     /// Writes the receipt after the message has been sent.
     func complete(_ claim: Claim, _ result: HandlerResult) async throws {
         try await completions.write((claim, result))
@@ -162,13 +186,18 @@ struct NotificationClaims: Sendable {
     private static func release(_ claim: Claim, mayHaveBeenSent: Bool, in tx: Transaction) throws {
         let change: SQLStatement =
             mayHaveBeenSent || claim.isRepeat
-            ? "UPDATE notification_claims SET expires_at = 0" : "DELETE FROM notification_claims"
-        try tx.enqueue(sql: "\(sql: change) WHERE event_id = \(claim.eventID) AND expires_at = \(claim.expiresAt)")
+            ? "UPDATE notification_claims SET expires_at = 0, unknown_outcomes = \(claim.unknownOutcomes)"
+            : "DELETE FROM notification_claims"
+        try tx.enqueue(sql: "\(sql: change) WHERE \(sql: SQL.matches(claim))")
     }
 
     private enum SQL {
+        static func matches(_ claim: Claim) -> SQLStatement {
+            "event_id = \(claim.eventID) AND expires_at = \(claim.expiresAt)"
+        }
+
         static func claims(_ eventIDs: [String]) -> SQLStatement {
-            "SELECT event_id, expires_at FROM notification_claims WHERE event_id \(in: eventIDs)"
+            "SELECT event_id, expires_at, unknown_outcomes FROM notification_claims WHERE event_id \(in: eventIDs)"
         }
 
         /// The table has only the messages in progress, so it needs no index.

@@ -27,6 +27,7 @@ struct NotificationSettings: Sendable {
 
     var smtpServer: SMTPServer?
     var smtpTimeout: Duration
+    var smtpReplyTimeout: Duration
     var smtpConnections: Int
 
     var webhookURL: String?
@@ -38,7 +39,6 @@ struct NotificationSettings: Sendable {
     var onlySMS: Bool { transport == .webhook || transport == .sms }
     var usesWebhook: Bool { onlySMS || smsTransport == .webhook }
 
-    /// With a claim of 60 s, a message must be sent within 45 s.
     private static let timeouts: ClosedRange<Duration> = .milliseconds(100) ... .seconds(45)
 
     init(reading reader: inout SettingsReader) {
@@ -65,7 +65,15 @@ struct NotificationSettings: Sendable {
         breaker = Self.readBreaker(&reader)
 
         let timeouts = Self.timeouts
-        smtpTimeout = reader.duration("smtp.timeout", in: timeouts, default: .seconds(30), "timeout for one email")
+        let standard = Duration.seconds(30)
+        smtpTimeout = reader.duration("smtp.timeout", in: timeouts, default: standard, "timeout for sending one email")
+        // RFC 5321, section 4.5.3.2.6, recommends 10 minutes, because a client that stops waiting causes a duplicate.
+        smtpReplyTimeout = reader.duration(
+            "smtp.reply.timeout",
+            in: .milliseconds(100) ... .seconds(600),
+            default: smtpTimeout < standard ? smtpTimeout : .seconds(300),
+            "timeout for the server's reply after the whole email was sent"
+        )
         smtpConnections = reader.integer("smtp.connections", in: 1...64, default: 4, "emails sent at the same time")
         webhookTimeout = reader.duration(
             "webhook.timeout",
@@ -154,6 +162,8 @@ struct NotificationSettings: Sendable {
         server?.startTLS = startTLS
         server?.authorities = authorities
         server?.connectTimeout = connectTimeout
+        // Another worker may be waiting for one of the few connections that the server permits.
+        server?.idleTimeout = .seconds(2)
         let user = reader.optional("smtp.user", "user of the mail server", parse: SettingsReader.line)
         let password = reader.optional(
             "smtp.password",

@@ -19,6 +19,7 @@ enum NotificationWorker {
         let composer = try MessageComposer(settings, logger: worker.logger)
         let outlets = try Outlets(settings, worker: worker)
         worker.health.register("transport") { outlets.health }
+        if let prefetch = outlets.usefulPrefetch { worker.limitPrefetch(to: prefetch) }
         let notifier = Notifier(
             composer: composer,
             outlets: outlets,

@@ -3,6 +3,7 @@ import Logging
 import Metrics
 import OrderEvents
 import ServiceKit
+import ServiceLifecycle
 import Tracing
 
 /// Sends the confirmation of an order, and at most one message about its rejection or cancellation.
@@ -65,30 +66,45 @@ struct Notifier: Sendable {
                 case .refused(let result): return result
                 }
             }
-            return try await outlet.breaker.run { deadline in
-                let isProbe = outlet.breaker.outage != nil
-                if let result = await outlet.connections?.acquire(until: deadline) { return .inconclusive(result) }
-                var connection = outlet.connections
-                defer { connection?.release() }
-                // If the breaker has opened during the wait, the event waits for the breaker.
-                if !isProbe, let outage = outlet.breaker.outage {
-                    return .serverFailed(.postpone(outage, after: .seconds(1)), reason: outage)
-                }
-                if let result = await outlet.rate?.wait(until: deadline) { return .inconclusive(result) }
-                // Other messages can use the connection while this one waits for another message about its order.
-                let permission = try await claim(eventID, for: event) { pause in
-                    connection.take()?.release()
-                    try? await Task.sleep(for: pause)
-                    let result = await outlet.connections?.acquire(until: deadline)
-                    if result == nil { connection = outlet.connections }
-                    return result
-                }
-                switch permission {
-                case .granted(let claim):
-                    return await send(message, claim, through: outlet.transport) { connection.take()?.release() }
-                case .refused(let result): return .inconclusive(result)
-                }
+            return try await outlet.run(eventID) {
+                try await attempt(message, about: event, through: outlet, until: $0)
             }
+        }
+    }
+
+    private func attempt(
+        _ message: Message,
+        about event: CustomerEvent,
+        through outlet: Outlet,
+        until deadline: ContinuousClock.Instant
+    ) async throws -> SendResult {
+        let (eventID, connections) = (message.eventID, outlet.pushback?.connections)
+        let isProbe = outlet.breaker.outage != nil
+        if Task.isShuttingDownGracefully { return .finished(.inconclusive(.release)) }
+        if let result = await outlet.pushback?.acquireConnection(for: eventID, until: deadline) {
+            return .finished(.inconclusive(result))
+        }
+        var connection = connections
+        defer { connection?.release() }
+        // If the breaker has opened during the wait, the event waits for the breaker.
+        if !isProbe, let outage = outlet.breaker.outage {
+            return .finished(.serverFailed(.postpone(outage, after: .seconds(1)), reason: outage))
+        }
+        if let result = await outlet.rate?.wait(until: deadline) { return .finished(.inconclusive(result)) }
+        // Other messages can use the connection while this one waits for another message about its order.
+        let permission = try await claim(eventID, for: event) { pause in
+            connection.take()?.release()
+            try? await Task.sleep(for: pause)
+            let result = await outlet.pushback?.acquireConnection(for: eventID, until: deadline)
+            if result == nil { connection = connections }
+            return result
+        }
+        switch permission {
+        case .granted(let claim) where Task.isShuttingDownGracefully:
+            try await claims.release(claim, mayHaveBeenSent: false)
+            return .finished(.inconclusive(.release))
+        case .granted(let claim): return await send(message, claim, through: outlet) { connection.take()?.release() }
+        case .refused(let result): return .finished(.inconclusive(result))
         }
     }
 
@@ -160,24 +176,17 @@ struct Notifier: Sendable {
     private func send(
         _ message: Message,
         _ claim: NotificationClaims.Claim,
-        through transport: any Transport,
+        through outlet: Outlet,
         onDelivery: () -> Void
-    ) async -> CircuitBreaker.Attempt {
+    ) async -> SendResult {
         if claim.isRepeat {
             count(.repeated)
             let metadata: Logger.Metadata = ["event_id": "\(message.eventID)"]
             logger.warning("Sending a message that may have been sent before", metadata: metadata)
         }
 
-        do throws(TransportError) {
-            try await deliver(message, through: transport)
-        } catch {
-            count(.failed)
-            // If this fails, too, the claim expires.
-            try? await claims.release(claim, mayHaveBeenSent: error.kind == .outcomeUnknown)
-            // After the drain timeout, the message is sent after the next start.
-            return Task.isCancelled ? .inconclusive(.release) : error.attempt
-        }
+        let (claim, error) = await deliver(message, claim, through: outlet)
+        if let error { return await release(claim, after: error) }
         onDelivery()
         CrashPoint.reached(.messageSent)
         count(.sent)
@@ -187,51 +196,66 @@ struct Notifier: Sendable {
         await Task.yield()
         Logger.flush()
 
-        let result = HandlerResult.done(transport.successNote)
+        let result = HandlerResult.done(outlet.transport.successNote)
         do {
             try await claims.complete(claim, result)
         } catch {
             // This uses up an attempt, because the message is sent again each time.
-            return .serverWorks(.retry("\(error)"))
+            return .finished(.serverWorks(.retry("\(error)")))
         }
         CrashPoint.reached(.effectCommitted)
-        return .serverWorks(result)
+        await outlet.pushback?.shareAcceptance()
+        return .finished(.serverWorks(result))
     }
 
-    private func deliver(_ message: Message, through transport: any Transport) async throws(TransportError) {
+    /// Renews the claim while a server has not responded, and returns its current form.
+    private func deliver(
+        _ message: Message,
+        _ claim: NotificationClaims.Claim,
+        through outlet: Outlet
+    ) async -> (NotificationClaims.Claim, TransportError?) {
+        guard let pushback = outlet.pushback else { return (claim, await trace(message, through: outlet.transport)) }
+        return await withTaskGroup(of: NotificationClaims.Claim.self) { renewal in
+            renewal.addTask { await claims.keep(claim) }
+            let error = await pushback.observe(message) { await trace(message, through: outlet.transport) }
+            renewal.cancelAll()
+            return (await renewal.next() ?? claim, error)
+        }
+    }
+
+    /// Sends the message in a span, and returns the failure.
+    private func trace(_ message: Message, through transport: any Transport) async -> TransportError? {
         // Only an event in a sampled trace has a context.
-        guard ServiceContext.current != nil else { return try await transport.send(message) }
-        let span = startSpan("send \(message.channel)", ofKind: .client)
-        defer { span.end() }
+        let span = ServiceContext.current == nil ? nil : startSpan("send \(message.channel)", ofKind: .client)
+        defer { span?.end() }
         do {
             try await transport.send(message)
+            return nil
         } catch {
-            span.setStatus(SpanStatus(code: .error, message: error.reason))
-            throw error
+            span?.setStatus(SpanStatus(code: .error, message: error.reason))
+            return error
         }
+    }
+
+    private func release(_ claim: NotificationClaims.Claim, after error: TransportError) async -> SendResult {
+        count(.failed)
+        var claim = claim
+        // After the drain timeout, the outcome says nothing about the server.
+        if error.kind == .outcomeUnknown, !Task.isCancelled { claim.unknownOutcomes += 1 }
+        let isLast = claim.unknownOutcomes > 1
+        // An operator can replay the dead letter.
+        if isLast { claim.unknownOutcomes = 0 }
+        // If this fails, too, the claim expires.
+        try? await claims.release(claim, mayHaveBeenSent: error.mayHaveBeenSent)
+        if Task.isCancelled { return .finished(.inconclusive(.release)) }
+        guard isLast else { return .failed(error) }
+        let result = HandlerResult.deadLetter(
+            "not sent a third time, because it may have arrived twice: \(error.reason)"
+        )
+        return .finished(.serverFailed(result, reason: error.reason, mayWait: false))
     }
 
     private func count(_ outcome: Outcome) {
         counters[outcome]?.increment()
-    }
-}
-
-extension TransportError {
-    fileprivate var attempt: CircuitBreaker.Attempt {
-        switch kind {
-        case .unavailable:
-            .serverFailed(.retry(reason, after: retryAfter), reason: reason, retryAfter: retryAfter)
-        // Does not wait, because a message that may have been sent must not be sent again with each probe.
-        case .outcomeUnknown:
-            .serverFailed(
-                .retry(reason, after: retryAfter),
-                reason: reason,
-                retryAfter: retryAfter,
-                mayWait: false
-            )
-        case .deferred: .serverWorks(.retry(reason))
-        case .rejected: .serverWorks(.deadLetter(reason))
-        case .invalidAddress: .inconclusive(.deadLetter(reason))
-        }
     }
 }

@@ -8,7 +8,17 @@ struct Outlet: Sendable {
     let transport: any Transport
     let breaker: CircuitBreaker
     let rate: SendRateLimiter?
-    var connections: ConnectionLimit?
+    /// Nil if the transport has no server.
+    var pushback: Pushback?
+
+    /// Runs attempts to send the message about an event, as the breaker permits, until the event has a result.
+    func run(
+        _ eventID: String,
+        _ attempt: (ContinuousClock.Instant) async throws -> SendResult
+    ) async rethrows -> HandlerResult {
+        if let pushback { return try await pushback.run(eventID, behind: breaker, attempt) }
+        return try await breaker.run { try await attempt($0).attempt }
+    }
 }
 
 /// The outlet of each channel; both may be the same.
@@ -19,9 +29,18 @@ struct Outlets: Sendable {
     subscript(channel: Message.Channel) -> Outlet { channel == .email ? email : sms }
 
     var health: HealthCheck {
-        let unavailable = Set([email, sms].map(\.breaker).filter { $0.outage != nil }.map(\.name)).sorted()
+        let outages = [email.breaker, sms.breaker]
+            .compactMap { breaker in breaker.outage.map { "\(breaker.name): \($0)" } }
+        let unavailable = Set(outages).sorted()
         return unavailable.isEmpty
-            ? .ok : .failing("messages are waiting for unavailable transports: \(unavailable.joined(separator: ", "))")
+            ? .ok : .failing("messages are waiting for unavailable transports: \(unavailable.joined(separator: "; "))")
+    }
+
+    /// Enough events to keep the connections busy; nil if no transport has any.
+    var usefulPrefetch: Int? {
+        let outlets = email.breaker === sms.breaker ? [email] : [email, sms]
+        let connections = outlets.compactMap { $0.pushback?.connections.connections }.reduce(0, +)
+        return connections > 0 ? max(16, 4 * connections) : nil
     }
 }
 
@@ -32,7 +51,9 @@ extension Outlets {
                 transport: transport,
                 breaker: worker.circuitBreaker(name, policy: settings.breaker, addsHealthCheck: false),
                 rate: settings.rate.map(SendRateLimiter.init(perSecond:)),
-                connections: connections.map(ConnectionLimit.init)
+                pushback: connections.map {
+                    Pushback(transport: name, connections: $0, database: worker.database, logger: worker.logger)
+                }
             )
         }
         let log = outlet("log", LogTransport())
@@ -56,7 +77,12 @@ extension Outlets {
             self.init(email: outlet("file", file), sms: sms)
         case (.smtp, let server?):
             let client = SMTPClient(server, connections: settings.smtpConnections)
-            let transport = SMTPTransport(client: client, sender: sender, timeout: settings.smtpTimeout)
+            let transport = SMTPTransport(
+                client: client,
+                sender: sender,
+                timeout: settings.smtpTimeout,
+                replyTimeout: settings.smtpReplyTimeout
+            )
             self.init(email: outlet("smtp", transport, connections: settings.smtpConnections), sms: sms)
         case (.webhook, _), (.sms, _): self.init(email: sms, sms: sms)
         case (.log, _), (.smtp, nil): self.init(email: log, sms: sms)

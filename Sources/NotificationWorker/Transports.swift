@@ -21,15 +21,15 @@ protocol Transport: Sendable {
 /// The reason why a message was not sent, without personal data.
 struct TransportError: Error, Equatable {
     enum Kind: Equatable {
-        /// The server is unavailable for all messages.
+        /// The server cannot be reached, or its response says that it takes no messages.
         case unavailable
         /// The server may have the message.
         case outcomeUnknown
-        /// The server refused this message temporarily.
+        /// A temporary refusal, which may concern the message or the server.
         case deferred
-        /// The server refused this message permanently.
+        /// A permanent refusal, which may concern the message or the server.
         case rejected
-        /// The address is invalid, so no request was sent.
+        /// The address is invalid, or the server replied that it does not exist.
         case invalidAddress
     }
 
@@ -37,6 +37,11 @@ struct TransportError: Error, Equatable {
     let reason: String
     /// The delay that the server requested.
     var retryAfter: Duration?
+    /// Whether the server reported a failure of its own, which it may have had after it sent the message.
+    var isServerError: Bool = false
+
+    var mayHaveBeenSent: Bool { kind == .outcomeUnknown || isServerError }
+    var isRefusal: Bool { kind != .outcomeUnknown && kind != .invalidAddress }
 
     static let invalidMailAddress = TransportError(
         kind: .invalidAddress,
@@ -59,17 +64,25 @@ struct SMTPTransport: Transport {
     let client: SMTPClient
     let sender: Mailbox
     let timeout: Duration
+    let replyTimeout: Duration
 
     func send(_ message: Message) async throws(TransportError) {
         guard let mail = Mail(message, from: sender) else { throw .invalidMailAddress }
+        let content = Array(mail.content.utf8)
         do throws(SMTPError) {
             try await client.send(
-                SMTPMail(from: sender.address, to: mail.recipient, Array(mail.content.utf8), timeout: timeout)
+                SMTPMail(
+                    from: sender.address,
+                    to: mail.recipient,
+                    content,
+                    timeout: timeout,
+                    replyTimeout: replyTimeout
+                )
             )
         } catch {
             let kind: TransportError.Kind =
                 switch error.kind {
-                case .unsupportedAddress: .invalidAddress
+                case .unsupportedAddress, .unknownAddress: .invalidAddress
                 case .unavailable: .unavailable
                 case .deferred: .deferred
                 case .rejected: .rejected
@@ -148,14 +161,16 @@ struct WebhookTransport: Transport {
         case 425, 429, 503: kind = .unavailable
         // These concern the login or the account, not this message.
         case 401, 402, 403, 407: kind = .unavailable
-        // The text message may have been sent before the webhook, or a gateway in front of it, failed.
-        case 408, 500...599: kind = .outcomeUnknown
+        // A gateway in front of the webhook received no response.
+        case 504: kind = .outcomeUnknown
+        case 408, 500...599: kind = .deferred
         default: kind = .rejected
         }
         throw TransportError(
             kind: kind,
             reason: "the webhook returned \(response.status)",
-            retryAfter: kind == .rejected ? nil : response.retryAfter
+            retryAfter: kind == .rejected ? nil : response.retryAfter,
+            isServerError: kind == .deferred
         )
     }
 

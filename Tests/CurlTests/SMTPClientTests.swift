@@ -23,7 +23,8 @@ struct SMTPClientTests {
         arguments: [
             (["451"], SMTPError.Kind.unavailable), (["550"], .unavailable), (["530"], .unavailable),
             ([], .unavailable),
-            (["250", "450"], .deferred), (["250", "550"], .rejected), (["250", "421"], .unavailable),
+            (["250", "450"], .deferred), (["250", "550"], .unknownAddress), (["250", "421"], .unavailable),
+            (["250", "554"], .rejected),
             (["250", "250", "451"], .deferred), (["250", "250", "554"], .rejected),
             (["250", "250"], .unavailable),
             (["250", "250", "354", "451"], .deferred), (["250", "250", "354", "552"], .rejected),
@@ -53,7 +54,23 @@ struct SMTPClientTests {
         #expect(dialogue.error("closed").kind == .outcomeUnknown)
     }
 
-    @Test("an error contains the status codes, but not the server's text, which may contain an address")
+    @Test("an error quotes all lines of a refusal, without addresses, parts of the recipient's, or the login")
+    func quotation() throws {
+        let dialogue = try dialogue(
+            to: "jo@b.example",
+            login: "shop-7:s3cret@",
+            extensions: SMTPExtensions(hasLogin: true)
+        )
+        #expect(dialogue.begin())
+        let refusal = [
+            "554-5.7.1 <x@y.example>: Jo at B.example\r\n", "554 5.7.1 job of shop-7:s3cret\u{1B}blocked\r\n",
+        ]
+        for line in ["250 ok"] + refusal + ["221 bye"] { dialogue.receive(line) }
+        let expected = "the mail server refused a recipient (554 5.7.1 … … at … job of … blocked)"
+        #expect(dialogue.error("").description == expected)
+    }
+
+    @Test("the refusal of an address has the status codes, but not the server's text")
     func privacy() throws {
         for (reply, expected) in [
             ("550 5.1.1 <a@b.example> no such user", "550 5.1.1"), ("550 a.b.example is unknown", "550"),

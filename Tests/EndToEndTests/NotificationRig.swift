@@ -31,6 +31,12 @@ struct NotificationRig: Sendable {
         try await system.runWorker(of: "notification", settings, body)
     }
 
+    /// Runs several workers while the body runs.
+    func workers(_ count: Int, _ body: ([ProgramUnderTest]) async throws -> Void) async throws {
+        guard count > 0 else { return try await body([]) }
+        try await worker { first in try await workers(count - 1) { try await body([first] + $0) } }
+    }
+
     /// Publishes an event with the properties that a service would set.
     func publish(_ json: [UInt8], type: String = "order.created", id: String) async throws {
         try await publish(json, properties: ["message_id": id, "type": type])

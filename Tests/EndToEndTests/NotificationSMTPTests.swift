@@ -109,14 +109,14 @@ struct NotificationSMTPTests {
             try await client.send(mail())
             try python.control(#"{"mode": "550"}"#)
             let rejected = try await error(client, mail())
-            #expect(rejected.kind == .rejected)
+            #expect(rejected.kind == .unknownAddress)
             #expect(rejected.description == "the mail server refused a recipient (550 5.1.1)")
             #expect(try python.events("refused").count == 2)
             try python.control(#"{"mode": "accept"}"#)
             try await client.send(mail())
             try python.control(#"{"mode": "greet421"}"#)
             let busy = try await error(self.client(python.port), mail())
-            #expect(busy.kind == .unavailable && busy.description.contains("421"))
+            #expect(busy.kind == .unavailable && busy.description.hasSuffix("(421 4.3.2 Not now)"))
         }
     }
 
@@ -209,7 +209,7 @@ struct NotificationSMTPTests {
         try await PythonServer.run("smtp_server") { python in
             try python.control(#"{"\#(command)": "\#(reply) No"}"#)
             let error = try await error(client(python.port), mail())
-            #expect(error.kind == .unavailable && error.description.hasSuffix("(\(reply))"))
+            #expect(error.kind == .unavailable && error.description.hasSuffix("(\(reply) No)"))
         }
     }
 

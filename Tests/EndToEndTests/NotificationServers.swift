@@ -21,6 +21,7 @@ final class PythonServer: Sendable {
         var tls: Bool?
         var authenticated: Bool?
         var utf8: Bool?
+        var lost: Bool?
         var status: Int?
         var key: String?
         var signed: Bool?

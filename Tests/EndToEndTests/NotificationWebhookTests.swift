@@ -66,7 +66,7 @@ struct NotificationWebhookTests {
     func refusals() async throws {
         try await PythonServer.run("webhook_server", ["s3cr3t key ü"]) { python in
             try python.control(#"{"status": 429, "headers": {"Retry-After": "2"}, "times": 1}"#)
-            let all = settings(python, ["NOTIFICATION_TRANSPORT": "sms"])
+            let all = settings(python, ["NOTIFICATION_TRANSPORT": "sms", "RETRY_DELAYS": "200ms,2s"])
             try await NotificationRig.run(all, customers: customers) { rig in
                 try await rig.worker { worker in
                     let start = ContinuousClock.now
@@ -80,7 +80,8 @@ struct NotificationWebhookTests {
                     try await rig.publish(NotificationRig.order(3, user: 8).json(), id: "event-3")
                     try await rig.depthsBecome(queue: 0, dead: 2)
                     let letters = try await rig.deadLetters()
-                    #expect(letters.allSatisfy { $0.reason == "permanent" })
+                    // One refused recipient does not show whether the server is the cause, so it is retried.
+                    #expect(Set(letters.map(\.reason)) == ["permanent", "exhausted"])
                     #expect(
                         Set(letters.compactMap(\.error)) == [
                             "the webhook returned 400",
@@ -121,6 +122,32 @@ struct NotificationWebhookTests {
                 #expect(taken.allSatisfy { $0.signed == true })
                 #expect(Set(taken.compactMap(\.key)).count == 30)
                 #expect(taken.count == 30)
+            }
+        }
+    }
+
+    @Test(
+        "a receiver that limits concurrent requests, or refuses all for a time, uses up no attempts",
+        arguments: [#"{"status": 200, "concurrent": 2, "delay": 0.1}"#, #"{"status": 404}"#, #"{"status": 502}"#]
+    )
+    func pushback(control: String) async throws {
+        try await PythonServer.run("webhook_server", ["s3cr3t key ü"]) { python in
+            try python.control(control)
+            let customers = (10..<30).map { "\($0),Kim,,+49 30 231250\($0),sms,en\n" }.joined()
+            let quick = settings(python, ["RETRY_DELAYS": "none", "BREAKER_PAUSE": "200ms"])
+            try await NotificationRig.run(quick, customers: customers) { rig in
+                try await rig.worker { _ in }
+                for number in 10..<30 {
+                    try await rig.publish(NotificationRig.order(number, user: Int64(number)).json(), id: "e\(number)")
+                }
+                try await rig.worker { worker in
+                    let isLimited = control.contains("concurrent")
+                    _ = try await worker.line(containing: isLimited ? "webhook.connections" : "Circuit breaker opened")
+                    if !isLimited { try python.control(#"{"status": 200}"#) }
+                    try await rig.depthsBecome(queue: 0)
+                }
+                let sent = try python.events("request").filter { $0.status == 200 }.compactMap(\.key)
+                #expect(sent.sorted() == (10..<30).map { "e\($0)" })
             }
         }
     }

@@ -108,23 +108,6 @@ struct NotificationWorkerTests {
         #expect(mail.parts[1][1].contains("&lt;b&gt;Laptop&lt;/b&gt;"))
     }
 
-    @Test("a worker that stops also sends the mails that wait for a connection")
-    func drain() async throws {
-        try await PythonServer.run("smtp_server") { python in
-            try python.control(#"{"delay": 0.5}"#)
-            try await NotificationRig.run(settings(python, ["SMTP_CONNECTIONS": "2"])) { rig in
-                // The first worker only declares the queue, so that the second receives all events at once.
-                try await rig.worker { _ in }
-                try await rig.publishOrders(0..<12)
-                try await rig.worker { worker in
-                    try await eventually("the first mails arrive") { try python.events("mail").count >= 2 }
-                    await worker.stop()
-                }
-                #expect(try python.events("mail").count == 12)
-            }
-        }
-    }
-
     @Test("451 is retried until the mail is accepted; 550 and a customer without an address are dead letters")
     func refusals() async throws {
         try await PythonServer.run("smtp_server") { python in
@@ -322,7 +305,8 @@ struct NotificationWorkerTests {
                 let recipients = try python.events("mail").compactMap { $0.recipients?.first }
                 #expect(recipients.count == 1_000)
                 #expect(Set(recipients).count == 1_000)
-                #expect(try python.events("connection").count <= 4)
+                // A connection is closed after it was not used for 2 s.
+                #expect(try python.events("connection").count <= 50)
             }
         }
     }

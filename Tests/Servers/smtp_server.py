@@ -5,13 +5,16 @@ usage: smtp_server.py DIRECTORY [--port N] [--tls none|starttls|implicit] [--log
 DIRECTORY/control.json is read before each reply:
   {"mode": "accept" | "451" | "550" | "greet421" | "hang" | "keep" | "lose", "times": N}
 or {"MAIL": "550 5.7.1 Not your address"}, a reply to that command; likewise "RCPT" and "DATA".
-{"delay": 0.5} takes that many seconds for each email.
+{"delay": 0.5} takes that many seconds for each email; {"late": 3} stores it first, and replies after that time.
+{"concurrent": 3} refuses a fourth email at a time, and {"connections": 2} a third connection.
+{"phases": [{"seconds": 2, …}, …]} behaves as each of these in turn from the first connection on, and then accepts.
+Recipients that begin with `unknown` or `gone` do not exist, and emails to `spam` and `full` are always refused.
 `times` counts the refusals down to 0, then emails are accepted. `hang` stores no email and never replies, `keep` stores
 it and never replies, `lose` stores it and closes the connection without a reply.
 DIRECTORY/cert.pem and key.pem are the certificate and its key. DIRECTORY/log.jsonl has a line for each connection, login
 and email. DIRECTORY/mail-N.eml contains each email as it was received.
 """
-import argparse, asyncio, json, os, ssl, sys
+import argparse, asyncio, json, os, ssl, sys, time
 
 from aiosmtpd.smtp import SMTP, AuthResult
 
@@ -31,9 +34,15 @@ def path(name):
 def control():
     try:
         with open(path("control.json")) as file:
-            return {"mode": "accept", **json.load(file)}
+            wanted = json.load(file)
     except (FileNotFoundError, ValueError):
-        return {"mode": "accept"}
+        wanted = {}
+    elapsed = time.monotonic() - Server.first_connection
+    for phase in wanted.get("phases", []):
+        elapsed -= phase["seconds"]
+        if elapsed < 0:
+            return {"mode": "accept", **phase}
+    return {"mode": "accept", **wanted}
 
 
 def mode():
@@ -56,6 +65,7 @@ def log(event, **facts):
 
 class Handler:
     count = 0
+    in_progress = 0
 
     async def handle_MAIL(self, server, session, envelope, address, mail_options):
         if reply := control().get("MAIL"):
@@ -66,7 +76,9 @@ class Handler:
 
     async def handle_RCPT(self, server, session, envelope, address, rcpt_options):
         if reply := control().get("RCPT"):
-            return reply
+            return reply.replace("<>", f"<{address}>")
+        if address.startswith(("unknown", "gone")):
+            return "550 5.1.1 No such user" if address.startswith("unknown") else "550 No such user"
         wanted = control()["mode"]
         if wanted in ("451", "550"):
             code = mode()
@@ -78,13 +90,25 @@ class Handler:
         return "250 OK"
 
     async def handle_DATA(self, server, session, envelope):
-        if reply := control().get("DATA"):
-            return reply
-        wanted = control()["mode"]
+        recipient = envelope.rcpt_tos[0]
+        reply = control().get("DATA")
+        if not reply and Handler.in_progress >= control().get("concurrent", sys.maxsize):
+            reply = "432 4.3.2 Concurrent connections limit exceeded"
+        if not reply and recipient.startswith(("spam", "full")):
+            reply = "554 5.7.1 Looks like spam" if recipient.startswith("spam") else "452 4.2.2 Mailbox is full"
+        if reply:
+            log("declined", recipients=envelope.rcpt_tos)
+            return reply.replace("<>", f"<{recipient}>")
+        wanted, late = control()["mode"], control().get("late", 0)
         if wanted == "hang" and mode() == "hang":
             log("hanging")
             await asyncio.sleep(3600)
-        await asyncio.sleep(control().get("delay", 0))
+        Handler.in_progress += 1
+        try:
+            await asyncio.sleep(control().get("delay", 0))
+        finally:
+            Handler.in_progress -= 1
+        is_lost = wanted == "lose" and mode() == "lose"
         Handler.count += 1
         name = f"mail-{Handler.count}.eml"
         with open(path(name), "wb") as file:
@@ -92,22 +116,34 @@ class Handler:
         log(
             "mail", file=name, sender=envelope.mail_from, recipients=envelope.rcpt_tos, ehlo=session.host_name,
             tls=server.transport.get_extra_info("sslcontext") is not None, authenticated=session.authenticated, utf8="SMTPUTF8" in envelope.mail_options,
+            lost=is_lost,
         )
+        await asyncio.sleep(late)
         if wanted == "keep" and mode() == "keep":
             await asyncio.sleep(3600)
-        if wanted == "lose" and mode() == "lose":
+        if is_lost:
             server.transport.abort()
         return "250 OK"
 
 
 class Server(SMTP):
+    first_connection = 0
+    accepted = set()
+
+    def connection_lost(self, error):
+        if self in Server.accepted:
+            Server.accepted.remove(self)
+            super().connection_lost(error)
+
     def connection_made(self, transport):
+        Server.first_connection = Server.first_connection or time.monotonic()
         wanted = control()["mode"]
         log("connection", mode=wanted)
-        if wanted == "greet421":
+        if wanted == "greet421" or len(Server.accepted - {self}) >= control().get("connections", sys.maxsize):
             transport.write(b"421 4.3.2 Not now\r\n")
             transport.close()
             return
+        Server.accepted.add(self)
         super().connection_made(transport)
 
 

@@ -3,9 +3,10 @@
 usage: webhook_server.py DIRECTORY SECRET [--port N]
 
 DIRECTORY/control.json is read before each response: {"status": 200, "headers": {"Retry-After": "1"}, "times": N};
-`times` counts down to 0, then requests are accepted. DIRECTORY/log.jsonl has a line for each request.
+`times` counts down to 0, then requests are accepted. With {"status": 200, "concurrent": 2, "delay": 0.2}, a request takes
+that many seconds, and a third one at a time gets 429. DIRECTORY/log.jsonl has a line for each request.
 """
-import argparse, hashlib, hmac, json, os, time
+import argparse, hashlib, hmac, json, os, threading, time
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 parser = argparse.ArgumentParser()
@@ -43,10 +44,19 @@ def is_signed(header, body):
 
 class Handler(BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
+    lock = threading.Lock()
+    in_progress = set()
 
     def do_POST(self):
         body = self.rfile.read(int(self.headers["Content-Length"]))
         answer = control()
+        with self.lock:
+            if len(self.in_progress) >= answer.get("concurrent", 1000):
+                answer = {"status": 429}
+            else:
+                self.in_progress.add(self)
+        time.sleep(answer.get("delay", 0))
+        self.in_progress.discard(self)
         with open(path("log.jsonl"), "a") as file:
             file.write(json.dumps({
                 "event": "request", "status": answer["status"], "key": self.headers["Idempotency-Key"],

@@ -31,6 +31,13 @@ struct NotificationSettingsTests {
         #expect(settings.sender?.header == #""Orders" <orders@localhost>"#)
     }
 
+    @Test("the reply to an email may take five minutes, unless smtp.timeout was lowered")
+    func replyTimeout() throws {
+        #expect(try read([:]).smtpReplyTimeout == .seconds(300))
+        #expect(try read(["SMTP_TIMEOUT": "45s"]).smtpReplyTimeout == .seconds(300))
+        #expect(try read(["SMTP_TIMEOUT": "2s"]).smtpReplyTimeout == .seconds(2))
+    }
+
     @Test("a transport needs the address of its server")
     func missingServer() {
         let smtp = problems(["NOTIFICATION_TRANSPORT": "smtp"])

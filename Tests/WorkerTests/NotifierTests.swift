@@ -346,6 +346,24 @@ struct NotifierTests {
         #expect(try await other.claim("e1", for: .short(order()), at: later(9_999)) == .handled(.done("sent")))
     }
 
+    @Test("a claim that is kept does not expire, and can be released")
+    func renewal() async throws {
+        let claims = try claims()
+        let expired = try await granted(claims, at: start)
+        let renewed = try await withThrowingTaskGroup(of: NotificationClaims.Claim.self) { group in
+            group.addTask { await claims.keep(expired, renewingEvery: .milliseconds(10)) }
+            try await eventually("the claim is renewed") {
+                let row = try await claims.database.read { try $0.queryOne("SELECT * FROM notification_claims") }
+                return try row?.integer("expires_at") != expired.expiresAt
+            }
+            group.cancelAll()
+            return try #require(await group.next())
+        }
+        await #expect(throws: TestFailure.self) { try await granted(claims, at: .now) }
+        try await claims.release(renewed, mayHaveBeenSent: false)
+        #expect(try await !granted(claims, at: .now).isRepeat)
+    }
+
     @Test("a claim from before the clock was set back does not prevent sending")
     func clockSetBack() async throws {
         let claims = try claims()

@@ -54,8 +54,7 @@ struct WebhookTransportTests {
         arguments: [
             (425, TransportError.Kind.unavailable), (429, .unavailable), (503, .unavailable),
             (401, .unavailable), (402, .unavailable), (403, .unavailable), (407, .unavailable),
-            (408, .outcomeUnknown),
-            (500, .outcomeUnknown), (502, .outcomeUnknown), (504, .outcomeUnknown), (302, .rejected),
+            (408, .deferred), (500, .deferred), (502, .deferred), (504, .outcomeUnknown), (302, .rejected),
             (400, .rejected),
             (410, .rejected),
         ]
@@ -67,7 +66,8 @@ struct WebhookTransportTests {
             }
             let retryAfter: Duration? = kind == .rejected ? nil : .seconds(7)
             let reason = "the webhook returned \(status)"
-            #expect(error == TransportError(kind: kind, reason: reason, retryAfter: retryAfter))
+            #expect(error?.kind == kind && error?.reason == reason && error?.retryAfter == retryAfter)
+            #expect(error?.mayHaveBeenSent == [408, 500, 502, 504].contains(status))
         }
     }
 

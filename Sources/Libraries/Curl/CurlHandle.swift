@@ -172,25 +172,35 @@ package final class ThreadExecutor: SerialExecutor {
 /// Distributes transfers over a fixed number of connections.
 package final class ConnectionPool<Connection: Sendable>: Sendable {
     private let connections: [Connection]
-    /// The number of running and waiting transfers of each connection.
-    private let load: Mutex<[Int]>
+    /// The number of running and waiting transfers of each connection, in the order of preference.
+    private let usage: Mutex<[(index: Int, load: Int)]>
 
     package init(_ connections: [Connection]) {
         precondition(!connections.isEmpty, "a client needs at least one connection")
         self.connections = connections
-        load = Mutex(Array(repeating: 0, count: connections.count))
+        usage = Mutex(connections.indices.map { ($0, 0) })
     }
 
     /// Calls the body with the connection that has the fewest transfers.
+    ///
+    /// Among these, it prefers the one that succeeded last. That one is open, and a server may refuse a further one.
     package func withConnection<Result: Sendable, Failure: Error>(
         _ body: (Connection) async throws(Failure) -> Result
     ) async throws(Failure) -> Result {
-        let index = load.withLock { load in
-            let index = load.indices.min { load[$0] < load[$1] } ?? 0
-            load[index] += 1
-            return index
+        let index = usage.withLock { usage in
+            let position = usage.indices.min { usage[$0].load < usage[$1].load } ?? 0
+            usage[position].load += 1
+            return usage[position].index
         }
-        defer { load.withLock { $0[index] -= 1 } }
-        return try await body(connections[index])
+        var hasSucceeded = false
+        defer {
+            usage.withLock { usage in
+                let load = usage.remove(at: usage.firstIndex { $0.index == index } ?? 0).load
+                usage.insert((index, load - 1), at: hasSucceeded ? 0 : usage.count)
+            }
+        }
+        let result = try await body(connections[index])
+        hasSucceeded = true
+        return result
     }
 }

@@ -30,19 +30,23 @@ public struct SMTPMail: Sendable {
     ///
     /// libcurl sends the content as it is, except that it doubles a dot at the beginning of a line.
     public var content: [UInt8]
-    /// Limits everything, including the wait for a free connection.
+    /// Limits everything until the content is sent, including the wait for a free connection.
     public var timeout: Duration
+    /// Limits the wait for the reply to the content.
+    public var replyTimeout: Duration
 
     public init(
         from sender: MailAddress,
         to recipient: MailAddress,
         _ content: [UInt8],
-        timeout: Duration = .seconds(30)
+        timeout: Duration = .seconds(30),
+        replyTimeout: Duration? = nil
     ) {
         self.sender = sender
         self.recipient = recipient
         self.content = content
         self.timeout = timeout
+        self.replyTimeout = replyTimeout ?? timeout
     }
 }
 
@@ -51,6 +55,8 @@ public struct SMTPError: Error, Equatable, CustomStringConvertible {
     public enum Kind: Equatable, Sendable {
         /// The server cannot send to this address, because it does not offer SMTPUTF8.
         case unsupportedAddress
+        /// The server replied that the recipient's address does not exist.
+        case unknownAddress
         /// The server does not accept any email now: it is down, TLS or the login failed, it refuses the sender,
         /// the quota is used up, or the timeout expired.
         case unavailable
@@ -65,7 +71,7 @@ public struct SMTPError: Error, Equatable, CustomStringConvertible {
     public let kind: Kind
     public let description: String
 
-    fileprivate init(_ kind: Kind, _ description: String) {
+    init(_ kind: Kind, _ description: String) {
         self.kind = kind
         self.description = description
     }
@@ -94,6 +100,8 @@ public struct SMTPServer: Sendable {
     public var authorities: String?
     /// Limits the connection setup, including TLS and login.
     public var connectTimeout = Duration.seconds(10)
+    /// An unused connection is closed after this time, because firewalls drop idle connections without notice.
+    public var idleTimeout: Duration = .seconds(30)
 
     /// Reads `smtp://[user:password@]host[:port][/client name]` or `smtps://…`, with user and password percent-encoded.
     ///
@@ -158,7 +166,7 @@ public struct MailAddress: Hashable, Sendable {
     }
 
     /// Whether the part before the `@` has characters that only SMTPUTF8 allows (RFC 6531).
-    fileprivate var needsUTF8: Bool { text.utf8.contains { $0 >= 0x80 } }
+    var needsUTF8: Bool { text.utf8.contains { $0 >= 0x80 } }
 
     private static func isAllowed(_ scalar: Unicode.Scalar) -> Bool {
         switch scalar {
@@ -197,6 +205,7 @@ private actor SMTPConnection {
     private let executor: ThreadExecutor
     private var handle = CurlHandle()
     private var extensions = SMTPExtensions()
+    private var idleTimer: Task<Void, any Error>?
 
     nonisolated var unownedExecutor: UnownedSerialExecutor { unsafe executor.asUnownedSerialExecutor() }
 
@@ -211,6 +220,7 @@ private actor SMTPConnection {
             throw SMTPError(.unavailable, "no free connection to the mail server within \(mail.timeout)")
         }
         guard !Task.isCancelled else { throw SMTPError(.unavailable, "cancelled before it was sent") }
+        idleTimer?.cancel()
         configure(mail, timeout)
         let dialogue = SMTPDialogue(mail, server, extensions)
         let code = handle.perform(
@@ -220,26 +230,35 @@ private actor SMTPConnection {
                     dialogue.receive($0)
                     return true
                 },
-                upload: { dialogue.nextPiece($0) }
+                upload: { dialogue.nextPiece($0) },
+                isCancelled: { .now >= dialogue.replyDeadline ?? deadline }
             )
         )
         extensions = dialogue.extensions
-        guard code != CURLE_OK else { return }
+        guard code != CURLE_OK else { return closeWhenIdle() }
         let error = dialogue.error(Self.reason(code))
         // libcurl closes the connection after most errors, but not after a timeout, although a reply is missing. The
         // next email would read that reply as its own.
         handle = CurlHandle()
         // The server may close an idle connection at any time.
         let canRetryOnNewConnection = dialogue.isConnectionReused && !dialogue.isContentRequested
-        guard canRetryOnNewConnection, error.kind == .unavailable, code != CURLE_OPERATION_TIMEDOUT else {
-            throw error
-        }
+        guard canRetryOnNewConnection, error.kind == .unavailable, .now < deadline else { throw error }
         try send(mail, by: deadline)
+    }
+
+    private func closeWhenIdle() {
+        // Unstructured because it runs after the email has been sent.
+        idleTimer = Task {
+            try await Task.sleep(for: server.idleTimeout)
+            try Task.checkCancellation()
+            handle = CurlHandle()
+        }
     }
 
     private static func reason(_ code: CURLcode) -> String {
         switch code {
-        case CURLE_OPERATION_TIMEDOUT: "no response before the timeout"
+        case CURLE_OPERATION_TIMEDOUT, CURLE_ABORTED_BY_CALLBACK: "no response before the timeout"
+        case CURLE_WEIRD_SERVER_REPLY: "the server did not accept the connection"
         case CURLE_LOGIN_DENIED: "the login was refused"
         case CURLE_USE_SSL_FAILED: "STARTTLS is not offered, or it failed"
         case CURLE_PEER_FAILED_VERIFICATION:
@@ -254,12 +273,11 @@ private actor SMTPConnection {
         handle.set(CURLOPT_URL, "\(server.url)/\(server.clientName ?? mail.sender.domain)")
         handle.set(CURLOPT_PROTOCOLS_STR, "smtp,smtps")
         handle.set(CURLOPT_PROXY, "")
-        handle.set(CURLOPT_TIMEOUT_MS, timeout)
+        // libcurl has no timeout for one step, so the callback `isCancelled` ends each step within a second of its own.
+        let total = timeout + mail.replyTimeout
+        handle.set(CURLOPT_TIMEOUT_MS, total)
+        handle.set(CURLOPT_SERVER_RESPONSE_TIMEOUT, Int(total.components.seconds) + 1)
         handle.set(CURLOPT_CONNECTTIMEOUT_MS, min(server.connectTimeout, timeout))
-        // Also limits the wait for the reply to QUIT, which follows a refusal; in seconds.
-        handle.set(CURLOPT_SERVER_RESPONSE_TIMEOUT, Int(timeout.components.seconds) + 1)
-        // Firewalls may drop idle connections without notice; in seconds.
-        handle.set(CURLOPT_MAXAGE_CONN, 30)
         handle.set(CURLOPT_SSLVERSION, Int(CURL_SSLVERSION_TLSv1_2))
         let useTLS =
             switch server.startTLS {
@@ -279,119 +297,5 @@ private actor SMTPConnection {
         handle.set(CURLOPT_MAIL_RCPT, [mail.recipient.text])
         // Without CURLOPT_INFILESIZE, because libcurl would compare it with the size after it has doubled dots.
         handle.set(CURLOPT_UPLOAD, 1)
-    }
-}
-
-/// The extensions that the server offered when the connection was opened.
-struct SMTPExtensions {
-    var hasUTF8 = false
-    var hasLogin = false
-
-    /// Reads a line of the replies to the connection and to EHLO, in the same way as libcurl (lib/smtp.c).
-    mutating func read(_ line: String) {
-        // A new connection, or the beginning of TLS.
-        if line.hasPrefix("220") { self = SMTPExtensions() }
-        guard line.hasPrefix("250") else { return }
-        if line.dropFirst(4).hasPrefix("SMTPUTF8") { hasUTF8 = true }
-        if line.dropFirst(4).hasPrefix("AUTH ") { hasLogin = true }
-    }
-}
-
-/// Tracks the progress of libcurl's dialogue with the server for one email.
-final class SMTPDialogue {
-    private let mail: SMTPMail
-    private let server: SMTPServer
-    private(set) var extensions: SMTPExtensions
-    private var remainingContent: ArraySlice<UInt8>
-    /// Whether the connection is ready, so that `MAIL`, `RCPT`, `DATA` and the content follow, each with one reply.
-    private var hasBegun = false
-    private var acceptedCommands = 0
-    /// The last line of the last reply.
-    private var lastReply = ""
-    private var refusal: SMTPError?
-    /// Whether the connection was opened for an earlier email: the server did not send a greeting.
-    private(set) var isConnectionReused = false
-
-    init(_ mail: SMTPMail, _ server: SMTPServer, _ extensions: SMTPExtensions) {
-        self.mail = mail
-        self.server = server
-        self.extensions = extensions
-        remainingContent = mail.content[...]
-    }
-
-    /// Whether the server has accepted `DATA`.
-    var isContentRequested: Bool { acceptedCommands >= 3 }
-
-    /// Checks what libcurl does not check before it sends an email.
-    func begin() -> Bool {
-        hasBegun = true
-        isConnectionReused = lastReply.isEmpty
-        lastReply = ""
-        if server.login != nil, !extensions.hasLogin {
-            refusal = SMTPError(.unavailable, "\(server.url) does not support authentication (AUTH)")
-        } else if mail.sender.needsUTF8 || mail.recipient.needsUTF8, !extensions.hasUTF8 {
-            let text = "the address has characters outside ASCII, and the mail server does not offer SMTPUTF8"
-            refusal = SMTPError(.unsupportedAddress, text)
-        }
-        return refusal == nil
-    }
-
-    func receive(_ line: String) {
-        // After a refusal, libcurl ends the dialogue with QUIT. The reply to QUIT is not about the email.
-        if hasBegun, replyCode >= 400, !line.hasPrefix(lastReply.prefix(3)) { return }
-        lastReply = line
-        if !hasBegun {
-            extensions.read(line)
-        } else if line.dropFirst(3).first != "-", replyCode < 400 {
-            acceptedCommands += 1
-        }
-    }
-
-    func nextPiece(_ count: Int) -> ArraySlice<UInt8> {
-        defer { remainingContent = remainingContent.dropFirst(count) }
-        return remainingContent.prefix(count)
-    }
-
-    /// Returns the error for an email that was not accepted: the server's last reply or, without one, the given reason.
-    func error(_ reason: String) -> SMTPError {
-        if let refusal { return refusal }
-        guard hasBegun else { return SMTPError(.unavailable, "\(server.url): \(reason)\(replyStatus)") }
-        let refused = acceptedCommands == 1 ? "a recipient" : "the email"
-        switch replyCode {
-        case 421:
-            return SMTPError(.unavailable, "the mail server is not available\(replyStatus)")
-        // RFC 4954, section 6: these codes are about the login, not about this email.
-        case let code where [530, 534, 535, 538].contains(code) && !isContentRequested:
-            return SMTPError(.unavailable, "the mail server requires a different login\(replyStatus)")
-        // Gmail and others report an exhausted sending quota with "mail system congestion" (RFC 3463, section 3.5).
-        case 500...599 where statusDetail == "4.5":
-            return SMTPError(.unavailable, "the mail server is congested, or the quota is used up\(replyStatus)")
-        // A refusal of the sender concerns all emails. Postfix delays it until RCPT TO (RFC 3463, section 3.2).
-        case 400...599 where acceptedCommands == 0 || statusDetail == "1.7" || statusDetail == "1.8":
-            return SMTPError(.unavailable, "the mail server refused the sender\(replyStatus)")
-        case 400...499:
-            return SMTPError(.deferred, "the mail server refused \(refused) temporarily\(replyStatus)")
-        case 500...599:
-            return SMTPError(.rejected, "the mail server refused \(refused)\(replyStatus)")
-        case _ where isContentRequested && remainingContent.isEmpty:
-            let text = "no reply after the whole email was sent, so the mail server may have accepted it: \(reason)"
-            return SMTPError(.outcomeUnknown, text)
-        default:
-            return SMTPError(.unavailable, "\(server.url): \(reason)")
-        }
-    }
-
-    private var replyCode: Int { Int(lastReply.prefix(3)) ?? 0 }
-
-    /// The enhanced status code without its class: `4.5` for `550 5.4.5`.
-    private var statusDetail: Substring? { lastReply.prefixMatch(of: /[0-9]{3}[ -][45]\.([0-9]+\.[0-9]+)/)?.1 }
-
-    /// The code and the enhanced status code (RFC 3463) of an error, such as ` (550 5.1.1)`, without the reply's text,
-    /// which may contain an address.
-    private var replyStatus: String {
-        guard let match = lastReply.prefixMatch(of: /([45][0-9]{2}) ?([45]\.[0-9]{1,3}\.[0-9]{1,3})?/) else {
-            return ""
-        }
-        return " (\(match.1)\(match.2.map { " \($0)" } ?? ""))"
     }
 }

@@ -71,6 +71,16 @@ public final class CircuitBreaker: Sendable {
     public func run(
         _ attempt: (ContinuousClock.Instant) async throws -> Attempt
     ) async rethrows -> HandlerResult {
+        try await run(probesLast: false, attempt)
+    }
+
+    /// Like ``run(_:)``. With `probesLast`, the event becomes the probe only if no other waiting event does, so that an
+    /// event that always fails cannot keep the breaker open.
+    public func run(
+        probesLast: Bool,
+        _ attempt: (ContinuousClock.Instant) async throws -> Attempt
+    ) async rethrows -> HandlerResult {
+        let lag = probesLast ? Self.pollInterval * 2 : .zero
         let deadline = ContinuousClock.now.advanced(by: maxHold)
         while true {
             if let outage {
@@ -79,7 +89,7 @@ public final class CircuitBreaker: Sendable {
                     return .postpone("\(name) is unavailable: \(outage)", after: .seconds(60))
                 }
             }
-            guard let permit = state.withLock({ $0.permit(at: .now) }) else {
+            guard let permit = state.withLock({ $0.permit(at: .now - lag) }) else {
                 try? await Task.sleep(for: Self.pollInterval)
                 continue
             }
