@@ -45,6 +45,11 @@ struct DatabaseSnapshot: Sendable {
             do throws(DatabaseError) {
                 try SQLiteFile(path).backUp(to: target)
             } catch {
+                guard error.kind != .corrupt else {
+                    throw CommandError.unavailable(
+                        "\(path) is damaged: \(error.detail). No backup was made; restore an earlier backup."
+                    )
+                }
                 throw CommandError.unavailable("Cannot copy \(path) to \(target): \(error.detail)")
             }
         case .postgres(let url, let schema):

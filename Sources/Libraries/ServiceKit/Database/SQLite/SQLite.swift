@@ -10,6 +10,8 @@ final class SQLite: StorageEngine {
     private static let openTimeout = 5.0
 
     private let pool: DatabasePool
+    private let log: WriteAheadLog
+    private let lockTimeout: Duration
     private let commits = GroupCommit()
 
     init(path: String, migrations: [Migration], lockTimeout: Duration) throws(DatabaseError) {
@@ -23,6 +25,7 @@ final class SQLite: StorageEngine {
                 throw DatabaseError(.unavailable, during: .open, "the directory of \(path) cannot be created")
             }
         }
+        self.lockTimeout = lockTimeout
         pool = try Self.openWaiting(path: path)
         do {
             try Self.migrate(pool, migrations)
@@ -34,6 +37,7 @@ final class SQLite: StorageEngine {
                 let milliseconds = max(1, Int(lockTimeout / .milliseconds(1)))
                 try connection.execute(sql: "PRAGMA busy_timeout = \(milliseconds)")
             }
+            log = try WriteAheadLog(of: pool)
         } catch {
             throw DatabaseError(translating: error, during: .open)
         }
@@ -61,13 +65,13 @@ final class SQLite: StorageEngine {
         configuration.prepareDatabase { connection in
             // Savepoints then need no temporary files.
             try connection.execute(sql: "PRAGMA temp_store = MEMORY")
+            // See `WriteAheadLog`.
+            try connection.execute(sql: "PRAGMA wal_autocheckpoint = 0")
         }
         let pool = try DatabasePool(path: path, configuration: configuration)
         try pool.writeWithoutTransaction { connection in
             // After opening, because GRDB sets NORMAL, which may lose the last commits in a power failure.
             try connection.execute(sql: "PRAGMA synchronous = FULL")
-            // In pages, 16 MB. With the default of 4 MB, frequently written pages are copied four times as often.
-            try connection.execute(sql: "PRAGMA wal_autocheckpoint = 4000")
             // Overwrites deleted rows with zeros. It is the default in Debian, but not in SQLite's own builds.
             try connection.execute(sql: "PRAGMA secure_delete = ON")
         }
@@ -104,20 +108,24 @@ final class SQLite: StorageEngine {
 
     func enqueue(_ write: any PendingWork) {
         guard commits.add(write) else { return }
-        pool.asyncWriteWithoutTransaction { [commits] connection in
-            while commits.commitNext(on: SQLiteSession(connection: connection)) {}
+        pool.asyncWriteWithoutTransaction { [commits, log] connection in
+            var continues = true
+            while continues {
+                continues = commits.commitNext(on: SQLiteSession(connection: connection))
+                log.checkpointIfLarge(on: connection)
+            }
         }
     }
 
     /// `secure_delete` misses the copies that remain when rows move between pages, so only `VACUUM` removes everything.
     /// It blocks all writes and holds the database in memory, so it is limited to 128 MiB.
     func purge(completion: @escaping @Sendable (Result<Bool, any Error>) -> Void) {
-        pool.asyncWriteWithoutTransaction { connection in
+        pool.asyncWriteWithoutTransaction { [log, lockTimeout] connection in
             do {
                 let sql = "SELECT page_count * page_size FROM pragma_page_count, pragma_page_size"
                 let isSmall = try Int.fetchOne(connection, sql: sql) ?? 0 <= 128 << 20
                 if isSmall { try connection.execute(sql: "VACUUM") }
-                try connection.checkpoint(.truncate)
+                try log.truncate(timeout: lockTimeout)
                 completion(.success(isSmall))
             } catch {
                 completion(.failure(DatabaseError(translating: error, during: .statement)))
@@ -138,9 +146,10 @@ final class SQLite: StorageEngine {
     func close() {
         guard commits.close() else { return }
         // GRDB closes the readers last, and they cannot copy the write-ahead log into the file.
-        pool.asyncWriteWithoutTransaction { _ = try? $0.checkpoint() }
+        pool.asyncWriteWithoutTransaction { [log] in log.checkpoint(on: $0) }
         // Waits for all accepted writes.
         try? pool.close()
+        log.close()
         removeWriteAheadLog()
     }
 

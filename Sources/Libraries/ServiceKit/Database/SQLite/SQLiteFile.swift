@@ -22,12 +22,13 @@ package struct SQLiteFile {
             result = try DatabaseQueue(path: target)
                 .writeWithoutTransaction { connection in
                     try connection.execute(sql: "PRAGMA journal_mode = DELETE")
-                    return try String.fetchOne(connection, sql: "PRAGMA quick_check(1)")
+                    // Unlike `quick_check`, it compares the indexes with their tables, which differ after a lost page.
+                    return try String.fetchOne(connection, sql: "PRAGMA integrity_check(1)")
                 }
         } catch {
             throw DatabaseError(translating: error, during: .statement)
         }
-        guard result == "ok" else { throw DatabaseError(.corrupt, during: .statement, "\(path) is damaged") }
+        guard result == "ok" else { throw DatabaseError(.corrupt, during: .statement, "the integrity check failed") }
     }
 
     /// Whether a program has the file open. With a write-ahead log, even an idle connection holds a shared lock.
