@@ -69,7 +69,7 @@ public final class Database: Sendable {
     /// - Parameters:
     ///   - timeout: How long to wait for the disk, accurate to 50 ms; nil waits as long as it takes.
     ///   - body: Runs on the database's thread and must not block. It runs again if another function in the same commit
-    ///     throws, or after a deadlock, so put all other side effects in `Transaction.onCommit`.
+    ///     fails, or after a deadlock, so put all other side effects in `Transaction.onCommit`.
     /// - Returns: The result of `body`.
     /// - Throws: The error that `body` threw, or `DatabaseError`. Nothing was written unless the error is
     ///   `outcomeUnknown`, which is also thrown after the timeout: the writes may then have been committed. At most

@@ -4,6 +4,8 @@ import Synchronization
 protocol WritingSession: SQLSession {
     /// False if the database has rolled back the transaction itself.
     var isInTransaction: Bool { get }
+    /// The error of the statement that made it do so, even if the caller has ignored that error.
+    var rollbackCause: DatabaseError? { get }
     /// Whether a statement has failed because its tables were altered. It is prepared again in the next transaction.
     var hasOutdatedStatements: Bool { get }
     /// Waits for the results of all statements that were enqueued.
@@ -20,6 +22,8 @@ protocol WritingSession: SQLSession {
 /// While one group is being flushed to disk, new writes form the next group. A single write commits at once; under
 /// load, each commit contains what arrived during the previous one.
 final class GroupCommit: Sendable {
+    private typealias Group = ArraySlice<any PendingWork>
+
     private static let waitingLimit = 10_000
 
     private struct State {
@@ -77,7 +81,10 @@ final class GroupCommit: Sendable {
             // Writes that arrive while the lock is being taken join the group.
             let others = state.withLock { $0.waiting.takeFirst(groupLimit - 1) }
             var rest = commit(ArraySlice(first + others), on: session)
-            while !rest.isEmpty, begin(rest, on: session) { rest = commit(rest, on: session) }
+            // If a transaction cannot begin, all remaining writes fail.
+            while !rest.isEmpty, begin(Group(rest.joined()), on: session) {
+                rest = commit(rest[0], on: session) + rest.dropFirst()
+            }
         }
         return state.withLock { state in
             if state.waiting.isEmpty { state.runners -= 1 }
@@ -90,21 +97,14 @@ final class GroupCommit: Sendable {
     /// Writes rarely throw, so at first they run without savepoints, for which SQLite would copy every page that they
     /// change. If one throws, the group runs once more with a savepoint for each.
     ///
-    /// - Returns: The writes that still have to run, because the database rolled back the transaction before their
-    ///   turn.
-    private func commit(
-        _ group: ArraySlice<any PendingWork>,
-        on session: some WritingSession
-    ) -> ArraySlice<any PendingWork> {
+    /// - Returns: The groups that still have to run, in order, because the whole transaction failed.
+    private func commit(_ group: Group, on session: some WritingSession) -> [Group] {
         commitTogether(group, on: session) ?? commitWithSavepoints(group, on: session)
     }
 
     /// Returns nil, without a reply, if the group was rolled back and must run again: one of several writes failed,
     /// the database reported a deadlock, or a prepared statement was outdated.
-    private func commitTogether(
-        _ group: ArraySlice<any PendingWork>,
-        on session: some WritingSession
-    ) -> ArraySlice<any PendingWork>? {
+    private func commitTogether(_ group: Group, on session: some WritingSession) -> [Group]? {
         var error: (any Error)?
         for index in group.indices {
             error = group[index].run(on: session)
@@ -117,7 +117,7 @@ final class GroupCommit: Sendable {
                 try finish(group, on: session)
                 return []
             } catch {
-                // A failed commit may have taken effect, so the group must not run again.
+                // A failed commit may have taken effect, and savepoints would not prevent the failure.
                 guard error.operation == .statement else {
                     return abandon(group, at: group.endIndex - 1, error, on: session)
                 }
@@ -131,10 +131,7 @@ final class GroupCommit: Sendable {
         return []
     }
 
-    private func commitWithSavepoints(
-        _ group: ArraySlice<any PendingWork>,
-        on session: some WritingSession
-    ) -> ArraySlice<any PendingWork> {
+    private func commitWithSavepoints(_ group: Group, on session: some WritingSession) -> [Group] {
         guard begin(group, on: session) else { return [] }
         var failures: [Int: DatabaseError] = [:]
         for index in group.indices {
@@ -164,7 +161,7 @@ final class GroupCommit: Sendable {
     }
 
     /// Returns false after replying to all writes that the transaction could not begin.
-    private func begin(_ group: ArraySlice<any PendingWork>, on session: some WritingSession) -> Bool {
+    private func begin(_ group: Group, on session: some WritingSession) -> Bool {
         let lock = group[group.startIndex].lock
         do throws(DatabaseError) {
             try session.begin(lock)
@@ -177,20 +174,31 @@ final class GroupCommit: Sendable {
         }
     }
 
-    /// Some errors roll back the whole transaction: https://www.sqlite.org/lang_transaction.html
+    /// Ends a transaction that has failed as a whole, during or after the write at `index`.
+    ///
+    /// After an outage, the writes that have run fail, and do not run again. Any other error, such as that of a deferred
+    /// constraint or of `INSERT OR ROLLBACK`, is due to one of them and has committed nothing. Then each half runs in a
+    /// transaction of its own, until the error concerns one write.
+    ///
+    /// - Returns: The groups that still have to run.
     private func abandon(
-        _ group: ArraySlice<any PendingWork>,
+        _ group: Group,
         at index: Int,
         _ error: (any Error)?,
         on session: some WritingSession
-    ) -> ArraySlice<any PendingWork> {
+    ) -> [Group] {
+        let failure = session.rollbackCause ?? error as? DatabaseError ?? .rolledBack
         session.rollback()
-        for write in group[...index] { write.reply(error as? DatabaseError ?? .rolledBack) }
-        return group[(index + 1)...]
+        if !failure.isOutage, index > group.startIndex {
+            let middle = (group.startIndex + index + 1) / 2
+            return [group[..<middle], group[middle...]]
+        }
+        for write in group[...index] { write.reply(failure) }
+        return index + 1 < group.endIndex ? [group[(index + 1)...]] : []
     }
 
     private func finish(
-        _ group: ArraySlice<any PendingWork>,
+        _ group: Group,
         _ failures: [Int: DatabaseError] = [:],
         on session: some WritingSession
     ) throws(DatabaseError) {

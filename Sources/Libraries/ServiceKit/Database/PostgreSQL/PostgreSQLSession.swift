@@ -24,6 +24,8 @@ final class PostgreSQLSession: WritingSession {
     }
 
     var isInTransaction: Bool { connection.isInTransaction }
+    /// A failed transaction lasts until its rollback, unless the connection is lost.
+    var rollbackCause: DatabaseError? { nil }
     var hasOutdatedStatements: Bool { connection.hasOutdatedStatements }
 
     // MARK: - Transactions

@@ -166,13 +166,22 @@ final class SQLite: StorageEngine {
 }
 
 /// Runs statements on one connection, on its thread.
-private struct SQLiteSession: WritingSession {
-    let connection: GRDB.Database
+private final class SQLiteSession: WritingSession {
+    private let connection: GRDB.Database
+    private(set) var rollbackCause: DatabaseError?
+
+    init(connection: GRDB.Database) {
+        self.connection = connection
+    }
 
     var isInTransaction: Bool { connection.isInsideTransaction }
     var hasOutdatedStatements: Bool { false }
 
-    func begin(_ lock: WriteLock) throws(DatabaseError) { try run("BEGIN IMMEDIATE TRANSACTION", during: .begin) }
+    func begin(_ lock: WriteLock) throws(DatabaseError) {
+        rollbackCause = nil
+        try run("BEGIN IMMEDIATE TRANSACTION", during: .begin)
+    }
+
     func commit() throws(DatabaseError) { try run("COMMIT TRANSACTION", during: .commit) }
     func rollback() { try? connection.rollback() }
     func flush() {}
@@ -193,7 +202,7 @@ private struct SQLiteSession: WritingSession {
 
     func query(_ sql: String, _ arguments: [SQLValue]) throws(DatabaseError) -> [Row] {
         // If the caller has ignored the error that caused a rollback, SQLite would commit this statement on its own.
-        guard isInTransaction else { throw .rolledBack }
+        guard isInTransaction else { throw rollbackCause ?? .rolledBack }
         try rejectNUL(in: arguments)
         do {
             let statement = try connection.cachedStatement(sql: sql)
@@ -204,7 +213,9 @@ private struct SQLiteSession: WritingSession {
             try bind(arguments, to: statement)
             return try rows(of: statement)
         } catch {
-            throw DatabaseError(translating: error, during: .statement)
+            let failure = DatabaseError(translating: error, during: .statement)
+            if !isInTransaction { rollbackCause = failure }
+            throw failure
         }
     }
 
