@@ -68,8 +68,8 @@ public struct HTTPProblem: Error, HTTPResponseError {
 }
 
 extension HTTPProblem {
-    /// The response to another error; nil if Hummingbird must handle it, because it concerns the connection.
-    init?(_ error: any Error) {
+    /// The response to any error that a route throws.
+    init(_ error: any Error) {
         switch error {
         case let error as HTTPProblem: self = error
         case let error as DatabaseError where error.kind == .outcomeUnknown:
@@ -82,11 +82,10 @@ extension HTTPProblem {
             self = .unavailable("The database is unavailable. Nothing was changed.", retryAfter: 1)
         case let error as DatabaseError where error.kind == .unsupported:
             self.init(.unprocessableContent, "Nothing was changed, because \(error.detail).")
-        case is DatabaseError: self.init(.internalServerError, "Internal server error.")
         case let error as HTTPError:
             self.init(error.status, error.body ?? error.status.reasonPhrase, headers: error.headers)
         case let error as any HTTPResponseError: self.init(error.status, error.status.reasonPhrase)
-        default: return nil
+        default: self.init(.internalServerError, "Internal server error.")
         }
     }
 }

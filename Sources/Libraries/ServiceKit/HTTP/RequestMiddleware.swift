@@ -2,6 +2,7 @@ package import Hummingbird
 import Logging
 import Metrics
 import NIOCore
+import NIOHTTP1
 import Synchronization
 import Tracing
 
@@ -49,9 +50,14 @@ private struct RequestMiddleware: RouterMiddleware {
             record(response.status, route, start)
             return response
         } catch {
-            guard let problem = HTTPProblem(error) else { throw error }
+            if Self.concernsConnection(error, context) { throw error }
+            let problem = HTTPProblem(error)
             if problem.status == .internalServerError {
-                context.logger.error("Request failed", metadata: ["error": "\(error)"])
+                let text = "\(error)".singleLine(limit: 1_024)
+                context.logger.error(
+                    "Request failed",
+                    metadata: ["route": "\(request.method) \(route ?? "none")", "error": "\(text)"]
+                )
             }
             record(problem.status, route, start)
             throw problem
@@ -74,9 +80,20 @@ private struct RequestMiddleware: RouterMiddleware {
                 span?.attributes["http.response.status_code"] = response.status.code
                 return response
             } catch {
-                span?.attributes["http.response.status_code"] = HTTPProblem(error)?.status.code
+                if Self.concernsConnection(error, context) { throw error }
+                span?.attributes["http.response.status_code"] = HTTPProblem(error).status.code
                 throw error
             }
+        }
+    }
+
+    /// Whether the request is malformed, the client is gone, or the server is stopping. Hummingbird handles these.
+    private static func concernsConnection(_ error: any Error, _ context: ServiceRequestContext) -> Bool {
+        switch error {
+        case is HTTPParserError: true
+        case is IOError, is ChannelError: context.channel?.isActive == false
+        case is CancellationError: Task.isCancelled
+        default: false
         }
     }
 
