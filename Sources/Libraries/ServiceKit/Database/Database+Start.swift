@@ -23,8 +23,10 @@ extension Database {
                     logger: logger
                 )
                 logger.info("Database opened", metadata: ["database": "\(location)"])
+                await database.warnIfNewer(than: migrations, logger)
                 return database
             } catch {
+                if error.isDueToMigration { throw StartError(error.exitCode, error.explanation) }
                 guard error.exitCode == .unavailable, .now < deadline else {
                     throw StartError(
                         error.exitCode,
@@ -42,6 +44,19 @@ extension Database {
             try await Task.sleep(for: .milliseconds(500))
         }
     }
+
+    /// Only a warning, because old and new instances run together during an update.
+    private func warnIfNewer(than migrations: [Migration], _ logger: Logger) async {
+        let applied = try? await read(timeout: .seconds(5)) { transaction in
+            try transaction.query("SELECT name FROM schema_migrations").map { try $0.text("name") }
+        }
+        let unknown = Set(applied ?? []).subtracting(migrations.map(\.name)).subtracting(Migration.formerNames)
+        guard !unknown.isEmpty else { return }
+        logger.warning(
+            "The database is newer than this program, or belongs to another one: it has unknown migrations",
+            metadata: ["migrations": "\(unknown.sorted().joined(separator: ", "))"]
+        )
+    }
 }
 
 extension DatabaseError: ExplainedError {
@@ -57,8 +72,11 @@ extension DatabaseError: ExplainedError {
     /// The message on standard error.
     public var explanation: String { remedy.map { "\(self); \($0)" } ?? description }
 
+    fileprivate var isDueToMigration: Bool { operation == .migrate && (kind == .misuse || kind == .constraint) }
+
     private var remedy: String? {
-        switch kind {
+        if isDueToMigration { return "correct the migration; nothing was changed" }
+        return switch kind {
         case .busy, .conflict: "another process holds the lock: stop it"
         case .full: "free up space on its disk"
         case .readOnly, .unavailable: "check that the file is writable, or that the server is reachable"

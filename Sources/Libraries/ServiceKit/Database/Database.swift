@@ -24,7 +24,8 @@ public final class Database: Sendable {
     ///
     /// - Parameters:
     ///   - location: A SQLite file, or a schema of a PostgreSQL database.
-    ///   - migrations: The history of the schema. All of them take effect, or none.
+    ///   - migrations: The history of the schema. All of them take effect, or none. Different ones must not share a
+    ///     name.
     ///   - lockTimeout: How long a write waits for a lock that another process holds, at least 1 ms.
     public static func open(
         _ location: DatabaseLocation,
@@ -41,6 +42,7 @@ public final class Database: Sendable {
         connections: Int,
         logger: Logger
     ) throws(DatabaseError) -> Database {
+        let migrations = try Migration.distinct(migrations)
         switch location {
         case .sqlite(let path):
             return try Database(SQLite(path: path, migrations: migrations, lockTimeout: lockTimeout), at: location)

@@ -26,6 +26,34 @@ public struct Migration: Sendable {
 }
 
 extension Migration {
+    /// The migration that creates the tables of `orderctl database copy`.
+    package static let copyName: String = "database-copy"
+    /// No current program has these, but a database from commit 753b093 or from a copy does.
+    static let formerNames: Set<String> = ["event-log-2-orders", "outbox-lease-1", "suspect-journal-1", copyName]
+
+    /// Removes repetitions, and throws if migrations with one name differ in more than white space.
+    static func distinct(_ migrations: [Migration]) throws(DatabaseError) -> [Migration] {
+        var result: [Migration] = []
+        for migration in migrations {
+            guard let earlier = result.first(where: { $0.name == migration.name }) else {
+                result.append(migration)
+                continue
+            }
+            guard earlier.words == migration.words else {
+                let detail = "two different migrations have the name \(migration.name), in the program or its libraries"
+                throw DatabaseError(.misuse, during: .migrate, detail)
+            }
+        }
+        return result
+    }
+
+    private var words: [[Substring]?] { [sql, postgreSQL].map { $0?.split(whereSeparator: \.isWhitespace) } }
+
+    /// The error of one of its statements, with its name.
+    func failure(_ error: DatabaseError) -> DatabaseError {
+        DatabaseError(error.kind, during: .migrate, "the migration \(name) failed: \(error.detail)")
+    }
+
     /// Makes PostgreSQL compare the indexed text columns of tables as bytes, as SQLite does. Paging needs this order of
     /// the ids; in Danish, for example, `aa` follows `z`.
     public static func comparingBytes(_ name: String, in tables: [String]) -> Migration {

@@ -53,7 +53,7 @@ package struct DatabaseCopy {
             """
         do throws(DatabaseError) {
             let sql = "\(statements);\n\(Migration.byteOrder(of: tables.map(\.name)))"
-            target = try Database.open(location, migrations: [Migration("database-copy", sql: sql)])
+            target = try Database.open(location, migrations: [Migration(Migration.copyName, sql: sql)])
         } catch {
             guard error.hasSQLState(Self.duplicateTable) else { throw error }
             throw CommandError.negativeResult("The service already has tables in \(location). \(remedy)")

@@ -41,7 +41,11 @@ extension PostgreSQLSession {
             during: .migrate
         )
         for migration in migrations {
-            try connection.run(migration.postgreSQL ?? PostgreSQLDialect.translate(migration.sql), during: .migrate)
+            do {
+                try connection.run(migration.postgreSQL ?? PostgreSQLDialect.translate(migration.sql), during: .migrate)
+            } catch {
+                throw migration.failure(error)
+            }
             _ = try execute("INSERT INTO schema_migrations (name) VALUES ($1)", [.text(migration.name)])
         }
         try connection.run(PostgreSQLDialect.advanceSequences, during: .migrate)

@@ -93,7 +93,11 @@ final class SQLite: StorageEngine {
                 )
                 let seen = try Set(String.fetchAll(connection, sql: "SELECT name FROM schema_migrations"))
                 for migration in migrations where !seen.contains(migration.name) {
-                    try connection.execute(sql: migration.sql)
+                    do {
+                        try connection.execute(sql: migration.sql)
+                    } catch {
+                        throw migration.failure(DatabaseError(translating: error, during: .migrate))
+                    }
                     try connection.execute(
                         sql: "INSERT INTO schema_migrations (name) VALUES (?)",
                         arguments: [migration.name]
