@@ -31,6 +31,18 @@ struct EventEnvelopeTests {
         #expect(try EventEnvelope(.sample(MessageProperties(messageID: "2", type: "t"))).type == "t")
     }
 
+    @Test("the headers have priority over the AMQP properties", arguments: ["cloudEvents_", "cloudEvents:"])
+    func differentProperties(prefix: String) throws {
+        var properties = MessageProperties(messageID: "transport-1", type: "message")
+        properties.headers["\(prefix)id"] = "e1"
+        properties.headers["\(prefix)type"] = "order.created"
+        let envelope = try EventEnvelope(.sample(properties))
+        #expect(envelope.id == "e1" && envelope.type == "order.created")
+        var message = OutgoingMessage(exchange: "", routingKey: "", properties: properties, body: [])
+        message.addDecision(.reserved)
+        #expect(message.properties.headers["order-status"] == "reserved")
+    }
+
     @Test(
         "a message without an id or a type is undecodable",
         arguments: [

@@ -6,6 +6,8 @@ public import RabbitMQ
 /// Events are CloudEvents 1.0 in binary mode:
 /// https://github.com/cloudevents/spec/blob/main/cloudevents/bindings/amqp-protocol-binding.md
 ///
+/// The AMQP properties `message_id` and `type` count only if the message lacks the header of that attribute.
+///
 /// For a message in structured mode, the envelope has the properties and the body of the same event in binary mode.
 public struct EventEnvelope: Hashable, Sendable {
     /// The same on every delivery, retry and replay of the event.
@@ -41,8 +43,8 @@ public struct EventEnvelope: Hashable, Sendable {
         let headers = properties.headers
         func required(_ property: String?, _ name: String) throws(UndecodableEvent) -> String {
             guard
-                let text = Self.nonEmpty(property) ?? Self.nonEmpty(headers["cloudEvents_\(name)"]?.text)
-                    ?? Self.nonEmpty(headers["cloudEvents:\(name)"]?.text)
+                let text = Self.nonEmpty(headers["cloudEvents_\(name)"]?.text)
+                    ?? Self.nonEmpty(headers["cloudEvents:\(name)"]?.text) ?? Self.nonEmpty(property)
             else {
                 throw UndecodableEvent(
                     "the message has no \(name) (\(name == "id" ? "message_id" : name) or cloudEvents_\(name))"
@@ -84,6 +86,12 @@ public struct EventEnvelope: Hashable, Sendable {
 extension MessageProperties {
     /// The subject of the event, even if the message is invalid in other ways.
     package var subject: String? { attribute("subject") ?? EventEnvelope.checked(correlationID) }
+
+    /// The id and the type of the event as in ``EventEnvelope``, even if the message is invalid in other ways.
+    package func event(body: [UInt8]) -> (id: String?, type: String?) {
+        let binary = (try? StructuredEvent(self, body: body)?.inBinaryMode(self))?.0 ?? self
+        return (binary.attribute("id") ?? binary.messageID, binary.attribute("type") ?? binary.type)
+    }
 
     /// A CloudEvents attribute, with either of the two prefixes.
     func attribute(_ name: String) -> String? {

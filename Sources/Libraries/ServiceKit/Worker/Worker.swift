@@ -329,7 +329,8 @@ package final class Worker: Service {
         guard await replace(delivery, event, with: copy) else { return }
         metrics.count(.deadLettered)
         if let event { report(event, .deadLettered, at: now, detail: error) }
-        var metadata = metadata(event?.id ?? delivery.properties.messageID ?? "none", attempts, error)
+        let id = event?.id ?? delivery.properties.event(body: delivery.body).id
+        var metadata = metadata(id ?? "none", attempts, error)
         metadata["reason"] = "\(reason.rawValue)"
         logger.error("Event dead-lettered", metadata: metadata)
     }

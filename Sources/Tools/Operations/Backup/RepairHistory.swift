@@ -31,7 +31,7 @@ struct RepairHistory {
     /// The routing key of each letter is its dead-letter queue.
     mutating func addDeadLetters(_ letters: [OutgoingMessage]) {
         for letter in letters {
-            guard let id = letter.properties.messageID else { continue }
+            guard let id = letter.properties.event(body: letter.body).id else { continue }
             setAside.insert(Key(service: String(letter.routingKey.prefix { $0 != "." }), event: id))
         }
     }

@@ -56,7 +56,7 @@ struct RestoredQueues: Sendable {
                 let outcomes = await publisher.publish(contentsOf: messages, within: Self.timeout * 2)
                 for (message, outcome) in zip(messages, outcomes) where !outcome.isConfirmed {
                     let problem =
-                        "Message \(message.properties.messageID ?? "-") for \(message.routingKey): \(outcome)."
+                        "Message \(message.properties.event(body: message.body).id ?? "-") for \(message.routingKey): \(outcome)."
                     // One dead letter with oversized headers must not prevent the whole restore.
                     guard case .unsendable = outcome else { throw CommandError.unavailable(problem) }
                     Progress.note("\(problem) It remains only in the backup.")

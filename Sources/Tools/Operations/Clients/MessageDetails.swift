@@ -50,6 +50,11 @@ package struct MessageDetails: Codable, Sendable {
         )
     }
 
+    var eventID: String? {
+        let message = message(exchange: exchange, routingKey: routingKey)
+        return message.properties.event(body: message.body).id
+    }
+
     /// The same message for another exchange, without the headers of the broker.
     func message(exchange: String, routingKey: String) -> OutgoingMessage {
         var properties = MessageProperties(headers: FieldTable(values: headers))

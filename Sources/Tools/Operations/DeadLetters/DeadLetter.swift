@@ -16,11 +16,9 @@ package struct DeadLetter: Hashable, Sendable {
 
     package init(_ delivery: Delivery) {
         let headers = delivery.properties.headers
-        let envelope = try? EventEnvelope(delivery)
         let death = Self.lastDeath(in: headers)
         message = delivery
-        id = envelope?.id ?? delivery.properties.messageID
-        type = envelope?.type ?? delivery.properties.type
+        (id, type) = delivery.properties.event(body: delivery.body)
         attempts = RetryHeaders.attempts(in: headers)
         firstFailedAt = headers[RetryHeaders.firstFailedAt]?.text
         let recorded = (error: headers[RetryHeaders.error]?.text, at: headers[RetryHeaders.lastFailedAt]?.text)

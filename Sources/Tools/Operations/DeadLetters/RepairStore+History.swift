@@ -47,7 +47,7 @@ extension RepairStore {
         let id = try row.text("id")
         switch table {
         case "discarded_messages":
-            let event = (try? row.json("message"))?.object?["properties"]?.object?["message_id"]?.string
+            let event = (try? MessageDetails(snakeCaseJSON: Array(row.text("message").utf8)))?.eventID
             return try event.map { Repair(id: id, service: try row.text("service"), event: $0, copy: nil) }
         case "actions":
             // As `DeadLetterRepair` records an edit.
