@@ -64,6 +64,30 @@ struct TracingSettingsTests {
         #expect(warnings.count == 1 && !warnings[0].contains("madeup"))
     }
 
+    @Test("an argument that is not a ratio causes a warning", arguments: ["endpoint=http://madeup:14250", "2", "nan"])
+    func samplerArgument(text: String) throws {
+        let (settings, warnings) = try read(["OTEL_TRACES_SAMPLER_ARG": text])
+        #expect(
+            warnings.count == 1 && warnings[0].contains("otel.traces.sampler.arg") && !warnings[0].contains("madeup")
+        )
+        #expect(settings.sampler.samples(String(repeating: "f", count: 32), parent: nil))
+    }
+
+    @Test(
+        "an invalid setting of the exporter is an error, but only a warning if tracing is disabled",
+        arguments: [
+            ("ENDPOINT", "madeup:4317"), ("TRACES_ENDPOINT", "grpc://madeup"), ("HEADERS_FILE", "/missing"),
+            ("CERTIFICATE", "-----BEGIN madeup"),
+        ]
+    )
+    func disabled(name: String, text: String) throws {
+        var variables = ["OTEL_EXPORTER_OTLP_\(name)": text]
+        #expect(throws: SettingsError.self) { try read(variables) }
+        variables["OTEL_SDK_DISABLED"] = "true"
+        let (settings, warnings) = try read(variables)
+        #expect(settings.endpoint == nil && warnings.count == 1 && !warnings[0].contains("madeup"))
+    }
+
     @Test(
         "in the file, the sampler is a value or a section",
         arguments: [

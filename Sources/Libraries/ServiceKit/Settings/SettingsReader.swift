@@ -243,6 +243,14 @@ public struct SettingsReader {
         warnings.append("\(key) \(rule)")
     }
 
+    /// Reads settings that have no effect for the given reason, so that their problems are only warnings.
+    mutating func readUnused<Value>(because reason: String, _ read: (inout SettingsReader) -> Value) -> Value {
+        let earlier = exchange(&problems, with: [])
+        let value = read(&self)
+        warnings += exchange(&problems, with: earlier).map { "\($0); it is ignored because \(reason)" }
+        return value
+    }
+
     /// Accepts a key that no longer has an effect, with a warning if it is set.
     package mutating func ignore(_ key: String, because reason: String) {
         ignoredKeys.append(key)

@@ -3,8 +3,8 @@ import RabbitMQ
 
 /// The settings of tracing, with the names that the OpenTelemetry specification defines for environment variables.
 ///
-/// A platform may set these variables for all its programs. As the specification requires, a sampler, a list or a
-/// Boolean value that is not understood causes only a warning.
+/// A platform may set these variables for all its programs. As the specification requires, a sampler, its argument, a
+/// list or a Boolean value that is not understood causes only a warning. If tracing is disabled, so does any other value.
 struct TracingSettings: Sendable {
     struct Endpoint: Sendable {
         /// With the path for traces, and without the login.
@@ -27,8 +27,16 @@ struct TracingSettings: Sendable {
         if disabled != "true", disabled != "false" {
             reader.warn("otel.sdk.disabled", because: "is ignored: it must be true or false")
         }
+        guard disabled == "true" else {
+            self = Self(&reader, program: program, isEnabled: true)
+            return
+        }
+        self = reader.readUnused(because: "tracing is disabled") { Self(&$0, program: program, isEnabled: false) }
+    }
+
+    private init(_ reader: inout SettingsReader, program: String, isEnabled: Bool) {
         let endpoint = Self.readEndpoint(&reader)
-        self.endpoint = disabled == "true" ? nil : endpoint
+        self.endpoint = isEnabled ? endpoint : nil
         headers = Self.readPairs(&reader, "otel.exporter.otlp.headers", isSecret: true, "headers for the receiver")
         let key = "otel.exporter.otlp.certificate"
         authorities = reader.file(key, shownAs: "system", "PEM file of trusted CA certificates for the receiver")
@@ -81,16 +89,13 @@ struct TracingSettings: Sendable {
             default: "parentbased_traceidratio",
             "always_on, always_off or traceidratio, each also after parentbased_"
         )
-        let ratio: Double = reader.value(
-            "otel.traces.sampler.arg",
-            default: 1,
-            shownAs: "1",
-            "share of the traces that are recorded, 0 to 1"
-        ) { text throws(InvalidValue) in
-            guard let ratio = Double(text), (0...1).contains(ratio) else {
-                throw InvalidValue("must be a number from 0 to 1")
-            }
-            return ratio
+        let key = "otel.traces.sampler.arg"
+        var ratio = reader.value(key, default: 1, shownAs: "1", "share of the traces that are recorded, 0 to 1") {
+            Double($0) ?? .nan
+        }
+        if !(0...1).contains(ratio) {
+            reader.warn(key, because: "is ignored: it must be a number from 0 to 1")
+            ratio = 1
         }
         if let sampler = TraceSampler(name: name.lowercased(), ratio: ratio) { return sampler }
         reader.warn("otel.traces.sampler", because: "is ignored: this sampler is not supported")
