@@ -17,8 +17,8 @@ public enum PublishOutcome: Hashable, Sendable, CustomStringConvertible {
     case unknown(String)
     /// Nothing was sent, for example because there was no connection within the timeout.
     case notSent(String)
-    /// The message can never be sent: the body is over 16 MiB, the properties exceed one frame, or a name is over 255
-    /// bytes.
+    /// The message cannot be sent as it is, and was not stored: the body is over 16 MiB or the broker's
+    /// `max_message_size`, the properties exceed one frame, or a name is over 255 bytes.
     case unsendable(String)
 
     /// Whether the broker has stored the message.
@@ -44,6 +44,7 @@ public enum PublishOutcome: Hashable, Sendable, CustomStringConvertible {
 /// connection for consuming: during a resource alarm, the broker stops reading from publishers.
 public final class Publisher: Service {
     private let connection: ConnectionHandle<PublisherChannel>
+    private let sizeLimit: MessageSizeLimit = MessageSizeLimit()
 
     /// Creates a publisher; ``run()`` connects it.
     public init(settings: BrokerSettings, topology: Topology, logger: Logger) {
@@ -52,6 +53,9 @@ public final class Publisher: Service {
 
     /// The state of the connection.
     public var status: ConnectionStatus { connection.status }
+
+    /// The broker's `max_message_size`, if it has recently refused a larger message.
+    package var maxMessageSize: Int? { sizeLimit.bytes }
 
     /// Connects, and reconnects after a loss, until graceful shutdown, ``stop()`` or cancellation.
     ///
@@ -67,7 +71,7 @@ public final class Publisher: Service {
 
     /// Like ``run()``, but ignores graceful shutdown, for an owner that still publishes while it shuts down.
     public func runUntilStopped() async throws {
-        try await connection.run { PublisherChannel() }
+        try await connection.run { [sizeLimit] in PublisherChannel(sizeLimit: sizeLimit) }
     }
 
     /// Stops the publisher; ``run()`` then returns.
@@ -104,6 +108,20 @@ public final class Publisher: Service {
         case .closed: request.complete(.notSent("the publisher has stopped"))
         }
         return await reply.wait() ?? messages.map { _ in .unknown("the caller was cancelled") }
+    }
+
+    /// Like ``publish(contentsOf:within:)``, but if the broker closes the channel because a message is too large, the
+    /// unconfirmed others are published once more, with a new timeout. Some of them can then arrive twice.
+    package func publish(
+        skippingOversized messages: [OutgoingMessage],
+        within timeout: Duration
+    ) async -> [PublishOutcome] {
+        var outcomes = await publish(contentsOf: messages, within: timeout)
+        guard outcomes.contains(where: \.exceedsSizeLimit) else { return outcomes }
+        let open = outcomes.indices.filter { !outcomes[$0].isConfirmed && !outcomes[$0].exceedsSizeLimit }
+        let repeated = await publish(contentsOf: open.map { messages[$0] }, within: timeout)
+        for (index, outcome) in zip(open, repeated) { outcomes[index] = outcome }
+        return outcomes
     }
 
     /// Reconnects and declares the topology again.
@@ -188,6 +206,11 @@ struct PublisherChannel: BrokerChannel {
     private var watchdog = ConfirmWatchdog()
     private var mustRedeclare = false
     private var hasWritten = false
+    private let sizeLimit: MessageSizeLimit
+
+    init(sizeLimit: MessageSizeLimit = MessageSizeLimit()) {
+        self.sizeLimit = sizeLimit
+    }
 
     var nextDeadline: Deadline? { [nextExpiry, watchdog.deadline].compactMap(\.self).min() }
 
@@ -216,6 +239,11 @@ struct PublisherChannel: BrokerChannel {
     }
 
     mutating func closed(_ error: RabbitMQError) {
+        sizeLimit.update(after: error)
+        for entry in unconfirmed {
+            guard let refusal = sizeLimit.refusal(of: entry.batch.request.messages[entry.index]) else { continue }
+            entry.batch.settle(entry.index, refusal)
+        }
         // Messages that were not written are not kept for the next connection: they would overtake those that now have
         // to be published again.
         for batch in unconfirmed.map(\.batch) + queue { abandon(batch, "\(error)") }
@@ -257,6 +285,10 @@ struct PublisherChannel: BrokerChannel {
             }
             batch.nextUnsent += 1
             unsentCount -= 1
+            if let refusal = sizeLimit.refusal(of: batch.request.messages[index]) {
+                batch.settle(index, refusal)
+                continue
+            }
             do throws(RabbitMQError) {
                 try sink.publish(batch.request.messages[index])
                 unconfirmed.append(Unconfirmed(batch: batch, index: index))

@@ -97,6 +97,10 @@ final class OutcomeReporter: Sendable {
             case .confirmed:
                 durable?.confirm(batch)
                 return true
+            case .unsendable where batch.count > 1:
+                // The broker's `max_message_size` can be smaller than a batch.
+                let isFirstConfirmed = await publish(Array(batch[..<(batch.count / 2)]))
+                return await publish(Array(batch[(batch.count / 2)...])) && isFirstConfirmed
             // No order service has declared its queue yet, or the message can never be sent.
             case .unroutable, .unsendable: return false
             case .refused, .unknown, .notSent:

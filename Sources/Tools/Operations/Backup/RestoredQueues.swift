@@ -57,8 +57,11 @@ struct RestoredQueues: Sendable {
                 for (message, outcome) in zip(messages, outcomes) where !outcome.isConfirmed {
                     let problem =
                         "Message \(message.properties.event(body: message.body).id ?? "-") for \(message.routingKey): \(outcome)."
-                    // One dead letter with oversized headers must not prevent the whole restore.
-                    guard case .unsendable = outcome else { throw CommandError.unavailable(problem) }
+                    // One dead letter with oversized headers must not prevent the whole restore. The broker's limit
+                    // for bodies can be raised, so that nothing is lost.
+                    guard case .unsendable = outcome, !outcome.exceedsSizeLimit else {
+                        throw CommandError.unavailable(problem)
+                    }
                     Progress.note("\(problem) It remains only in the backup.")
                 }
             }

@@ -50,7 +50,7 @@ package struct DeadLetter: Hashable, Sendable {
         case "delivery-limit":
             "redelivered too often without an ack: the worker crashed or lost its connection each time"
         case "expired": "it expired in the queue"
-        case "rejected": "rejected without a reason, or the headers with the reason did not fit into a frame"
+        case "rejected": "rejected without a reason, or the copy with the reason exceeded a frame or max_message_size"
         default: "dead-lettered by the broker"
         }
     }

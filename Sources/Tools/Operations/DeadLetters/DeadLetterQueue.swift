@@ -8,6 +8,8 @@ package struct DeadLetterQueue: Sendable {
         package var done = 0
         package var failed = 0
         package var lastFailure: String?
+        /// Whether a message failed because of the broker's `max_message_size`, so that a retry fails again.
+        var hasOversized: Bool = false
     }
 
     private let topology: ServiceTopology
@@ -137,7 +139,7 @@ package struct DeadLetterQueue: Sendable {
                 RetryHeaders.removeAll(from: &copy.properties.headers)
                 return copy
             }
-            let outcomes = await publisher.publish(contentsOf: copies, within: .seconds(30))
+            let outcomes = await publisher.publish(skippingOversized: copies, within: .seconds(30))
             var confirmed: [DeadLetter] = []
             for (letter, outcome) in zip(batch, outcomes) {
                 if outcome.isConfirmed {
@@ -146,11 +148,12 @@ package struct DeadLetterQueue: Sendable {
                     putBack([letter])
                     result.failed += 1
                     result.lastFailure = "\(outcome)"
+                    if outcome.exceedsSizeLimit { result.hasOversized = true }
                 }
             }
             await acknowledge(confirmed, &result)
             progress(result.done)
-            if confirmed.isEmpty {
+            if confirmed.isEmpty, !outcomes.allSatisfy(\.exceedsSizeLimit) {
                 // The broker does not accept messages, for example because its disk is full.
                 let rest = letters[batch.endIndex...]
                 putBack(Array(rest))

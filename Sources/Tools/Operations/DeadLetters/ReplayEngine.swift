@@ -130,6 +130,11 @@ package struct ReplayEngine: Sendable {
                 while done.count < found.count, try await store.isRunning(replay) {
                     let part = found[done.count...].prefix(max(1, replay.rate / 10))
                     let result = await queue.replay(part.map(\.letter), through: publisher)
+                    if result.hasOversized {
+                        // If it waited, it would hold up all later replays of the dashboard.
+                        try await store.end(replay.id, .stopped, note: "stopped: \(result.lastFailure ?? "")")
+                        break
+                    }
                     guard result.failed == 0 else {
                         throw CommandError.unavailable(result.lastFailure ?? "the messages were not published")
                     }
