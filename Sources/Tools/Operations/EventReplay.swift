@@ -9,6 +9,9 @@ import UnixSignals
 ///
 /// Each batch is confirmed by the broker, and its position is stored by the order service, before the next batch is
 /// sent. If a replay is killed, the next run repeats at most one batch, whose events are recognized by their ids.
+///
+/// Events that an operator has discarded or edited for the service are skipped. They have no receipt, so they would
+/// take effect.
 package struct EventReplay {
     private static let maxBatchSize = 500
 
@@ -21,7 +24,17 @@ package struct EventReplay {
         /// The id of the last event that the broker has confirmed.
         var position: String?
         var replayed = 0
+        /// Missing if an earlier release stored the position.
+        var skipped: Skipped?
         var startedAt: String
+    }
+
+    /// The numbers of matching events that are not replayed.
+    package struct Skipped: Codable {
+        package var discarded: Int = 0
+        package var edited: Int = 0
+        /// The broker does not accept their size. A dry run does not find them.
+        package var tooLarge: Int = 0
     }
 
     package struct Report: Encodable {
@@ -30,6 +43,7 @@ package struct EventReplay {
         package var resumed: Bool
         package var finished = false
         package var replayed: Int
+        package var skipped: Skipped = Skipped()
         /// All events of the replay, including those of interrupted runs; nil if the replay was interrupted again.
         package var total: Int?
         /// The time of the first and the last event of this run.
@@ -41,9 +55,15 @@ package struct EventReplay {
     /// Events per second.
     private let rate: Int
     private let client: ServiceClient
+    private let includes: (discarded: Bool, edited: Bool)
 
-    package init(to service: String, rate: Int, at location: SystemLocation) {
-        (to, self.rate, client) = (service, rate, ServiceClient(location))
+    package init(
+        to service: String,
+        rate: Int,
+        including: (discarded: Bool, edited: Bool),
+        at location: SystemLocation
+    ) {
+        (to, self.rate, includes, client) = (service, rate, including, ServiceClient(location))
     }
 
     /// - Parameter filter: Returns the filter of a replay that starts at the given time.
@@ -51,13 +71,15 @@ package struct EventReplay {
         let position = try await start(dryRun: dryRun, restart: restart, filter: filter)
         let isResumed = position.position != nil
         var report = Report(service: to, dryRun: dryRun, resumed: isResumed, replayed: position.replayed)
+        report.skipped = position.skipped ?? Skipped()
         let queue = try await BrokerSession.withAdmin(client.location.broker) { broker in
             try await broker.queue(to, within: .seconds(10))
         }
         guard queue != nil else { throw noQueue }
+        let repairs = try await repairs()
         if dryRun {
             report.total = position.replayed
-            try await count(position, &report)
+            try await count(position, repairs, &report)
         } else {
             if isResumed {
                 Progress.note(
@@ -65,7 +87,7 @@ package struct EventReplay {
                         + "\(position.replayed). To start from the beginning, use --restart."
                 )
             }
-            report = try await replay(from: position, report)
+            report = try await replay(from: position, repairs, report)
         }
         return report
     }
@@ -95,20 +117,57 @@ package struct EventReplay {
         )
     }
 
-    private func count(_ start: Position, _ report: inout Report) async throws {
+    /// Nil if no event is skipped.
+    private func repairs() async throws -> RepairHistory? {
+        guard !includes.discarded || !includes.edited else { return nil }
+        let location = client.location
+        do {
+            let repairs = try await location.withExistingRepairs { try await RepairHistory($0.database, at: .now) }
+            if repairs == nil {
+                Progress.note(
+                    "No discarded or edited events are known, because \(location.dashboard.database) does not exist. "
+                        + "If the dashboard has another database, set DASHBOARD_DATABASE."
+                )
+            }
+            return repairs
+        } catch {
+            throw CommandError.unavailable(
+                "Cannot read which events were discarded or edited; check DASHBOARD_DATABASE, or replay them too with "
+                    + "--include-discarded --include-edited. (\(error))"
+            )
+        }
+    }
+
+    /// Returns the events to replay, and counts the others.
+    private func select(_ events: [LoggedEvent], _ repairs: RepairHistory?, _ skipped: inout Skipped) -> [LoggedEvent] {
+        guard let repairs else { return events }
+        return events.filter { event in
+            if !includes.discarded, repairs.isSetAside(event.id, for: to) {
+                skipped.discarded += 1
+            } else if !includes.edited, repairs.lastCopy(of: event.id, for: to) != event.id {
+                skipped.edited += 1
+            } else {
+                return true
+            }
+            return false
+        }
+    }
+
+    private func count(_ start: Position, _ repairs: RepairHistory?, _ report: inout Report) async throws {
         var next = start.position
         var progress = Progress("events counted")
         repeat {
             let page = try await client.events(start.filter, after: next, limit: LoggedEvent.pageSize)
-            report.record(page.events)
-            report.total = (report.total ?? 0) + page.events.count
+            let events = select(page.events, repairs, &report.skipped)
+            report.record(events)
+            report.total = (report.total ?? 0) + events.count
             progress.advance(to: report.total ?? 0)
             next = page.next
         } while next != nil
         progress.finish()
     }
 
-    private func replay(from start: Position, _ report: Report) async throws -> Report {
+    private func replay(from start: Position, _ repairs: RepairHistory?, _ report: Report) async throws -> Report {
         // Ctrl-C ends a replay between two batches, so that the next run repeats no event.
         let isInterrupted = Atomic(false)
         let signals = await UnixSignalsSequence(trapping: .sigint, .sigterm)
@@ -134,13 +193,16 @@ package struct EventReplay {
                         report.total = report.replayed
                         break
                     }
+                    let events = select(page.events, repairs, &report.skipped)
                     try await Task.sleep(until: next)
-                    next = max(.now, next).advanced(by: .seconds(1) * page.events.count / rate)
-                    try await publish(page.events, publisher)
+                    next = max(.now, next).advanced(by: .seconds(1) * events.count / rate)
+                    let tooLarge = try await publish(events, publisher)
+                    report.skipped.tooLarge += tooLarge
                     position.position = last.id
-                    position.replayed += page.events.count
+                    position.replayed += events.count - tooLarge
+                    position.skipped = report.skipped
                     try await store(position)
-                    report.record(page.events)
+                    report.record(events)
                     report.replayed = position.replayed
                     progress.advance(to: position.replayed)
                 }
@@ -158,8 +220,9 @@ package struct EventReplay {
         }
     }
 
-    /// Publishes until the broker has confirmed every event.
-    private func publish(_ events: [LoggedEvent], _ publisher: Publisher) async throws {
+    /// Publishes until the broker has confirmed every event whose size it accepts, and returns the number of the others.
+    private func publish(_ events: [LoggedEvent], _ publisher: Publisher) async throws -> Int {
+        var tooLarge = 0
         let deadline = ContinuousClock.now.advanced(by: Self.timeout)
         var waiting = events.map { event in
             // Through the default exchange, which only the operator's login may use.
@@ -173,8 +236,13 @@ package struct EventReplay {
             if outcomes.contains(where: { if case .unroutable = $0 { true } else { false } }) {
                 throw noQueue
             }
-            let failed = zip(waiting, outcomes).filter { !$0.1.isConfirmed }
-            guard let reason = failed.last?.1 else { return }
+            for (message, outcome) in zip(waiting, outcomes) where outcome.exceedsSizeLimit {
+                let (type, order) = (message.properties.type ?? "-", message.properties.subject ?? "-")
+                Progress.note("Event \(type) of order \(order) \(outcome).")
+                tooLarge += 1
+            }
+            let failed = zip(waiting, outcomes).filter { !$0.1.isConfirmed && !$0.1.exceedsSizeLimit }
+            guard let reason = failed.last?.1 else { return tooLarge }
             guard ContinuousClock.now < deadline else {
                 throw CommandError.unavailable(
                     "The broker did not confirm the events: \(reason). The same command resumes the replay."

@@ -2,7 +2,7 @@ import OrderEvents
 import RabbitMQ
 import ServiceKit
 
-/// The events that were dead letters, discarded or edited at the time of a backup.
+/// The events that were dead letters, discarded or edited at the time of a backup or a replay.
 struct RepairHistory {
     private struct Key: Hashable {
         let service: String
@@ -20,10 +20,11 @@ struct RepairHistory {
         let keptSince = try await dashboard?.read { try $0.timeOfMigration(RepairStore.historyMigration.name) }
         start = Timestamp(milliseconds: (keptSince ?? time).milliseconds - RepairStore.retention.milliseconds)
         guard let dashboard else { return }
-        for table in (keptSince == nil ? [] : ["earlier_repairs"]) + ["discarded_messages", "actions"] {
-            for repair in try await RepairStore.repairs(in: table, of: dashboard) {
+        // Newest first, because a running dashboard moves rows to `earlier_repairs`.
+        for table in ["discarded_messages", "actions"] + (keptSince == nil ? [] : ["earlier_repairs"]) {
+            for repair in try await RepairStore.repairs(in: table, of: dashboard).reversed() {
                 let key = Key(service: repair.service, event: repair.event)
-                if let copy = repair.copy { copies[key] = copy } else { setAside.insert(key) }
+                if let copy = repair.copy { copies[key] = copies[key] ?? copy } else { setAside.insert(key) }
             }
         }
     }

@@ -91,4 +91,10 @@ extension SystemLocation {
         let user = ProcessInfo.processInfo.userName
         return try await body(DeadLetterRepair(location: self, store: store, user: user))
     }
+
+    /// Runs the body with the database of repairs; nil if that is a file that does not exist.
+    func withExistingRepairs<Result>(_ body: (RepairStore) async throws -> Result) async throws -> Result? {
+        if case .sqlite(let path) = dashboard.database, !FileManager.default.fileExists(atPath: path) { return nil }
+        return try await withRepair { try await body($0.store) }
+    }
 }

@@ -9,7 +9,8 @@ struct EventsReplayCommand: AsyncParsableCommand {
         discussion: """
             No other service receives them. Each event keeps its id and has the header `replayed`. If a replay is \
             interrupted, the same command resumes it. Events that have not been published yet are also replayed, and \
-            are published later. For inventory, each order carries its status, so that it is not decided again.
+            are published later. For inventory, each order carries its status, so that it is not decided again. \
+            Events that were discarded or edited as dead letters of this service are skipped and counted.
             """
     )
 
@@ -17,6 +18,9 @@ struct EventsReplayCommand: AsyncParsableCommand {
     @Option(help: "Events per second.") var rate = 1_000
     @Flag(help: "Dry run: count matching events.") var dryRun = false
     @Flag(help: "Start from the beginning even if an earlier replay was interrupted.") var restart = false
+    @Flag(help: "Also replay the events that were discarded.") var includeDiscarded: Bool = false
+    @Flag(help: "Also replay the originals of edited events; an order can then take effect twice.")
+    var includeEdited: Bool = false
     @OptionGroup var options: EventOptions
 
     func validate() throws {
@@ -28,13 +32,16 @@ struct EventsReplayCommand: AsyncParsableCommand {
 
     func run() async throws {
         let location = try await options.location.locate()
-        let replay = EventReplay(to: to, rate: rate, at: location)
+        let replay = EventReplay(to: to, rate: rate, including: (includeDiscarded, includeEdited), at: location)
         let report = try await replay.run(dryRun: dryRun, restart: restart, filter: filter)
         try show(report)
         guard dryRun || report.finished else {
             throw CommandError.negativeResult(
                 "Interrupted after \(counted(report.replayed, "event")). The same command resumes the replay."
             )
+        }
+        guard dryRun || report.skipped.tooLarge == 0 else {
+            throw CommandError.negativeResult("Raise the broker's max_message_size, and replay the large events.")
         }
     }
 
@@ -47,6 +54,18 @@ struct EventsReplayCommand: AsyncParsableCommand {
 
     private func show(_ report: EventReplay.Report) throws {
         if options.location.json { return try Console.json(report) }
+        showReplayed(report)
+        let skipped = [
+            (report.skipped.discarded, "discarded event", "; --include-discarded replays such events"),
+            (report.skipped.edited, "edited event", "; --include-edited replays the originals"),
+            (report.skipped.tooLarge, "event", " too large for the broker"),
+        ]
+        for (count, noun, ending) in skipped where count > 0 {
+            Console.line("\(dryRun ? "Would skip" : "Skipped") \(counted(count, noun))\(ending).")
+        }
+    }
+
+    private func showReplayed(_ report: EventReplay.Report) {
         guard dryRun else {
             return report.finished ? Console.line("\(counted(report.replayed, "event")) replayed to \(to).") : ()
         }
