@@ -25,6 +25,7 @@ extension PrometheusRegistry {
             "journey_streams_cut_total": "Clients disconnected because they did not read.",
         ]
         for (name, text) in texts { describe(name, as: text) }
+        describeOversizedEvents()
         Meter(label: "outbox_limit").set(limit)
         let pending = Meter(label: "outbox_pending")
         let oldest = Meter(label: "outbox_oldest_event_seconds")

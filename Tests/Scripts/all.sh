@@ -56,6 +56,7 @@ on_rabbitmq_4() {
 suites_on_postgresql() {
   local filter='^BrokerTests.(Outbox|Worker)Tests|^CompatibilityTests.UpgradeTests|^FaultTests.FaultScriptTests'
   filter+='|^EndToEndTests.(Backup|Basket|Crash|DatabaseCopy|DatabaseLogin|Erasure|FirstOrder|OrderCommand)Tests'
+  filter+='|^EndToEndTests.MessageSizeTests'
   filter+='|^EndToEndTests.(PostgreSQLProgram|PostgreSQLSystem|Restore|Retention|SharedDatabase|TwoInstances)Tests'
   SERVERS=Config/postgresql tests --filter "$filter"
 }

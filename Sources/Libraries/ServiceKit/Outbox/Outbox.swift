@@ -42,6 +42,7 @@ package final class Outbox: Service {
     private let publisher: Publisher
     private let owner: OutboxOwner
     private let relay: OutboxRelay
+    private let oversized: OversizedEvents
     private let limit: Int
     private let keepsHistory: Bool
     private let onPublished: @Sendable ([StoredEvent]) -> Void
@@ -75,6 +76,7 @@ package final class Outbox: Service {
         // The outbox has its own connection, because a missing permission for the events exchange closes the channel.
         publisher = Publisher(settings: broker, topology: topology, logger: logger)
         owner = OutboxOwner(publisher: publisher)
+        oversized = OversizedEvents(database, logger: logger)
         relay = OutboxRelay(
             database,
             publisher: publisher,
@@ -217,6 +219,7 @@ package final class Outbox: Service {
         while (try? await Task.sleep(for: OutboxOwner.heartbeat)) != nil {
             do {
                 try await refresh()
+                try await oversized.update(limit: publisher.maxMessageSize)
                 onDatabaseResult(nil)
             } catch {
                 onDatabaseResult(error as? DatabaseError)

@@ -7,6 +7,8 @@ internal import ServiceLifecycle
 internal import Synchronization
 
 /// Publishes the events that this instance owns in an ``Outbox``, oldest first, until the broker confirms them.
+///
+/// Events that exceed the broker's `max_message_size` are passed over for as long as the publisher knows that limit.
 final class OutboxRelay: Sendable {
     typealias Failure = Outbox.Failure
 
@@ -90,7 +92,7 @@ final class OutboxRelay: Sendable {
                     continue
                 }
                 let messages = batch.map { $0.message(exchange: OrderEvents.exchange) }
-                let outcomes = await publisher.publish(contentsOf: messages, within: .seconds(10))
+                let outcomes = await publisher.publish(skippingOversized: messages, within: .seconds(10))
                 let published = zip(batch, outcomes).filter { $0.1.isConfirmed }.map { $0.0 }
                 failure = count(outcomes)
                 if !published.isEmpty {
@@ -98,6 +100,7 @@ final class OutboxRelay: Sendable {
                     confirmed = published.map(\.id)
                     onPublished(published)
                 }
+                try await storeSizes(of: zip(batch, outcomes).filter { $0.1.exceedsSizeLimit }.map { $0.0 })
             } catch {
                 // The broker may have confirmed events whose rows still exist: the same delete is repeated.
                 failure = .database("\(error)")
@@ -124,6 +127,7 @@ final class OutboxRelay: Sendable {
     ///
     /// Both happen in one transaction, because each transaction costs a switch to the database's thread.
     private func nextBatch(removing confirmed: [String], _ onRemoved: (Int) -> Void) async throws -> [StoredEvent] {
+        let maxSize = Int64(publisher.maxMessageSize ?? .max)
         let batch = try await database.write(lock: .none) { [instance, keepsHistory] transaction in
             if !confirmed.isEmpty {
                 try transaction.enqueue(sql: "DELETE FROM outbox WHERE event_id \(in: confirmed)")
@@ -137,12 +141,12 @@ final class OutboxRelay: Sendable {
                         SELECT event_id FROM (
                             SELECT event_id,
                                 SUM(body_size) OVER (ORDER BY event_id ROWS UNBOUNDED PRECEDING) - body_size AS earlier
-                            FROM outbox WHERE owner = $1 ORDER BY event_id LIMIT \(Self.batchSize)
+                            FROM outbox WHERE owner = $1 AND body_size <= $2 ORDER BY event_id LIMIT \(Self.batchSize)
                         ) AS oldest WHERE earlier < \(Self.batchBytes)
                     )
                     ORDER BY id
                     """,
-                    [.text(instance)]
+                    [.text(instance), .integer(maxSize)]
                 )
                 .map { try StoredEvent(row: $0) }
         }
@@ -151,6 +155,16 @@ final class OutboxRelay: Sendable {
             onRemoved(confirmed.count)
         }
         return batch
+    }
+
+    /// The rows of earlier releases have the size 0, so every batch would contain them again.
+    private func storeSizes(of events: [StoredEvent]) async throws {
+        guard !events.isEmpty else { return }
+        try await database.write(lock: .none) { tx in
+            for event in events {
+                try tx.enqueue(sql: "UPDATE outbox SET body_size = \(event.body.count) WHERE event_id = \(event.id)")
+            }
+        }
     }
 
     /// Counts the outcomes, and returns the first failure.
@@ -164,7 +178,7 @@ final class OutboxRelay: Sendable {
             case .notSent: counters["not_sent"]?.increment()
             }
         }
-        guard let failed = outcomes.first(where: { !$0.isConfirmed }) else { return nil }
+        guard let failed = outcomes.first(where: { !$0.isConfirmed && !$0.exceedsSizeLimit }) else { return nil }
         return if case .unroutable(let reason) = failed { .unroutable(reason) } else { .broker("\(failed)") }
     }
 

@@ -151,6 +151,7 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
                     logger: context.logger
                 )
                 context.metrics.describeWorkerMetrics()
+                context.metrics.describeOversizedEvents()
                 context.metrics.describe("data_pruned_total", as: "Rows deleted because of their age.")
                 database.addMetrics(to: context.metrics)
                 context.metrics.addCollector { worker.updateMetrics() }

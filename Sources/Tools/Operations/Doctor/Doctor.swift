@@ -57,7 +57,7 @@ package struct Doctor {
                 } else {
                     workers += 1
                 }
-                findings += await databaseErrors(of: service, at: address, check: check)
+                findings += await problemsInMetrics(of: service, at: address, check: check)
                 guard isOrderService else { continue }
                 findings += Finding.clock(of: "the order service", date: response.header("Date"), now: .now)
             }
@@ -65,13 +65,14 @@ package struct Doctor {
         return findings + (workers > 0 ? [.ok("workers", "\(workers) ready")] : [])
     }
 
-    private func databaseErrors(of service: String, at address: String, check: String) async -> [Finding] {
+    private func problemsInMetrics(of service: String, at address: String, check: String) async -> [Finding] {
         let instance = location.instance(of: service, at: address)
         guard let metrics = await client.metrics(at: address, timeout: .seconds(5)) else {
             let detail = "cannot read the metrics of \(instance), so its database errors are unknown"
             return [.warning(check, detail, "curl \(address)/metrics  # if it requires a key, set ORDER_SERVICE_KEY")]
         }
         return Finding.databaseErrors(in: metrics, of: instance, check: check)
+            + Finding.oversizedEvents(in: metrics, of: instance, check: check)
     }
 
     private func broker() async -> [Finding] {

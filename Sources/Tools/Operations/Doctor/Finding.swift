@@ -59,6 +59,20 @@ extension Finding {
         return [.problem("queue \(queue)", detail, remedy)]
     }
 
+    /// Names the largest event that an instance cannot publish because of its size.
+    static func oversizedEvents(in metrics: MetricSamples, of instance: String, check: String) -> [Finding] {
+        let count = Int(metrics.sum("outbox_oversized"))
+        return metrics.values(of: "outbox_oversized_event_bytes", by: "event").filter { $0.value > 0 }
+            .map { event, size in
+                .problem(
+                    check,
+                    "the broker's max_message_size keeps \(counted(count, "event")) in the outbox of \(instance); "
+                        + "the largest is \(event), with \(Int(size)) bytes",
+                    "orderctl doctor  # after you have raised max_message_size in rabbitmq.conf and restarted the broker"
+                )
+            }
+    }
+
     /// Compares a server's clock, as the `Date` of its HTTP response shows it, with the local clock.
     static func clock(of name: String, date: String?, now: Timestamp) -> [Finding] {
         // Sun, 06 Nov 1994 08:49:37 GMT
