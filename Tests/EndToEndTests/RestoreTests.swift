@@ -49,6 +49,21 @@ struct RestoreTests {
         try await checkResults(rig)
     }
 
+    @Test("the refusal and the result give the number of orders that are newer than the backup")
+    func newerOrders() async throws {
+        var rig = try await RestoreRig()
+        try await rig.succeed("topology", "apply", "inventory", "order-service")
+        try await rig.place([("old", 1, 1), ("newest in the backup", 1, 1)])
+        try await rig.succeed("backup", rig.backup)
+        try await rig.place([("a", 1, 1), ("b", 1, 1), ("c", 1, 1)])
+
+        let refused = try await rig.orderctl(["restore", rig.backup])
+        #expect(refused.exit == .code(1) && refused.error.contains("3 orders newer than"), "\(refused.error)")
+        #expect(try await rig.succeed("restore", rig.backup, "--force").contains("Deleted 3 orders newer than"))
+        #expect(try await rig.system.count("orders", of: "order-service") == 2)
+        #expect(try await rig.succeed("restore", rig.backup, "--force", "--json").contains(#""deleted_orders":0"#))
+    }
+
     private func checkResults(_ rig: RestoreRig) async throws {
         let expected = [
             "dead": "accepted", "discarded": "accepted", "edit lost": "accepted", "edited": "reserved",

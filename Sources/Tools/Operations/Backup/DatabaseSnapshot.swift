@@ -123,7 +123,7 @@ struct DatabaseSnapshot: Sendable {
     /// Runs a script with PostgreSQL's client programs, and returns its output. In the script, `$database` is the URL
     /// without the password, because all users can read the arguments of a process.
     @discardableResult
-    private func run(
+    func run(
         _ script: String,
         _ arguments: [String],
         at url: String? = nil,

@@ -10,6 +10,8 @@ package enum Restore {
         package var databases: [String]
         /// The number of messages by queue.
         package var messages: [String: Int]
+        /// The orders that were newer than the backup; nil if the replaced database was unreadable.
+        package var deletedOrders: Int?
         package var notes: [String]
     }
 
@@ -26,7 +28,10 @@ package enum Restore {
         let directory = system.followsUp || system.directory.exists ? RestoredDirectory(system.directory) : nil
         let lock: UpLock? = try directory?.lock()
         let queues = RestoredQueues(of: manifest.services, environment: system.environment)
-        try await check(databases, queues, of: system, from: folder, force: force)
+        // A damaged database must not prevent its restore.
+        let newer = try? await databases.first { $0.service == Topology.orderServiceName }?
+            .countOrders(newerThan: folder)
+        try await check(databases, queues, of: system, from: folder, newerOrders: newer, force: force)
 
         let repeatIt = "The restore is incomplete. Repeat it with --force before you start any program."
         let messages = try await untilInterrupted(repeatIt) {
@@ -49,9 +54,20 @@ package enum Restore {
             }
         }
         _ = consume lock
-        let names = databases.map(\.service)
-        let report = Report(startedAt: manifest.startedAt, databases: names, messages: messages, notes: manifest.notes)
+        let report = Report(
+            startedAt: manifest.startedAt,
+            databases: databases.map(\.service),
+            messages: messages,
+            deletedOrders: newer,
+            notes: manifest.notes
+        )
         return (report, system)
+    }
+
+    /// Nil if there are none.
+    package static func describe(newerOrders count: Int?) -> String? {
+        guard let count else { return "any orders newer than the backup, which could not be counted" }
+        return count == 0 ? nil : "\(counted(count, "order")) newer than the backup"
     }
 
     private static func databases(
@@ -77,6 +93,7 @@ package enum Restore {
         _ queues: RestoredQueues,
         of system: SystemData,
         from folder: BackupFolder,
+        newerOrders: Int?,
         force: Bool
     ) async throws {
         var existing = try databases.filter { try $0.hasData() }.map { "\($0.location)" }
@@ -87,7 +104,10 @@ package enum Restore {
         }
         guard existing.isEmpty || force else {
             let list = existing.map { "\n  \($0)" }.joined()
-            throw CommandError.negativeResult("Nothing was restored, because data exists. --force replaces:\(list)")
+            let loss = describe(newerOrders: newerOrders).map { "\nThat deletes \($0)." } ?? ""
+            throw CommandError.negativeResult(
+                "Nothing was restored, because data exists. --force replaces:\(list)\(loss)"
+            )
         }
         for database in databases { try await database.checkBeforeRestore(from: folder) }
         if let orders = databases.first(where: { $0.service == Topology.orderServiceName }) {

@@ -8,6 +8,13 @@ package struct SQLiteFile {
         self.path = path
     }
 
+    /// Runs a query for one value in a file of a backup. Unlike `Database.open`, it leaves the file unchanged.
+    package func text(selectedBy sql: String) throws -> String? {
+        var configuration = Configuration()
+        configuration.readonly = true
+        return try DatabaseQueue(path: path, configuration: configuration).read { try String.fetchOne($0, sql: sql) }
+    }
+
     /// Writes one snapshot to a file that needs no `-wal` file, and checks it. Other processes can continue to write:
     /// https://www.sqlite.org/backup.html
     package func backUp(to target: String) throws(DatabaseError) {
