@@ -5,7 +5,7 @@ import OrderEvents
 import TestSupport
 import Testing
 
-@Suite("orderctl erase", .broker)
+@Suite("orderctl erase", .serialized, .broker)
 struct ErasureTests {
     private struct Report: Decodable {
         var orders: [String]
@@ -63,6 +63,40 @@ struct ErasureTests {
                 }
                 #expect(try server.events("mail").map(\.recipients) == [["otto@home.example"]])
                 #expect(try await system.deadLetters(of: "inventory").map(\.error).contains("unknown product NEW"))
+            }
+        }
+    }
+
+    @Test("events that wait for a retry or in a queue are counted, also by a repetition, until they are handled")
+    func eventsOnTheirWay() async throws {
+        try await PythonServer.run("smtp_server") { server in
+            try server.control(#"{"mode":"451"}"#)
+            let environment = [
+                "NOTIFICATION_TRANSPORT": "smtp", "SMTP_URL": "smtp://127.0.0.1:\(server.port)", "SMTP_TLS": "none",
+                "RETRY_DELAYS": "2s,3s,4s,5s,6s,7s,8s,9s",
+            ]
+            try await OrderSystem.run(environment: environment) { system in
+                try await system.place(Self.basket("2")).accepted()
+                try await eventually("the email waits for a retry") {
+                    try await system.count("journey WHERE state = 'retrying'", of: "order-service") > 0
+                }
+                let first = try await system.orderctl("erase", "--email", "mira@home.example")
+                #expect(first.exit == .code(69) && first.output.contains("on their way: 1 event"), "\(first.output)")
+                #expect(first.error.contains("Run it again"), "\(first.error)")
+                #expect(try await system.count("orders WHERE email IS NOT NULL", of: "order-service") == 0)
+
+                // The address finds only the new order, whose event no worker has received.
+                #expect(try await system.orderctl("scale", "notification=0").exit == .code(0))
+                try await system.place(Self.basket("2")).accepted()
+                let second = try await system.orderctl("erase", "--email", "mira@home.example", "--json")
+                #expect(second.exit == .code(69) && second.output.contains(#""waiting_events":2"#), "\(second.output)")
+
+                try server.control(#"{"mode":"accept"}"#)
+                #expect(try await system.orderctl("scale", "notification=1").exit == .code(0))
+                try await eventually(within: .seconds(60), "both are handled") {
+                    try await system.count("event_receipts", of: "notification") == 2
+                }
+                #expect(try await erase(system, "--email", "mira@home.example").orders.isEmpty)
             }
         }
     }

@@ -234,7 +234,7 @@ package struct Audit {
     }
 
     /// Services that users add may ignore rejections and cancellations.
-    private static func needsReceipt(_ type: String, from service: String) -> Bool {
+    static func needsReceipt(_ type: String, from service: String) -> Bool {
         switch type {
         case Order.Created.eventType: true
         case Order.Rejected.eventType: ["analytics", "notification"].contains(service)

@@ -26,7 +26,7 @@ struct ServiceQueues {
     }
 
     /// Counts the waiting messages, without reading the dead letters.
-    private static func count(of service: String, _ location: SystemLocation) async throws -> ServiceQueues {
+    static func count(of service: String, _ location: SystemLocation) async throws -> ServiceQueues {
         var result = ServiceQueues(waiting: 0, dead: [:])
         let queues: [BrokerObjects.Queue]
         do {

@@ -8,6 +8,10 @@ package struct ErasureReport: Encodable {
     package var events: Int = 0
     package var deadLetters: Int = 0
     package var discardedEvents: Int = 0
+    /// Events of these and of recently erased orders that are in queues, and still contain personal data.
+    package var waitingEvents: Int = 0
+    /// The services in whose queues they are.
+    package var waitingFor: [String] = []
     /// Steps that a repetition can complete.
     package var failures: [String] = []
     package var notReached: [String] = [

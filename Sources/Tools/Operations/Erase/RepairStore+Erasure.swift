@@ -25,6 +25,23 @@ extension RepairStore {
         }
     }
 
+    private static let waitingAction: String = "found events on their way for the erased orders "
+
+    /// Records the orders for the next run, because their email address no longer finds them.
+    func recordWaiting(_ orders: Set<String>, by user: String) async throws {
+        if !orders.isEmpty { try await record(user, Self.waitingAction + orders.sorted().joined(separator: " ")) }
+    }
+
+    /// The orders that ``recordWaiting(_:by:)`` has recorded in the past week.
+    func waitingOrders() async throws -> Set<String> {
+        let values: [SQLValue] = [Self.oldestID, .text(Self.waitingAction + "%")]
+        let texts = try await database.read {
+            try $0.query("SELECT text FROM actions WHERE id >= $1 AND text LIKE $2", values)
+                .map { try $0.text("text") }
+        }
+        return Set(texts.flatMap { $0.dropFirst(Self.waitingAction.count).split(separator: " ").map(String.init) })
+    }
+
     /// Replays and actions quote errors. They do not name the order, so all addresses in them are replaced.
     func eraseQuotedAddresses(_ erasure: Erasure) async throws {
         try await database.write(timeout: .seconds(60)) { tx in

@@ -6,7 +6,7 @@ import ServiceKit
 
 /// Removes the data of a person from all parts of the system.
 ///
-///     search the order service ▶ dead letters ▶ the dashboard's data ▶ workers ▶ order service
+///     search the order service ▶ count queued events ▶ dead letters ▶ the dashboard's data ▶ workers ▶ order service
 ///
 /// The orders are changed last, so that the search finds them again after an interruption or a failure.
 package struct SystemEraser {
@@ -35,11 +35,13 @@ package struct SystemEraser {
         let mentions = Set(found.mentions).subtracting(found.orders).sorted()
         (report.orders, report.mentions) = (found.orders, mentions.count)
         let messages = MessageEraser(erasure, orders: found.orders, emails: found.emails)
+        // Before the dead letters, because a queued event can become one.
+        let waiting = try await countWaitingEvents(of: found.orders + mentions)
         let services = await servicesWithDeadLetters()
         for service in services {
             await attempt("\(service).dead") { try await $0.eraseDeadLetters(of: service, messages) }
         }
-        await attempt("The dashboard's database") { try await $0.eraseRepairs(messages) }
+        await attempt("The dashboard's database") { try await $0.eraseRepairs(messages, waiting: waiting) }
         guard !report.dryRun else { return report }
         let areMessagesErased = report.failures.isEmpty
         await purgeWorkers(of: services, customerIDs: found.customerIds)
@@ -74,6 +76,16 @@ package struct SystemEraser {
             all.next = part.next
         } while all.next != nil
         return all
+    }
+
+    /// Returns the orders with such events that no earlier run has recorded.
+    private mutating func countWaitingEvents(of orders: [String]) async throws -> Set<String> {
+        // `eraseRepairs` reports a database that cannot be read.
+        let earlier = (try? await client.location.withExistingRepairs { try await $0.waitingOrders() }) ?? []
+        let waiting = try await WaitingEvents(client: client).find(of: earlier.union(orders))
+        report.waitingEvents = Set(waiting.map(\.event)).count
+        report.waitingFor = Set(waiting.map(\.service)).sorted()
+        return Set(waiting.map(\.order)).subtracting(earlier)
     }
 
     /// Includes services without a running worker, and those in other languages.
@@ -114,7 +126,7 @@ package struct SystemEraser {
         }
     }
 
-    private mutating func eraseRepairs(_ messages: MessageEraser) async throws {
+    private mutating func eraseRepairs(_ messages: MessageEraser, waiting: Set<String>) async throws {
         let location = client.location.dashboard.database
         if case .sqlite(let path) = location, !FileManager.default.fileExists(atPath: path) {
             return report.notReached.append(
@@ -129,6 +141,7 @@ package struct SystemEraser {
         try await store.eraseQuotedAddresses(erasure)
         let action = "started to erase the personal data of \(counted(report.orders.count, "order"))"
         try await store.record(ProcessInfo.processInfo.userName, action)
+        try await store.recordWaiting(waiting, by: ProcessInfo.processInfo.userName)
         if try await !store.database.purge() { reportLargeFile(of: "the dashboard") }
     }
 

@@ -10,8 +10,9 @@ struct EraseCommand: AsyncParsableCommand {
         discussion: """
             Removes name, email address, telephone number, language, metadata and the reason for a cancellation from \
             orders, events, journeys, dead letters and discarded events. Lines, amounts and statuses stay, and the \
-            customer gets no more messages about these orders. The command lists what it cannot reach, and can be \
-            repeated. The exit code is 69 if a step failed.
+            customer gets no more messages about these orders, except for events that are already in a queue. The \
+            command counts these, lists what it cannot reach, and can be repeated. The exit code is 69 if a step \
+            failed or events are still on their way.
             """
     )
 
@@ -33,6 +34,12 @@ struct EraseCommand: AsyncParsableCommand {
         if location.json { try Console.json(report) } else { Console.line(report.text) }
         guard report.failures.isEmpty else {
             throw CommandError.unavailable("The erasure is incomplete. Fix the failed steps, and run it again.")
+        }
+        guard dryRun || report.waitingEvents == 0 else {
+            throw CommandError.unavailable(
+                "The erasure is incomplete: events in queues cannot be changed, and can still cause a message or a "
+                    + "dead letter. Run it again after they are handled."
+            )
         }
     }
 }

@@ -10,6 +10,10 @@ extension ErasureReport {
         if mentions > 0 { lines.append("Mentions in the data of other orders: \(mentions).") }
         lines += orders.prefix(20).map { "  \($0)" }
         if orders.count > 20 { lines.append("  … see --json") }
+        if waitingEvents > 0 {
+            let services = waitingFor.joined(separator: ", ")
+            lines += ["", "Still on their way: \(counted(waitingEvents, "event")) with personal data, to \(services)."]
+        }
         lines += ["", "Not reached:"] + notReached.map { "  \($0)" }
         if !failures.isEmpty { lines += ["", "Failed:"] + failures.map { "  \($0)" } }
         return lines.map(LogText.escaped).joined(separator: "\n")

@@ -1,0 +1,58 @@
+import ServiceKit
+
+/// Finds the events of some orders that are still in the broker, where an erasure cannot change them.
+///
+/// Queues cannot be searched. So an event counts if the journey has no result of a service for it, and the queues of
+/// that service are not empty.
+struct WaitingEvents {
+    struct Entry {
+        let order: String
+        let event: String
+        let service: String
+    }
+
+    /// Other services may ignore an event or report no outcomes, so only their retries count.
+    private static let reportingServices: [String] = ["analytics", "inventory", "notification"]
+    /// Longer than the interval at which the broker updates its statistics.
+    private static let timeout: Duration = .seconds(6)
+
+    let client: ServiceClient
+
+    /// Waits a few seconds for events that are being handled.
+    func find(of orders: Set<String>) async throws -> [Entry] {
+        var open = try await unfinished(orders)
+        let deadline = ContinuousClock.now + Self.timeout
+        while !open.isEmpty, .now < deadline {
+            try await Task.sleep(for: .seconds(1))
+            open = try await unfinished(Set(open.map(\.order)))
+        }
+        for service in Set(open.map(\.service)) {
+            // If the queues cannot be counted, they may have the events.
+            guard let queues = try? await ServiceQueues.count(of: service, client.location) else { continue }
+            if queues.waiting == 0, queues.skipped.isEmpty { open.removeAll { $0.service == service } }
+        }
+        return open
+    }
+
+    private func unfinished(_ orders: Set<String>) async throws -> [Entry] {
+        var open: [Entry] = []
+        for order in orders {
+            // The erasure changes pending events in the outbox.
+            let events = try await client.events(EventQuery(subject: order), after: nil, limit: LoggedEvent.pageSize)
+                .events.filter { !$0.isPending }
+            guard !events.isEmpty, let json = try await client.json("/orders/\(order.percentEncoded)") else { continue }
+            let journey = Journey(json).entries
+            for event in events {
+                // By type, because an edited copy has another id.
+                let reports = journey.filter { $0.eventType == event.type }
+                let last = Dictionary(reports.map { ($0.service, $0.outcome) }) { $1 }
+                let retrying = last.filter { $0.value == .retrying }.map(\.key)
+                let silent = Self.reportingServices.filter {
+                    !last.keys.contains($0) && Audit.needsReceipt(event.type, from: $0)
+                }
+                open += (retrying + silent).map { Entry(order: order, event: event.id, service: $0) }
+            }
+        }
+        return open
+    }
+}
