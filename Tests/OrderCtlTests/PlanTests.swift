@@ -135,6 +135,37 @@ struct PlanTests {
         )
     }
 
+    @Test("a note names each setting in a file that up replaces, without its value")
+    func replacedSettings() throws {
+        let files = [
+            "order-service": """
+            database.url: postgres://shop:secret@db/shop
+            http: {port: 9, rate: 5, keys: open}
+            log: {format: json, level: debug}
+            rabbitmq.url: amqp://shop:secret@broker
+            """,
+            "notification-worker": "admin.port: 9\nnotification.directory: mails\nlog.format: pretty",
+            "orderctl": "dashboard: {database: 'sqlite:own.db', port: 0}",
+        ]
+        for (name, text) in files { try Data(text.utf8).write(to: URL(filePath: directory.text(of: "\(name).yaml"))) }
+        func notes(_ environment: [String: String]) throws -> [String] {
+            try plan(environment.merging(["CONFIG_DIRECTORY": directory.text]) { $1 }).notes
+                .filter { $0.contains("is ignored") }
+        }
+        let all = try notes([:])
+        #expect(
+            all.map { $0.prefix { $0 != " " } }.sorted() == [
+                "admin.port", "dashboard.database", "database.url", "http.port", "log.format",
+                "notification.directory", "rabbitmq.url",
+            ]
+        )
+        let database = all.first { $0.hasPrefix("database.url") } ?? ""
+        #expect(database.contains("line 1 of \(directory.text(of: "order-service.yaml"))"))
+        #expect(database.contains("DATABASE_URL") && !all.joined().contains("secret"))
+        // A variable that the user has set always has priority over the file.
+        #expect(try notes(["DATABASE_URL": "postgres://db/shop", "HTTP_PORT": "0"]).count == all.count - 2)
+    }
+
     @Test("the user's settings for logs, emails and admin addresses are kept if they suit all programs")
     func inherited() throws {
         let usual = try environment(of: "notification-worker-1", in: plan())

@@ -106,6 +106,29 @@ package struct UpPlan: Sendable {
 
         try addPrograms(workers, of: services, configured: configured, httpPort: httpPort)
         programs.append(try dashboardProgram(port: dashboardPort))
+        notes += ignoredSettings()
+    }
+
+    /// Describes the settings in files that have no effect, because `up` itself sets their variables.
+    private func ignoredSettings() -> [String] {
+        // A service without workers can get some later.
+        var environments = Dictionary(uniqueKeysWithValues: workerEnvironments.map { ("\($0.key)-worker", $0.value) })
+        for program in programs { environments[program.executable.lastComponent?.string ?? ""] = program.environment }
+        // `up` takes these from the file, or they are meant for commands without a running `up`.
+        let respected = ["http.keys", "dashboard.port", "order.service.key"]
+        let fixed = ["admin.port", "dashboard.database"]
+        return environments.sorted { $0.key < $1.key }
+            .flatMap { SettingsSources(program: $0.key, arguments: [], environment: $0.value).overriddenKeys }
+            .compactMap { key, variable, location in
+                let isDatabase = key == "database.url"
+                let isChosenByUser = isDatabase ? postgreSQL != nil : inherited[variable] != nil && !fixed.contains(key)
+                guard !isChosenByUser, !respected.contains(key) else { return nil }
+                let remedy =
+                    isDatabase
+                    ? "keeps the databases in \(directory), unless DATABASE_URL names a PostgreSQL server"
+                    : fixed.contains(key) ? "sets it" : "sets it, unless you set \(variable)"
+                return "\(key) in \(location) is ignored: `up` \(remedy)."
+            }
     }
 
     private mutating func addPrograms(

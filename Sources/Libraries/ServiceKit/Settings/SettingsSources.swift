@@ -64,6 +64,15 @@ package struct SettingsSources: Sendable {
         return serviceLinks.contains(variable) ? variable : nil
     }
 
+    /// The keys in the file for which a variable has another value.
+    package var overriddenKeys: [(key: String, variable: String, location: String)] {
+        file.keys.compactMap { key in
+            let variable = Self.variable(of: key)
+            guard let value = environment[variable], value != file.text(for: key) else { return nil }
+            return (key, variable, file.location(of: key))
+        }
+    }
+
     /// Where the value of a setting comes from, for messages.
     func origin(of key: String) -> String {
         if commandLine[key] != nil { return origins[key] ?? "--\(CommandLineFlags.name(of: key))" }
