@@ -1,4 +1,6 @@
 import Hummingbird
+import InMemoryLogging
+import Logging
 import OrderEvents
 import TestSupport
 import Testing
@@ -70,6 +72,21 @@ struct DataLifeCycleTests {
         _ = try await erase(#""customer_id":"K""#, in: rig, key: key)
         #expect(try await rig.count("events WHERE body LIKE '%nne%'") == 0)
         #expect(try await rig.post(Self.basket, headers: [.idempotencyKey: "k"]).orderID > first.orderID)
+    }
+
+    @Test("a failure to delete old events is logged as an error")
+    func failingRetention() async throws {
+        let (rig, log) = (try await OrderRig(), InMemoryLogHandler())
+        _ = try await rig.database.write { try $0.execute("DROP TABLE journey") }
+        let logger = Logger(label: "test") { _ in log }
+        let retention = Retention(events: rig.log, journeys: rig.journeys, period: .seconds(3_600), logger: logger)
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            group.addTask { try await retention.run() }
+            defer { group.cancelAll() }
+            try await eventually(within: .seconds(10), "the failure is logged") {
+                log.entries.contains { $0.level == .error && $0.message == "Deleting old events failed; retrying" }
+            }
+        }
     }
 
     @Test(

@@ -28,7 +28,6 @@ package struct DataRetention: Service {
     }
 
     private static let batchSize: Int = 500
-    private static let interval: Duration = .seconds(10)
     private static let timeout: Duration = .seconds(30)
 
     private let database: Database
@@ -45,27 +44,8 @@ package struct DataRetention: Service {
     }
 
     package func run() async throws {
-        guard let period else {
-            try? await gracefulShutdown()
-            return
-        }
-        let pruned = Counter(label: "data_pruned_total")
-        let log = OutageLog(
-            began: "Deleting old data failed; retrying",
-            ended: "Deleting old data again",
-            logger: logger
-        )
-        await cancelWhenGracefulShutdown {
-            while !Task.isCancelled {
-                do {
-                    let time = Timestamp(milliseconds: Timestamp.now.milliseconds - period.milliseconds)
-                    pruned.increment(by: try await prune(before: time))
-                    log.succeeded()
-                } catch {
-                    if !Task.isCancelled { log.failed(["error": "\(error)"]) }
-                }
-                try? await Task.sleep(for: Self.interval)
-            }
+        await RetentionLoop.run(deleting: "data", after: period, logger: logger) { time in
+            Counter(label: "data_pruned_total").increment(by: try await prune(before: time))
         }
     }
 
