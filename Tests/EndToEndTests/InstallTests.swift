@@ -1,10 +1,11 @@
 import BrokerNode
 import FoundationEssentials
+import SystemPackage
 import TestSupport
 import Testing
 
-/// Runs `Config/install` with a fake package manager, because a test must not install packages.
-@Suite("Config/install on a fresh machine", .serialized, .throttled)
+/// Runs the scripts with a fake apt and systemd, because a test must not install packages or start services.
+@Suite("Config/install and the scripts of the Debian package", .serialized, .throttled)
 struct InstallTests {
     private static let warning = "debconf: delaying package configuration, since apt-utils is not installed"
 
@@ -14,12 +15,12 @@ struct InstallTests {
     )
     func output(aptCode: Int, aptOutput: String, code: Int32, isShown: Bool) async throws {
         let commands = [
-            "dpkg-query": "exit 1",
+            "dpkg-query": "true",
             "apt-get": "exit 1",
             "id": "echo 1000",
             "sudo": "[ \"$1\" = env ] || exit 0; echo '\(aptOutput)' >&2; exit \(aptCode)",
         ]
-        let finished = try await run("install", ["run"], with: commands)
+        let finished = try await Machine(commands).run("install", "run")
         #expect(finished.exit == .code(code))
         #expect(finished.output.hasPrefix("Installing "))
         #expect(finished.error.contains(aptOutput) == isShown)
@@ -32,42 +33,119 @@ struct InstallTests {
             "dpkg-query": "printf 'install ok installed'",
             "pkg-config": "[ \"$2\" = libcurl ] && echo \(version) || echo 99.0",
         ]
-        let finished = try await run("install", ["run"], with: commands)
+        let finished = try await Machine(commands).run("install", "run")
         #expect(finished.exit == .code(isTooOld ? 69 : 0))
         #expect(finished.error.contains("libcurl \(version) is too old") == isTooOld, "\(finished.error)")
     }
 
     @Test("without a terminal, the compiler's output is shown only after a failure", arguments: [0, 1] as [Int32])
     func buildOutput(code: Int32) async throws {
-        let finished = try await run("build", [], with: ["swift": "echo 'Fetching a package'; exit \(code)"])
+        let finished = try await Machine(["swift": "echo 'Fetching a package'; exit \(code)"]).run("build")
         #expect(finished.exit == .code(code))
         #expect((finished.output + finished.error).contains("Fetching a package") == (code != 0))
     }
 
-    /// Runs a script of `Config` with shell scripts instead of the named commands.
-    private func run(
-        _ name: String,
-        _ arguments: [String],
-        with commands: [String: String]
-    ) async throws -> FinishedProgram {
-        let directory = try TemporaryDirectory("install")
-        for (name, command) in commands.merging(["swift": "echo 'Swift version 6.2'"], uniquingKeysWith: { a, _ in a })
-        {
-            let script = Data("#!/bin/sh\n\(command)\n".utf8)
-            let mode = [FileAttributeKey.posixPermissions: 0o700]
-            #expect(
-                FileManager.default.createFile(
-                    atPath: directory.text(of: name),
-                    contents: script,
-                    attributes: mode
-                )
-            )
+    @Test("it requires Swift 6.3", arguments: [("5.10", true), ("6.2.3", true), ("6.3.1", false), ("7.0", false)])
+    func oldSwift(version: String, isTooOld: Bool) async throws {
+        let commands = ["swift": "echo 'Swift version \(version)'", "dpkg-query": "printf 'install ok installed'"]
+        let finished = try await Machine(commands).run("install", "run")
+        #expect(finished.exit == .code(isTooOld ? 69 : 0))
+        #expect(finished.error.contains("6.3 or later is needed") == isTooOld, "\(finished.error)")
+    }
+
+    @Test("it disables the servers that it has installed, and no others, even if apt fails", arguments: [0, 100])
+    func servers(aptCode: Int) async throws {
+        let machine = try Machine([
+            "apt-get": """
+            [ "$1" = install ] || exit 0
+            for name in broker mapper proxy; do dpkg --install "$MACHINE/$name.deb"; done
+            exit \(aptCode)
+            """,
+            "update-rc.d": #"[ "$2" = disable ] && rm "$MACHINE/etc/rc2.d/S01$1""#,
+        ])
+        let units = [
+            "proxy": ["multi-user.target.wants/proxy.service"],
+            "broker": ["multi-user.target.wants/broker.service", "timers.target.wants/broker.timer"],
+            "mapper": ["multi-user.target.wants/mapper.service", "sockets.target.wants/mapper.socket"],
+        ]
+        for (name, units) in units {
+            let links = units.map { "etc/systemd/system/\($0)" } + ["etc/rc2.d/S01\(name)"]
+            let enable = links.map { #"install -D /dev/null "$MACHINE/\#($0)""# }.joined(separator: "\n")
+            var files = ["etc/init.d/\(name)": "", "DEBIAN/postinst": "#!/bin/sh\n\(enable)\n"]
+            for unit in units { files["lib/systemd/system/\(unit.split(separator: "/")[1])"] = "" }
+            try await machine.buildPackage(name, files: files)
         }
-        let finished = try await ProgramUnderTest.run(
-            "\(PackageLayout.configuration)/\(name)",
-            arguments,
-            environment: ["PATH": "\(directory.text):/usr/bin:/bin"]
-        )
+        try await machine.shell("dpkg --install proxy.deb")
+
+        #expect(try await machine.run("install", "run").exit == .code(aptCode == 0 ? 0 : 69))
+        let enabled = try await machine.shell(#"find etc/systemd etc/rc2.d usr/sbin -type f -printf '%f\n'"#)
+        #expect(Set(enabled.split(separator: "\n")) == ["proxy.service", "S01proxy", "broker.timer"])
+    }
+}
+
+/// A directory that replaces the system's folders for the scripts of `Config`, and has its own database of packages.
+private struct Machine {
+    let directory: TemporaryDirectory
+
+    /// - Parameter commands: Shell scripts that replace the programs with these names.
+    init(_ commands: [String: String]) throws {
+        directory = try TemporaryDirectory("install")
+        let options = "--force-not-root --force-script-chrootless --force-bad-path --log=/dev/null"
+        let defaults = [
+            "swift": "echo 'Swift version 6.3'",
+            "id": "echo 0",
+            "dpkg": #"exec /usr/bin/dpkg --root="$MACHINE" \#(options) "$@""#,
+            "dpkg-query": #"exec /usr/bin/dpkg-query --root="$MACHINE" "$@""#,
+        ]
+        for (name, command) in defaults.merging(commands, uniquingKeysWith: { $1 }) {
+            try write("#!/bin/sh\n\(command)\n", to: "commands/\(name)")
+        }
+        for folder in ["run/systemd/system", "usr/sbin"] { try create(directory.appending(folder)) }
+        try write("", to: "var/lib/dpkg/status")
+    }
+
+    /// The text of a script, with the paths of this machine.
+    func script(_ name: String) throws -> String {
+        try DocumentationPage.read("Config/\(name)")
+            .replacing(/\/(etc|run|var\/lib|usr\/sbin)\//) {
+                directory.text + $0.0
+            }
+    }
+
+    func run(_ name: String, _ arguments: String...) async throws -> FinishedProgram {
+        try write(script(name), to: "Config/\(name)")
+        return try await execute(directory.text(of: "Config/\(name)"), arguments)
+    }
+
+    /// Returns the output of commands that must all succeed.
+    @discardableResult
+    func shell(_ commands: String) async throws -> String {
+        let finished = try await execute("/bin/sh", ["-ec", commands])
+        try #require(finished.exit == .code(0), "\(commands): \(finished.error)")
+        return finished.output
+    }
+
+    func buildPackage(_ name: String, files: [String: String]) async throws {
+        let control = "Package: \(name)\nVersion: 1\nArchitecture: all\nMaintainer: none\nDescription: none\n"
+        try write(control, to: "\(name)/DEBIAN/control")
+        for (path, text) in files { try write(text, to: "\(name)/\(path)") }
+        try await shell("chmod -R 755 \(name); dpkg-deb --root-owner-group --build \(name)")
+    }
+
+    private func execute(_ program: String, _ arguments: [String]) async throws -> FinishedProgram {
+        let environment = ["PATH": "\(directory.text)/commands:/usr/bin:/bin", "MACHINE": directory.text]
+        let finished = try await ProgramUnderTest.run(program, arguments, environment: environment, in: directory.path)
         return withExtendedLifetime(directory) { finished }
+    }
+
+    private func write(_ text: String, to name: String) throws {
+        let path = directory.appending(name)
+        try create(path.removingLastComponent())
+        let mode = [FileAttributeKey.posixPermissions: 0o755]
+        try #require(FileManager.default.createFile(atPath: path.string, contents: Data(text.utf8), attributes: mode))
+    }
+
+    private func create(_ folder: FilePath) throws {
+        try FileManager.default.createDirectory(atPath: folder.string, withIntermediateDirectories: true)
     }
 }
