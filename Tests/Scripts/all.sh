@@ -1,5 +1,36 @@
 # shellcheck shell=bash
-# The checks that `Config/test all` runs after the everyday ones.
+# The checks of `Config/test all`.
+
+# This machine has the packages of all tests, so a gap in the everyday list would not be noticed on it.
+everyday_on_fresh_debian() {
+  step 'build, lint on a fresh Debian' together build fresh_debian
+  if [ -e "${logs:?}/no-fresh-debian" ]; then
+    leave_out 'the everyday checks on a fresh Debian, which is not available on this machine. They ran without it'
+    step 'ruff' install_ruff
+    everyday
+  else
+    SERVERS=Config/fresh-debian everyday_tests
+  fi
+}
+
+fresh_debian() {
+  local status=0
+  Config/fresh-debian true || status=$?
+  if [ "$status" -eq 75 ] && [ "${CI:-}" != true ]; then
+    touch "$logs/no-fresh-debian"
+    return 0
+  fi
+  [ "$status" -eq 0 ] && no_enabled_servers || return 1
+  # Ruff is installed in the root, because its installation needs packages too.
+  RUFF_PARENT=/opt Config/fresh-debian bash -c 'set -euo pipefail; source Tests/Scripts/lint.sh
+    install_ruff && lint_swift && lint_shell && lint_python'
+}
+
+no_enabled_servers() {
+  local links
+  links=$(Config/fresh-debian find /etc/systemd/system /etc/rc2.d -type l -not -name 'K*') || return 1
+  ! grep -E 'rabbitmq|epmd' <<<"$links" || { echo 'Config/install has left these enabled at boot.' >&2 && return 1; }
+}
 
 everything_else() {
   step 'compose file' compose

@@ -26,7 +26,7 @@ lint_shell() {
 
 # Debian 12 has no package of Ruff.
 ruff_version=0.17.8
-ruff=.build/ruff-$ruff_version
+ruff=${RUFF_PARENT:-.build}/ruff-$ruff_version
 
 install_ruff() {
   [ ! -x "$ruff/bin/ruff" ] || return 0

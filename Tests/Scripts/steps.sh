@@ -27,11 +27,40 @@ test_program() {
   "${SERVERS:-env}" .build/debug/order-eventsPackageTests.xctest --testing-library swift-testing "$@"
 }
 
-# Shows results as they arrive. A filter that selects nothing fails, so that a renamed suite is noticed.
+# Shows each failure with its whole message, and the number of passed tests every 10 s.
+progress() {
+  local line in_failure='' passed=0 shown=$SECONDS
+  while IFS= read -r line; do
+    case $line in
+      ✘*) in_failure=1 ;;
+      ◇* | ✔* | ➜*) in_failure= ;;
+    esac
+    if [ -n "$in_failure" ] || [[ $line == '✔ Test run with '* ]]; then
+      printf '%s\n' "$line"
+    elif [[ $line == '✔ Test '* ]]; then
+      passed=$((passed + 1))
+    fi
+    if [ -z "$in_failure" ] && [ $((SECONDS - shown)) -ge 10 ]; then
+      echo "Tests passed so far: $passed"
+      shown=$SECONDS
+    fi
+  done
+}
+
+each_result() { sed -u '/^◇/d'; }
+
+# Shows results as they arrive, through the function in SHOW if it is set. A filter that selects nothing fails, so that
+# a renamed suite is noticed.
 tests() {
   local log
   log=$(mktemp -p "$logs" XXXXXX.tests)
-  NO_COLOR=1 test_program "$@" 2>&1 | tee "$log" | sed -u '/^◇/d' || return 1
+  if ! NO_COLOR=1 test_program "$@" 2>&1 | tee "$log" | "${SHOW:-progress}"; then
+    grep -aq '^✘ Test run with ' "$log" || {
+      echo 'The test program crashed or did not start. Its last output:'
+      grep -avE '^(◇|✔|➜)' "$log" | tail -n 200
+    }
+    return 1
+  fi
   grep -aq '^✔ Test run with [1-9]' "$log" || { echo "No test ran with: $*" >&2 && return 1; }
 }
 
@@ -67,16 +96,16 @@ failures() {
 
 summarize() {
   local status=$? numbers
-  numbers="$(count '^[^ ]+ Test .* passed after [0-9.]+ seconds') tests passed"
+  numbers="$(count '^[^ ]+ Test .* passed after [0-9.]+ seconds') passed"
   numbers+=", $(count '^✘ Test .* failed after [0-9.]+ seconds') failed, $(count '^➜ Test .* skipped') skipped"
   echo
-  cat "$logs/summary" "$logs/left-out"
+  printf '%5d s  in total\n' "$SECONDS" | cat "$logs/summary" - "$logs/left-out"
   if [ "$status" -eq 0 ]; then
     rm -rf "$logs"
-    echo "OK in $SECONDS s: $numbers"
+    echo "OK: $numbers"
   else
     failures || true
-    echo "The logs are in $logs."
-    echo "FAILED${current_step:+ ($current_step)} after $SECONDS s: $numbers"
+    echo "${current_step:+The step \"$current_step\" failed. }The logs are in $logs."
+    echo "FAILED: $numbers"
   fi
 }
