@@ -81,6 +81,56 @@ struct InstallTests {
         let enabled = try await machine.shell(#"find etc/systemd etc/rc2.d usr/sbin -type f -printf '%f\n'"#)
         #expect(Set(enabled.split(separator: "\n")) == ["proxy.service", "S01proxy", "broker.timer"])
     }
+
+    @Test(
+        "the package starts its services after a removal if they are enabled, and after an upgrade if they ran",
+        arguments: [
+            ("touch enabled running; dpkg --remove order-events; [ ! -e running ]", true),
+            ("touch running; dpkg --remove order-events", false),
+            ("touch enabled running", true),
+            ("touch enabled", false),
+            ("touch enabled; dpkg --remove order-events; dpkg --install order-events.deb; rm running", false),
+        ]
+    )
+    func reinstallation(before: String, isRunning: Bool) async throws {
+        let machine = try Machine([
+            "getent": "true",
+            "systemctl": """
+            cd "$MACHINE"
+            case $* in
+              list-units*) [ ! -e running ] || echo 'order-events-dashboard.service loaded active running' ;;
+              *is-enabled*) [ -e enabled ] ;;
+              start*) touch running ;;
+              stop*) rm -f running ;;
+            esac
+            """,
+        ])
+        var files = ["var/lib/order-events/file": ""]
+        for name in ["preinst", "postinst", "prerm", "postrm"] {
+            files["DEBIAN/\(name)"] = try machine.script("debian/\(name)")
+        }
+        try await machine.buildPackage("order-events", files: files)
+        try await machine.shell("dpkg --install order-events.deb; \(before); dpkg --install order-events.deb")
+        #expect(FileManager.default.fileExists(atPath: machine.directory.text(of: "running")) == isRunning)
+    }
+
+    @Test("order-events-setup enables the broker, and the plugins that the other brokers have")
+    func setup() async throws {
+        let record = #"echo "${0##*/} $*" >>"$MACHINE/calls""#
+        // The failure of orderctl ends the script after the broker is prepared.
+        let machine = try Machine([
+            "systemctl": record, "rabbitmqctl": record, "rabbitmq-plugins": record, "orderctl": "exit 1",
+        ])
+        _ = try await machine.run("debian/order-events-setup")
+        let plugins = try DocumentationPage.read("Config/rabbitmq/enabled_plugins").matches(of: /\w+/).map(\.output)
+        #expect(
+            try await machine.shell("cat calls") == """
+                systemctl enable --now rabbitmq-server
+                rabbitmqctl await_startup
+                rabbitmq-plugins enable \(plugins.joined(separator: " "))
+                """
+        )
+    }
 }
 
 /// A directory that replaces the system's folders for the scripts of `Config`, and has its own database of packages.

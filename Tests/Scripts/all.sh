@@ -119,8 +119,11 @@ debian_package() {
       echo "$program uses these libraries of the toolchain." >&2 && return 1
     fi
   done
-  verify_units "$root" && rm -rf "$root"
+  verify_units "$root" && verify_alerts "$root" && rm -rf "$root"
 }
+
+# promtool fails if the rules that the configuration names are missing.
+verify_alerts() { promtool check config "$1/usr/share/order-events/prometheus/prometheus.yml"; }
 
 # systemd-analyze only warns about an unknown key, so any line about a unit of the package is a failure.
 verify_units() {
