@@ -15,11 +15,11 @@ final class ConnectionLimit: Sendable {
         var waiting: [AsyncStream<Void>.Continuation] = []
     }
 
-    let connections: Int
+    let maximum: Int
     private let state: Mutex<State> = Mutex(State())
 
     init(_ connections: Int) {
-        self.connections = connections
+        maximum = connections
     }
 
     /// Takes a connection, which ``release()`` returns; returns a result instead if the event should not wait for it.
@@ -46,7 +46,7 @@ final class ConnectionLimit: Sendable {
 
     /// Takes one connection out of use for this event, but never the last one.
     func withhold(for eventID: String) {
-        update { if $0.withheld.count < connections - 1 { $0.withheld[eventID] = .some(nil) } }
+        update { if $0.withheld.count < maximum - 1 { $0.withheld[eventID] = .some(nil) } }
     }
 
     /// Ends ``withhold(for:)``.
@@ -59,7 +59,7 @@ final class ConnectionLimit: Sendable {
         let next = state.withLock { state in
             change(&state)
             state.withheld = state.withheld.filter { $0.value.map { $0 > .now } ?? true }
-            let free = connections - state.withheld.count - state.used
+            let free = maximum - state.withheld.count - state.used
             let next = Array(state.waiting.prefix(max(0, free)))
             state.waiting.removeFirst(next.count)
             state.used += next.count

@@ -61,6 +61,12 @@ extension NotificationClaims {
             sql: """
                 ALTER TABLE notification_claims ADD COLUMN unknown_outcomes BIGINT NOT NULL DEFAULT 0;
                 CREATE TABLE notification_acceptances (transport TEXT PRIMARY KEY, accepted_at BIGINT NOT NULL);
+                CREATE TABLE notification_refusals (
+                    transport TEXT NOT NULL,
+                    recipient_hash BIGINT NOT NULL,
+                    refused_at BIGINT NOT NULL,
+                    PRIMARY KEY (transport, recipient_hash)
+                );
                 """
         ),
     ]

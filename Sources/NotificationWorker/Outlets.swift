@@ -39,7 +39,7 @@ struct Outlets: Sendable {
     /// Enough events to keep the connections busy; nil if no transport has any.
     var usefulPrefetch: Int? {
         let outlets = email.breaker === sms.breaker ? [email] : [email, sms]
-        let connections = outlets.compactMap { $0.pushback?.connections.connections }.reduce(0, +)
+        let connections = outlets.compactMap { $0.pushback?.connections.maximum }.reduce(0, +)
         return connections > 0 ? max(16, 4 * connections) : nil
     }
 }

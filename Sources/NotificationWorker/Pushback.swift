@@ -14,7 +14,7 @@ import Synchronization
 /// | accepted | accepted | Too many at a time | The connection stays out of use for 10 s |
 /// | accepted | refused again | The message | A retry or a dead letter |
 /// | refused | | The server | The circuit breaker opens |
-/// | not sent | | Unknown | A retry |
+/// | not sent for 6 s | | Unknown | A retry |
 ///
 /// Only the results with a retry use up an attempt. `MailPushbackTests` has a server for each row.
 final class Pushback: Sendable {
@@ -24,16 +24,17 @@ final class Pushback: Sendable {
 
     let connections: ConnectionLimit
     private let transport: String
-    private let shared: SharedAcceptances
+    private let shared: SharedResponses
     private let logger: Logger
     private let history: Mutex<SendHistory> = Mutex(SendHistory())
+    private let waitingForOthers: Atomic<Int> = Atomic(0)
     private let hasWarned: Atomic<Bool> = Atomic(false)
 
     /// - Parameter transport: `smtp` or `webhook`.
     init(transport: String, connections: Int, database: Database, logger: Logger) {
         self.connections = ConnectionLimit(connections)
         self.transport = transport
-        shared = SharedAcceptances(transport: transport, database: database)
+        shared = SharedResponses(transport: transport, database: database)
         self.logger = logger
     }
 
@@ -46,17 +47,18 @@ final class Pushback: Sendable {
         _ attempt: (ContinuousClock.Instant) async throws -> SendResult
     ) async rethrows -> HandlerResult {
         var cause: Cause?
+        var mayConcernMessage = false
         var limit: ContinuousClock.Instant?
         defer { connections.restore(for: eventID, after: cause == .load ? .seconds(10) : .zero) }
         while true {
             var mustRepeat = false
-            let result = try await breaker.run(probesLast: suspect(eventID) != nil) { deadline in
+            let result = try await breaker.run(probesLast: refusedMessage(eventID) != nil) { deadline in
                 let (isProbe, deadline) = (breaker.outage != nil, limit ?? deadline)
                 limit = deadline
                 let result = try await attempt(deadline)
                 guard case .failed(let error) = result, error.isRefusal else { return result.attempt }
                 let found = await findCause(of: error, about: eventID, isProbe: isProbe, until: deadline)
-                cause = found
+                (cause, mayConcernMessage) = (found, error.kind != .unavailable)
                 if found != .load { connections.restore(for: eventID) }
                 let later = HandlerResult.postpone(error.reason, after: error.retryAfter ?? .seconds(1))
                 mustRepeat = (found == .load || found == .server) && error.retryAfter == nil && .now < deadline
@@ -65,18 +67,19 @@ final class Pushback: Sendable {
                 case .server:
                     return .serverFailed(later, reason: error.reason, retryAfter: error.retryAfter, mayWait: false)
                 case .message where error.kind == .rejected:
-                    history.withLock { $0.suspects[eventID] = nil }
+                    history.withLock { $0.refusedMessages[eventID] = nil }
                     return .inconclusive(.deadLetter(error.reason))
                 case .message, .unknown: return .inconclusive(.retry(error.reason, after: error.retryAfter))
                 }
             }
-            guard mustRepeat else { return result }
+            // Refused messages make room while the breaker is open, so that those behind them can become the probe.
+            guard mustRepeat, !mayConcernMessage || breaker.outage == nil else { return result }
         }
     }
 
     /// A refused message comes before the others, so that the server is still in the state in which it accepted one.
     func acquireConnection(for eventID: String, until deadline: ContinuousClock.Instant) async -> HandlerResult? {
-        await connections.acquire(isUrgent: suspect(eventID) != nil, until: deadline)
+        await connections.acquire(isUrgent: refusedMessage(eventID) != nil, until: deadline)
     }
 
     /// Sends a message, and records the response.
@@ -90,14 +93,14 @@ final class Pushback: Sendable {
             if error.isRefusal, wasConcurrent { connections.withhold(for: eventID) }
             return error
         }
-        let cleared = history.withLock { $0.accepted(attempt, of: eventID) }
-        if let cleared, cleared.wasConcurrent, !cleared.wasInOutage { warnAboutLoad(cleared.refusal.reason) }
+        let earlier = history.withLock { $0.accepted(attempt, of: eventID) }
+        if let earlier, earlier.wasConcurrent, !earlier.wasInOutage { warnAboutLoad(earlier.refusal.reason) }
         return nil
     }
 
     /// Lets the other instances know that the server accepts messages.
     func shareAcceptance() async {
-        await shared.record()
+        await shared.recordAcceptance()
     }
 
     private func findCause(
@@ -107,52 +110,74 @@ final class Pushback: Sendable {
         until deadline: ContinuousClock.Instant
     ) async -> Cause {
         let refusedAt = Timestamp.now
-        guard let suspect = suspect(eventID) else { return .load }
-        if suspect.isCause { return .message }
+        guard let refused = refusedMessage(eventID) else { return .load }
+        if refused.isCause { return .message }
         if !isProbe {
-            if await waitForAcceptance(since: suspect, atLeast: .seconds(1), until: deadline) { return .load }
-            if suspect.isLikelyCause, error.kind == .rejected, !history.withLock({ $0.refusesEverything }) {
+            if await waitForAcceptance(since: refused, atLeast: .seconds(1), until: deadline) { return .load }
+            if refused.isLikelyCause, error.kind == .rejected, !history.withLock({ $0.refusesEverything }) {
                 return .message
             }
         }
-        if let acceptedAt = await shared.recentElsewhere() {
-            if acceptedAt > refusedAt, error.kind != .rejected { warnAboutLoad(error.reason) }
-            // The other instances use all that the server permits, which ends when their work does.
-            connections.restore(for: eventID)
-            let pause = isProbe ? Duration.zero : .seconds(Double.random(in: 0..<3))
-            _ = await waitForAcceptance(since: suspect, atLeast: pause, until: deadline)
-            return .load
-        }
-        return history.withLock { history in
-            guard history.refusesEverything || error.kind == .unavailable && suspect.strikes == 0 else {
+        if !refused.isLikelyCause { await shared.recordRefusal(of: refused.recipient) }
+        // Orders may arrive one by one, and other instances may still be waiting for their responses.
+        var rounds = isProbe || refused.wasUnexplained ? 0 : 5
+        while true {
+            if let acceptedAt = await shared.recentElsewhere() {
+                if acceptedAt > refusedAt, error.kind != .rejected { warnAboutLoad(error.reason) }
+                if !isProbe { await waitForOtherInstances(eventID, since: refused, until: deadline) }
+                return .load
+            }
+            var isOutage =
+                error.kind == .unavailable && refused.isolatedRefusals == 0 || history.withLock { $0.refusesEverything }
+            if !isOutage { isOutage = await shared.refusedRecipients() >= SendHistory.outageRecipients }
+            if isOutage {
+                history.withLock { $0.refusedMessages[eventID]?.wasInOutage = true }
+                return .server
+            }
+            guard rounds > 0 else {
+                history.withLock { $0.refusedMessages[eventID]?.wasUnexplained = true }
                 return .unknown
             }
-            history.suspects[eventID]?.wasInOutage = true
-            return .server
+            rounds -= 1
+            if await waitForAcceptance(since: refused, atLeast: .seconds(1), until: deadline) { return .load }
         }
+    }
+
+    /// The other instances use all that the server permits, which ends when their work does.
+    private func waitForOtherInstances(
+        _ eventID: String,
+        since refused: SendHistory.RefusedMessage,
+        until deadline: ContinuousClock.Instant
+    ) async {
+        connections.restore(for: eventID)
+        // Together, the messages that wait here try about once per second.
+        let count = waitingForOthers.add(1, ordering: .relaxed).newValue
+        defer { waitingForOthers.subtract(1, ordering: .relaxed) }
+        let pause = Duration.seconds(Double.random(in: 0..<2) * Double(count))
+        _ = await waitForAcceptance(since: refused, atLeast: pause, until: deadline)
     }
 
     /// Returns false if no other message was accepted in this time, or in the attempts that may still show the cause.
     ///
     /// If the event cannot wait any longer, the result is true, so that the refusal does not count.
     private func waitForAcceptance(
-        since suspect: SendHistory.Suspect,
+        since refused: SendHistory.RefusedMessage,
         atLeast duration: Duration,
         until deadline: ContinuousClock.Instant
     ) async -> Bool {
         let end = ContinuousClock.now + duration
         while .now < deadline, !Task.isShuttingDownGracefully, !Task.isCancelled {
-            let (isAccepted, isOpen) = history.withLock {
-                ($0.hasAcceptance(since: suspect), $0.awaitsResponses(for: suspect))
+            let (isAccepted, awaitsResponses) = history.withLock {
+                ($0.hasAcceptance(since: refused), $0.awaitsResponses(for: refused))
             }
-            if isAccepted || (!isOpen && .now >= end) { return isAccepted }
+            if isAccepted || (!awaitsResponses && .now >= end) { return isAccepted }
             try? await Task.sleep(for: .milliseconds(20))
         }
         return true
     }
 
-    private func suspect(_ eventID: String) -> SendHistory.Suspect? {
-        history.withLock { $0.suspects[eventID] }
+    private func refusedMessage(_ eventID: String) -> SendHistory.RefusedMessage? {
+        history.withLock { $0.refusedMessages[eventID] }
     }
 
     private func warnAboutLoad(_ reason: String) {
@@ -162,7 +187,7 @@ final class Pushback: Sendable {
             metadata: [
                 "error": "\(reason)",
                 "remedy":
-                    "lower \(transport).connections (\(connections.connections) per worker) or the number of workers",
+                    "lower \(transport).connections (\(connections.maximum) per worker) or the number of workers",
             ]
         )
     }

@@ -9,7 +9,8 @@ struct SendHistory {
     }
 
     /// A message that was refused, and has not been accepted since.
-    struct Suspect {
+    struct RefusedMessage {
+        let recipient: String
         var refusal: TransportError
         /// Its last attempt.
         var send: Send
@@ -18,21 +19,23 @@ struct SendHistory {
         /// Whether other attempts ran at the same time as one that was refused.
         var wasConcurrent: Bool = false
         /// How often it was refused, another message was then sent and accepted, and it was refused again.
-        var strikes: Int = 0
+        var isolatedRefusals: Int = 0
         var wasInOutage: Bool = false
+        /// Whether a refusal has already ended with an unknown cause.
+        var wasUnexplained: Bool = false
 
-        /// A server that alternates between working and failing causes strikes, too.
-        var isCause: Bool { strikes >= (wasInOutage ? 6 : 3) }
-        var isLikelyCause: Bool { strikes > 0 && !wasInOutage }
+        /// A server that alternates between working and failing causes such refusals, too.
+        var isCause: Bool { isolatedRefusals >= (wasInOutage ? 6 : 3) }
+        var isLikelyCause: Bool { isolatedRefusals >= (wasInOutage ? 2 : 1) }
     }
 
     /// Refusals for this many different recipients in a row concern the server.
-    private static let outageRecipients: Int = 3
-    /// Suspects remain if another instance handles their next attempt.
-    private static let maxSuspects: Int = 2_000
+    static let outageRecipients: Int = 3
+    /// Entries remain if another instance handles their next attempt.
+    private static let maxRefusedMessages: Int = 2_000
 
     /// By event id.
-    var suspects: [String: Suspect] = [:]
+    var refusedMessages: [String: RefusedMessage] = [:]
     private var latestNumber: Int = 0
     private var running: Set<Int> = []
     /// The latest attempt that began while another one ran.
@@ -52,41 +55,45 @@ struct SendHistory {
     }
 
     /// Returns the record of the message if it was refused before.
-    mutating func accepted(_ send: Send, of eventID: String) -> Suspect? {
+    mutating func accepted(_ send: Send, of eventID: String) -> RefusedMessage? {
         running.remove(send.number)
         acceptances += 1
         latestAccepted = max(latestAccepted, send.number)
         refusedRecipients = []
-        guard let cleared = suspects.removeValue(forKey: eventID) else { return nil }
+        guard let earlier = refusedMessages.removeValue(forKey: eventID) else { return nil }
         // This refusal was not about the message, so similar ones may not have been either.
-        for (id, suspect) in suspects where suspect.refusal.kind == cleared.refusal.kind { suspects[id]?.strikes = 0 }
-        return cleared
+        for (id, refused) in refusedMessages where refused.refusal.kind == earlier.refusal.kind {
+            refusedMessages[id]?.isolatedRefusals = 0
+        }
+        return earlier
     }
 
     mutating func failed(_ send: Send, of eventID: String, to recipient: String, with error: TransportError) {
         running.remove(send.number)
         guard error.isRefusal else { return }
-        if suspects.count >= Self.maxSuspects { suspects = [:] }
-        var suspect = suspects[eventID] ?? Suspect(refusal: error, send: send, latestNumber: latestNumber)
-        if suspect.refusal.kind != error.kind {
-            suspect.strikes = 0
-        } else if latestAccepted > suspect.latestNumber {
-            suspect.strikes += 1
+        if refusedMessages.count >= Self.maxRefusedMessages { refusedMessages = [:] }
+        var refused =
+            refusedMessages[eventID]
+            ?? RefusedMessage(recipient: recipient, refusal: error, send: send, latestNumber: latestNumber)
+        if refused.refusal.kind != error.kind {
+            refused.isolatedRefusals = 0
+        } else if latestAccepted > refused.latestNumber {
+            refused.isolatedRefusals += 1
         }
-        (suspect.refusal, suspect.send, suspect.latestNumber) = (error, send, latestNumber)
-        if wasConcurrent(send) { suspect.wasConcurrent = true }
-        suspects[eventID] = suspect
-        if !suspect.isLikelyCause, !refusesEverything { refusedRecipients.insert(recipient) }
+        (refused.refusal, refused.send, refused.latestNumber) = (error, send, latestNumber)
+        if wasConcurrent(send) { refused.wasConcurrent = true }
+        refusedMessages[eventID] = refused
+        if !refused.isLikelyCause, !refusesEverything { refusedRecipients.insert(recipient) }
     }
 
     /// Whether another attempt ran at the same time as this one, which has just ended.
     func wasConcurrent(_ send: Send) -> Bool { latestOverlap >= send.number }
 
     /// Whether another message was accepted since the last attempt of this one began.
-    func hasAcceptance(since suspect: Suspect) -> Bool { acceptances > suspect.send.earlierAcceptances }
+    func hasAcceptance(since refused: RefusedMessage) -> Bool { acceptances > refused.send.earlierAcceptances }
 
     /// Whether attempts are running that began before the refusal, or right after it.
-    func awaitsResponses(for suspect: Suspect) -> Bool {
-        running.contains { $0 < suspect.latestNumber + Self.outageRecipients }
+    func awaitsResponses(for refused: RefusedMessage) -> Bool {
+        running.contains { $0 < refused.latestNumber + Self.outageRecipients }
     }
 }

@@ -24,7 +24,7 @@ struct SMTPClientTests {
             (["451"], SMTPError.Kind.unavailable), (["550"], .unavailable), (["530"], .unavailable),
             ([], .unavailable),
             (["250", "450"], .deferred), (["250", "550"], .unknownAddress), (["250", "421"], .unavailable),
-            (["250", "554"], .rejected),
+            (["250", "554"], .rejected), (["250", "553"], .rejected),
             (["250", "250", "451"], .deferred), (["250", "250", "554"], .rejected),
             (["250", "250"], .unavailable),
             (["250", "250", "354", "451"], .deferred), (["250", "250", "354", "552"], .rejected),

@@ -163,6 +163,33 @@ struct MailPushbackTests {
         }
     }
 
+    @Test("more refused emails than a worker takes at a time do not block those behind them")
+    func manyRefused() async throws {
+        let valid = Self.addresses(10)
+        try await withBacklog(Self.addresses(20, "spam") + valid, server: "{}") { server, rig in
+            try await rig.worker { _ in
+                try await eventually(within: .seconds(60), "the valid ones are sent") { try received(server) == valid }
+            }
+        }
+    }
+
+    @Test(
+        "workers with only one or two emails each recognize a busy server and one that refuses everything",
+        arguments: [#"{"delay": 3, "concurrent": 3}"#, #"{"DATA": "554 5.2.0 No"}"#]
+    )
+    func fewPerWorker(control: String) async throws {
+        try await withBacklog([], server: control) { server, rig in
+            try await rig.workers(3) { workers in
+                try await publish(Self.addresses(6), to: rig)
+                if control.contains("DATA") {
+                    _ = try await workers[0].line(containing: "Circuit breaker opened")
+                    try server.control("{}")
+                }
+                try await expect(sent: Self.addresses(6), server, rig)
+            }
+        }
+    }
+
     @Test("a reply that comes after smtp.timeout causes no repeat")
     func lateReply() async throws {
         let settings = ["SMTP_TIMEOUT": "1s", "SMTP_REPLY_TIMEOUT": "5m", "RETRY_DELAYS": "100ms"]

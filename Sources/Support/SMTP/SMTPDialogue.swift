@@ -105,7 +105,7 @@ final class SMTPDialogue {
     /// Whether the reply has a status for a bad destination (RFC 3463, section 3.2, and RFC 7505), or is a refusal of the
     /// mailbox without a status.
     private var isAboutAddress: Bool {
-        guard let statusDetail else { return acceptedCommands == 1 && [550, 551, 553].contains(replyCode) }
+        guard let statusDetail else { return acceptedCommands == 1 && replyCode == 550 }
         return ["1.1", "1.2", "1.3", "1.6", "1.10"].contains(statusDetail)
     }
 
