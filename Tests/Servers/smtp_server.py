@@ -126,24 +126,26 @@ class Handler:
         return "250 OK"
 
 
+sessions = set()
+
+
 class Server(SMTP):
     first_connection = 0
-    accepted = set()
 
     def connection_lost(self, error):
-        if self in Server.accepted:
-            Server.accepted.remove(self)
+        if self in sessions:
+            sessions.remove(self)
             super().connection_lost(error)
 
     def connection_made(self, transport):
         Server.first_connection = Server.first_connection or time.monotonic()
         wanted = control()["mode"]
         log("connection", mode=wanted)
-        if wanted == "greet421" or len(Server.accepted - {self}) >= control().get("connections", sys.maxsize):
+        if wanted == "greet421" or len(sessions - {self}) >= control().get("connections", sys.maxsize):
             transport.write(b"421 4.3.2 Not now\r\n")
             transport.close()
             return
-        Server.accepted.add(self)
+        sessions.add(self)
         super().connection_made(transport)
 
 

@@ -14,6 +14,8 @@ parser.add_argument("directory")
 parser.add_argument("secret")
 parser.add_argument("--port", type=int, default=0)
 options = parser.parse_args()
+lock = threading.Lock()
+in_progress = set()
 
 
 def path(name):
@@ -44,19 +46,17 @@ def is_signed(header, body):
 
 class Handler(BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
-    lock = threading.Lock()
-    in_progress = set()
 
     def do_POST(self):
         body = self.rfile.read(int(self.headers["Content-Length"]))
         answer = control()
-        with self.lock:
-            if len(self.in_progress) >= answer.get("concurrent", 1000):
+        with lock:
+            if len(in_progress) >= answer.get("concurrent", 1000):
                 answer = {"status": 429}
             else:
-                self.in_progress.add(self)
+                in_progress.add(self)
         time.sleep(answer.get("delay", 0))
-        self.in_progress.discard(self)
+        in_progress.discard(self)
         with open(path("log.jsonl"), "a") as file:
             file.write(json.dumps({
                 "event": "request", "status": answer["status"], "key": self.headers["Idempotency-Key"],
