@@ -17,7 +17,7 @@ struct NotificationRig: Sendable {
         customers: String = "",
         _ body: (NotificationRig) async throws -> Result
     ) async throws -> Result {
-        let system = try LooseSystem(database: nil)
+        let system = try await LooseSystem()
         let lines = "user_id,name,email,phone,channel,language\n" + customers
         let usual = [
             "RETRY_DELAYS": "200ms,1s,2s,3s,61s", "NOTIFICATION_FROM": "Läden <shop@x.example>",

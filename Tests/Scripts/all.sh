@@ -89,6 +89,7 @@ suites_on_postgresql() {
   filter+='|^EndToEndTests.(Backup|Basket|Crash|DatabaseCopy|DatabaseLogin|Erasure|FirstOrder|OrderCommand)Tests'
   filter+='|^EndToEndTests.MessageSizeTests'
   filter+='|^EndToEndTests.(PostgreSQLProgram|PostgreSQLSystem|Restore|Retention|SharedDatabase|TwoInstances)Tests'
+  filter+='|^EndToEndTests.MailPushbackTests.(fewPerWorker|oneRepeat)'
   SERVERS=Config/postgresql tests --filter "$filter"
 }
 
