@@ -16,7 +16,7 @@ import Synchronization
 /// | refused | | The server | The circuit breaker opens |
 /// | not sent for 6 s | | Unknown | A retry |
 ///
-/// Only the results with a retry use up an attempt. `MailPushbackTests` has a server for each row.
+/// Only the second and the last row use up an attempt. `MailPushbackTests` and `NotificationWebhookTests` cover the rows.
 final class Pushback: Sendable {
     private enum Cause {
         case load, message, server, unknown

@@ -26,6 +26,7 @@ struct SendHistory {
 
         /// A server that alternates between working and failing causes such refusals, too.
         var isCause: Bool { isolatedRefusals >= (wasInOutage ? 6 : 3) }
+        /// This is enough if no further message is sent.
         var isLikelyCause: Bool { isolatedRefusals >= (wasInOutage ? 2 : 1) }
     }
 
