@@ -45,6 +45,20 @@ extension Order.Canceled {
     }
 }
 
+extension Order.Reserved {
+    /// The reservation of an order.
+    public static func example(_ order: Order = .example()) -> Order.Reserved {
+        Order.Reserved(order, createdEventID: UUIDv7.next().description, reservedAt: .now)
+    }
+}
+
+extension Order.Shipped {
+    /// The shipment of an order, without a carrier or a tracking number.
+    public static func example(_ order: Order = .example()) -> Order.Shipped {
+        Order.Shipped(order, createdEventID: UUIDv7.next().description, shippedAt: .now)
+    }
+}
+
 extension Order.Rejected {
     /// The rejection of an order whose first product is sold out.
     public static func example(_ order: Order = .example()) -> Order.Rejected {

@@ -96,6 +96,17 @@ public final class TestWorker: Sendable {
         return try await worker.handle(stored, attempt: attempt)
     }
 
+    /// Lets time pass for the timers, and handles those that become due, also new ones, in the order of their times.
+    ///
+    /// The timers move closer; `Timestamp.now` does not change. A timer whose result is neither `done`, `rejected` nor
+    /// `deadLetter` is handled again by the next call. Rate limits never wait in a test.
+    ///
+    /// - Returns: The result of each timer.
+    @discardableResult
+    public func advance(by duration: Duration) async throws -> [HandlerResult] {
+        try await worker.advance(by: duration)
+    }
+
     /// The events of one type that the handlers have published, in the order of the ids of their causes.
     public func published<Event: EventPayload>(_ type: Event.Type) async throws -> [Event] {
         try await worker.published().filter { $0.type == type.eventType }

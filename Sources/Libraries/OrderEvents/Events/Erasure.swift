@@ -5,7 +5,9 @@
 package struct Erasure: Sendable {
     package static let placeholder: String = "[erased]"
     /// At the top level of an event. The `name` of a line is that of a product.
-    private static let personalMembers: Set<String> = ["name", "email", "phone", "language", "metadata", "reason"]
+    private static let personalMembers: Set<String> = [
+        "name", "email", "phone", "language", "metadata", "reason", "tracking_number", "tracking_url",
+    ]
 
     package let customerID: String?
     /// In lower case.
@@ -44,7 +46,8 @@ package struct Erasure: Sendable {
 
     /// The error of a failed attempt. Only inventory and analytics are known not to quote a customer's data.
     package func redacted(error: String, of service: String, isOwn: Bool) -> String {
-        isOwn && !["inventory", "analytics"].contains(service) ? Self.placeholder : redacted(error, isOwn: isOwn)
+        let mayQuote = ![.inventory, .analytics].contains(StandardService(rawValue: service))
+        return isOwn && mayQuote ? Self.placeholder : redacted(error, isOwn: isOwn)
     }
 
     private func redacted(_ value: JSONValue, isOwn: Bool) -> JSONValue {

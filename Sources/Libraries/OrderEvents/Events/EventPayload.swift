@@ -10,6 +10,10 @@ public enum OrderEvents {
     public static let source = "/order-service"
     /// The events that workers publish and that the order service stores.
     package static let typesFromWorkers: [String] = [Order.Rejected.eventType]
+    /// The types that the log has even if `event.types` is empty.
+    package static let builtInTypes: [String] = [
+        Order.Created.eventType, Order.Rejected.eventType, Order.Canceled.eventType, Order.Shipped.eventType,
+    ]
 }
 
 /// The body of one type of event.

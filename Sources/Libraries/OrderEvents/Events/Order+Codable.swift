@@ -33,6 +33,22 @@ extension Order.Canceled: Codable {
     public func encode(to encoder: any Encoder) throws { try JSONValue(json()).encode(to: encoder) }
 }
 
+extension Order.Reserved: Codable {
+    /// Reads the body of the event.
+    public init(from decoder: any Decoder) throws { self = try decoder.event() }
+
+    /// Writes the body of the event.
+    public func encode(to encoder: any Encoder) throws { try JSONValue(json()).encode(to: encoder) }
+}
+
+extension Order.Shipped: Codable {
+    /// Reads the body of the event.
+    public init(from decoder: any Decoder) throws { self = try decoder.event() }
+
+    /// Writes the body of the event.
+    public func encode(to encoder: any Encoder) throws { try JSONValue(json()).encode(to: encoder) }
+}
+
 extension OrderCreated: Codable {
     /// Reads the body of the event.
     public init(from decoder: any Decoder) throws { self = try decoder.event() }

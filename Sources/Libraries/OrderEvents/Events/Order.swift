@@ -1,4 +1,4 @@
-/// An order with one or more lines. The events ``Created``, ``Rejected`` and ``Canceled`` each contain one.
+/// An order with one or more lines. Each of its events, such as ``Created``, contains the whole order.
 public struct Order: Equatable, Sendable {
     /// One line of an order. Several lines can have the same SKU.
     public struct Item: Codable, Hashable, Sendable {

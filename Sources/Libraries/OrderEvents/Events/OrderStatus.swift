@@ -10,4 +10,9 @@ package enum OrderStatus: String, CaseIterable, Codable, Sendable {
     case canceled
     /// The order is from a release without statuses, and had no journey at the upgrade.
     case unknown
+    /// Final. The order was reserved, and has left the warehouse.
+    case shipped
+
+    /// The status without what happened after inventory's reservation.
+    package var decision: OrderStatus { self == .shipped ? .reserved : self }
 }

@@ -27,6 +27,12 @@ public struct Timestamp: Hashable, Sendable, Comparable {
         left.milliseconds < right.milliseconds
     }
 
+    /// A later time, or an earlier one for a negative duration. Parts of a millisecond are dropped.
+    public static func + (time: Timestamp, duration: Duration) -> Timestamp {
+        let milliseconds = Int128(time.milliseconds) + duration.attoseconds / 1_000_000_000_000_000
+        return Timestamp(milliseconds: Int64(clamping: milliseconds))
+    }
+
     /// The time as RFC 3339 with milliseconds, always 24 characters: `2026-01-02T03:04:05.678Z`.
     public var text: String {
         let (days, time) = milliseconds.quotientAndRemainder(dividingBy: 86_400_000)

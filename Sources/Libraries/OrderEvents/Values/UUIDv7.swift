@@ -19,6 +19,12 @@ public struct UUIDv7: Hashable, Sendable, Comparable, LosslessStringConvertible 
         self.init(high: UInt64(time.milliseconds) << 16 | 0x7000, low: 0b10 << 62)
     }
 
+    /// A random id with a time that need not be the present.
+    package init(at time: Timestamp) {
+        let first = UUIDv7(firstAt: time)
+        self.init(high: first.high | .random(in: 0...0xFFF), low: first.low | .random(in: 0..<(1 << 62)))
+    }
+
     /// The ``position`` of the newest id of this process.
     private static let newest = Mutex<UInt64>(0)
 

@@ -14,7 +14,7 @@ extension EventFilter {
     static let orderFields: [String: ValueType] = [
         "sku": .text, "items": .skus, "units": .number, "customer_id": .text, "reference": .text, "name": .text,
         "language": .text, "shipping": .number, "tax": .number, "discount": .number, "created_event_id": .text,
-        "reason": .text, "canceled_at": .text,
+        "reason": .text, "canceled_at": .text, "reserved_at": .text, "shipped_at": .text, "carrier": .text,
     ]
 
     /// The values of one event. A field that the body does not have is taken from the order in it, so that short
@@ -44,9 +44,15 @@ extension EventFilter {
             case .attribute(_, let value): value(envelope)
             case .header(let name): Value(envelope.properties.headers[name])
             case .body(let name): body.map { Value($0[name]) }
-            case .metadata(let name): body.map { Value($0["metadata"]?.object?[name]) }
-            case .field(let name, _): field(named: name)
+            case .metadata(let name): known(body.map { Value($0["metadata"]?.object?[name]) })
+            case .field(let name, _): known(field(named: name))
             }
+        }
+
+        /// An event such as a payment concerns an order without containing it, so the order's fields are unknown.
+        private func known(_ value: Value?) -> Value? {
+            guard value == .missing, !OrderContent.eventTypes.contains(envelope.type) else { return value }
+            return envelope.subject.flatMap { UUIDv7($0) } == nil ? value : nil
         }
 
         private mutating func field(named name: String) -> Value? {
@@ -64,7 +70,7 @@ extension EventFilter {
 
     /// The order in an event. SKUs are compared as bytes.
     private struct OrderContent {
-        static let eventTypes: [String] = [Order.Created.eventType, Order.Rejected.eventType, Order.Canceled.eventType]
+        static let eventTypes: [String] = OrderEvents.builtInTypes + [Order.Reserved.eventType]
 
         let order: Order
         private let units: Int
@@ -78,7 +84,8 @@ extension EventFilter {
                 order = rejection.order
                 for shortage in rejection.shortages { shortages[Array(shortage.sku.utf8)] = shortage }
             case Order.Canceled.eventType: order = try Order.Canceled(json: event.body, version: event.version).order
-            default: order = try Order.Created(json: event.body, version: event.version).order
+            case Order.Created.eventType: order = try Order.Created(json: event.body, version: event.version).order
+            default: order = try Order(JSONObject(body: event.body))
             }
             units = order.units
             skus = Set(order.items.map { Array($0.sku.utf8) })

@@ -9,7 +9,8 @@
 /// `price` are those of that line. `items contains "A-1"` refers to all lines.
 ///
 /// If the body is not a JSON object, conditions on its fields are neither true nor false. The event is accepted unless
-/// other conditions exclude it, so that the handler can dead-letter it.
+/// other conditions exclude it, so that the handler can dead-letter it. The same applies to the fields that an event
+/// lacks if it only refers to an order by its subject, as a payment does.
 public struct EventFilter: Hashable, Sendable {
     /// The expression as it was written.
     public let expression: String

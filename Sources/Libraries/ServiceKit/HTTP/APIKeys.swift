@@ -8,6 +8,7 @@ package struct APIKeys: Sendable {
     package enum Scope: String, CaseIterable, Sendable {
         case writeOrders = "orders:write"
         case readOrders = "orders:read"
+        case writeEvents = "events:write"
         /// Includes the other scopes.
         case admin
 

@@ -5,7 +5,7 @@ internal import Synchronization
 /// The data that `Transaction.publish` needs about the event that is being handled.
 package final class EventPublishing: Sendable {
     private let outbox: Outbox
-    private let cause: EventEnvelope
+    let cause: EventEnvelope
     private let service: String
     private let count = Atomic<Int>(0)
 
@@ -21,7 +21,7 @@ package final class EventPublishing: Sendable {
         // The id is derived from that of the cause, so that replaying the history into an empty database creates the
         // same ids. They include the service, because receivers recognize an event by its id alone. The exception is
         // inventory's rejection, whose id other services compute and have stored.
-        let isRejection = service == "inventory" && type.eventType == Order.Rejected.eventType
+        let isRejection = service == StandardService.inventory.name && type.eventType == Order.Rejected.eventType
         let name = isRejection ? type.eventType : "\(service):\(type.eventType)"
         let purpose = number == 1 ? name : "\(name)/\(number)"
         let event = StoredEvent(

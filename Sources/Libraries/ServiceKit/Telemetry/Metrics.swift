@@ -225,6 +225,9 @@ extension PrometheusRegistry {
         describe("worker_oldest_event_seconds", as: "Age of the oldest event that the service has not handled.")
         describe("worker_busy_handlers", as: "Events that are being handled.")
         describe("worker_concurrency", as: "Maximum number of events that are handled at the same time.")
+        describe("worker_timers", as: "Timers of the service that are waiting or queued.")
+        describe("worker_timers_overdue_seconds", as: "How long the oldest due timer has waited to be queued.")
+        describe("worker_timers_sent_total", as: "Due timers that were put into the queue.")
     }
 }
 

@@ -33,6 +33,8 @@ public struct EventEnvelope: Hashable, Sendable {
     public var traceparent: String? { Self.checked(properties.headers["traceparent"]?.text) }
     /// Whether an operator replayed the event to this service only.
     public var isReplayed: Bool { properties.headers[EventHeaders.replayed] == .bool(true) }
+    /// Whether the service has sent the event to itself.
+    var isTimer: Bool { properties.headers[EventHeaders.timer] == .bool(true) }
 
     /// Reads a message.
     ///
@@ -76,7 +78,7 @@ public struct EventEnvelope: Hashable, Sendable {
         return Int(number)
     }
 
-    fileprivate static func checked(_ text: String?) -> String? {
+    static func checked(_ text: String?) -> String? {
         nonEmpty(text).flatMap { $0.singleLine(limit: attributeLimit) == $0 ? $0 : nil }
     }
 
@@ -104,6 +106,7 @@ extension MessageProperties {
 package enum EventHeaders {
     package static let version = "event-version"
     package static let replayed = "replayed"
+    package static let timer: String = "timer"
     /// On an `order.created` that is sent to inventory again: the stored status of the order, which inventory follows.
     package static let decision = "order-status"
 }

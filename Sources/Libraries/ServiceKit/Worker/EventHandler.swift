@@ -22,7 +22,10 @@ public struct EventContext: Hashable, Sendable {
 
 /// Decodes events of one type and passes them to a function.
 package struct EventHandler: Sendable {
-    let eventType: String
+    /// The type of the handler that receives all events without another handler.
+    package static let anyType: String = "*"
+
+    var eventType: String
     let handle: @Sendable (EventContext) async throws(UndecodableEvent) -> HandlerResult
 
     package init<Event: EventPayload>(
@@ -36,6 +39,23 @@ package struct EventHandler: Sendable {
             CrashPoint.reached(.handlerCalled, with: context.eventID)
             return await handle(event, context)
         }
+    }
+
+    /// Handlers that receive any body and version, for some types or, with nil, for all.
+    package static func untyped(
+        _ types: [String]?,
+        _ handle: @escaping @Sendable (EventContext) async -> HandlerResult
+    ) -> [EventHandler] {
+        EventHandler(UntypedEvent.self) { await handle($1) }.copies(for: types)
+    }
+
+    func copies(for types: [String]?) -> [EventHandler] {
+        Set(types ?? [Self.anyType]).sorted()
+            .map { type in
+                var handler = self
+                handler.eventType = type
+                return handler
+            }
     }
 
     private static func decode<Event: EventPayload>(
@@ -60,4 +80,14 @@ package struct EventHandler: Sendable {
         if type == InventoryRejected.self { return "handle Order.Rejected instead of InventoryRejected" }
         return "update the program"
     }
+}
+
+/// Stands for an event whose handler reads the envelope itself.
+struct UntypedEvent: EventPayload {
+    static let eventType: String = EventHandler.anyType
+    static let eventVersion: Int = .max
+
+    init(json body: [UInt8], version: Int) {}
+
+    func json() -> [UInt8] { [] }
 }

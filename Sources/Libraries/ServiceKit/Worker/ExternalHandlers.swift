@@ -5,7 +5,7 @@ internal import Synchronization
 
 /// Creates handlers whose effect is outside the database.
 ///
-///     look for a receipt ▶ wait for the circuit breaker ▶ run the handler ▶ store the receipt with the handler's writes
+///     look for a receipt ▶ wait for the breaker and the rate limit ▶ run the handler ▶ store the receipt and its writes
 struct ExternalHandlers: Sendable {
     let transactional: TransactionalHandlers
 
@@ -13,18 +13,39 @@ struct ExternalHandlers: Sendable {
         _ type: Event.Type,
         timeout: Duration,
         breaker: CircuitBreaker?,
+        limit: RateLimit?,
         _ handle: @escaping @Sendable (Event, ExternalContext) async throws -> HandlerResult
     ) -> EventHandler {
         EventHandler(type) { event, context in
-            if let result = await resultWithoutRunning(event, context) { return result }
+            if let result = await resultWithoutRunning(event, context) {
+                if result.keepsEffect { await Timers.remove(context.envelope, from: transactional.database) }
+                return result
+            }
             var external = ExternalContext(context)
-            func attempt() async -> CircuitBreaker.Attempt {
+            func attempt(until deadline: ContinuousClock.Instant) async -> CircuitBreaker.Attempt {
                 if Task.isShuttingDownGracefully { return .inconclusive(.release) }
+                if let limit {
+                    let isProbe = breaker?.outage != nil
+                    if let result = await limit.wait(until: deadline) { return .inconclusive(result) }
+                    // If the breaker has opened during the wait, the event waits for the breaker.
+                    if !isProbe, let outage = breaker?.outage {
+                        return .serverFailed(.postpone(outage, after: .seconds(1)), reason: outage)
+                    }
+                    // A timer may have been canceled during the wait.
+                    if context.envelope.isTimer, let result = await resultWithoutRunning(event, context) {
+                        return .inconclusive(result)
+                    }
+                }
                 // An earlier attempt that exceeded its timeout may still add writes.
                 external = ExternalContext(context)
                 return await Self.run(within: timeout) { [external] in try await handle(event, external) }
             }
-            let result = if let breaker { await breaker.run { _ in await attempt() } } else { await attempt().result }
+            let result =
+                if let breaker {
+                    await breaker.run { await attempt(until: $0) }
+                } else {
+                    await attempt(until: .now + .seconds(300)).result
+                }
             return result.keepsEffect ? await store(result, of: event, external) : result
         }
     }
@@ -50,7 +71,10 @@ struct ExternalHandlers: Sendable {
             do {
                 return .serverWorks(try await handle())
             } catch let error as ServerUnavailable {
-                let result = HandlerResult.retry(error.reason, after: error.retryAfter)
+                let result: HandlerResult =
+                    error.usesAttempt
+                    ? .retry(error.reason, after: error.retryAfter)
+                    : .postpone(error.reason, after: error.retryAfter ?? .seconds(1))
                 return .serverFailed(result, reason: error.reason, retryAfter: error.retryAfter)
             } catch {
                 return .inconclusive(.failure(error))
@@ -124,11 +148,19 @@ public struct ServerUnavailable: Error, Hashable, Sendable {
     public let reason: String
     /// The delay that the server has requested.
     public let retryAfter: Duration?
+    /// Whether the failure counts as an attempt while the breaker is closed.
+    public let usesAttempt: Bool
 
     /// Describes the failure.
     public init(_ reason: String, retryAfter: Duration? = nil) {
+        self.init(reason, retryAfter: retryAfter, usesAttempt: true)
+    }
+
+    /// Describes the failure. If `usesAttempt` is false, it never makes the event a dead letter.
+    public init(_ reason: String, retryAfter: Duration? = nil, usesAttempt: Bool) {
         self.reason = reason
         self.retryAfter = retryAfter
+        self.usesAttempt = usesAttempt
     }
 }
 

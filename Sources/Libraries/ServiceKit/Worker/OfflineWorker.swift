@@ -43,7 +43,8 @@ package struct OfflineWorker: Sendable {
             database: database,
             outbox: outbox,
             keys: keys,
-            context: context
+            context: context,
+            enforcesRateLimits: false
         )
         setup.routes.addOperatorRoutes(health: context.health, metrics: context.metrics)
         handlers = setup.handlers
@@ -71,10 +72,50 @@ package struct OfflineWorker: Sendable {
             body: body
         )
         let event = try EventEnvelope(delivery)
-        guard let handler = handlers.first(where: { $0.eventType == event.type }) else {
+        let handler =
+            handlers.first { $0.eventType == event.type } ?? handlers.first { $0.eventType == EventHandler.anyType }
+        guard let handler else {
             throw UndecodableEvent("the worker has no handler for \(event.type)")
         }
         return try await handler.handle(EventContext(envelope: event))
+    }
+
+    /// Handles the timers that are due within a time, in their order, and moves the others closer by that time.
+    package func advance(by duration: Duration) async throws -> [HandlerResult] {
+        var (results, remaining): ([HandlerResult], Int64) = ([], max(0, duration.milliseconds))
+        while true {
+            let (row, step) = try await database.write { [remaining] in try Self.takeTimer(within: remaining, in: $0) }
+            guard let row else { return results }
+            remaining -= step
+            let (id, message) = (try row.text("id"), try Timers.message(row, service: "test"))
+            let result = try await handle(message.properties, body: message.body, attempt: 1)
+            if case .deadLetter = result {
+                try await database.write { try $0.enqueue(sql: "DELETE FROM event_timers WHERE id = \(id)") }
+            }
+            results.append(result)
+            guard results.count < 100_000 else { throw UndecodableEvent("the timers schedule each other endlessly") }
+        }
+    }
+
+    /// Without a further timer, it lets those that have failed wait for the next call.
+    private static func takeTimer(within milliseconds: Int64, in tx: Transaction) throws -> (Row?, step: Int64) {
+        let now = Timestamp.now.milliseconds
+        let row =
+            try tx.query(
+                sql: """
+                    SELECT \(unescaped: Timers.columns) FROM event_timers WHERE send_ms <= \(now + milliseconds)
+                    ORDER BY send_ms, type, key LIMIT 1
+                    """
+            )
+            .first
+        let step = try row.map { max(0, try $0.integer("due_ms") - now) } ?? milliseconds
+        try tx.enqueue(sql: "UPDATE event_timers SET due_ms = due_ms - \(step), send_ms = send_ms - \(step)")
+        if let id = try row?.text("id") {
+            try tx.enqueue(sql: "UPDATE event_timers SET send_ms = NULL WHERE id = \(id)")
+        } else {
+            try tx.enqueue("UPDATE event_timers SET send_ms = due_ms WHERE send_ms IS NULL")
+        }
+        return (row, step)
     }
 
     /// The events that wait for the broker, in the order of their causes' ids.

@@ -113,7 +113,10 @@ extension Topology {
     ///
     /// The headers exchange `order-service.filter` selects the event types of other services, so that the order service
     /// does not receive its own events.
-    package static func orderService(retry: RetrySchedule) -> Topology {
+    ///
+    /// - Parameter types: The setting `event.types`.
+    package static func orderService(retry: RetrySchedule, types: [String] = []) -> Topology {
+        let own = OrderEvents.builtInTypes + [Order.Reserved.eventType]
         let service = ServiceTopology(orderServiceName)
         let filter = "\(service.name).filter"
         return sharedExchanges
@@ -121,13 +124,14 @@ extension Topology {
             + Topology(
                 exchanges: [ExchangeDeclaration(filter, kind: .headers)],
                 exchangeBindings: [ExchangeBinding(source: OrderEvents.exchange, destination: filter)],
-                bindings: OrderEvents.typesFromWorkers.map { type in
-                    Binding(
-                        exchange: filter,
-                        queue: service.queue,
-                        arguments: ["x-match": "all", "cloudEvents_type": .string(type)]
-                    )
-                }
+                bindings: (OrderEvents.typesFromWorkers + types.filter { !own.contains($0) })
+                    .map { type in
+                        Binding(
+                            exchange: filter,
+                            queue: service.queue,
+                            arguments: ["x-match": "all", "cloudEvents_type": .string(type)]
+                        )
+                    }
             )
     }
 }

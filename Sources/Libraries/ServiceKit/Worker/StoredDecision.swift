@@ -9,7 +9,8 @@ private let decisions: [OrderStatus] = [.reserved, .rejected, .canceled]
 extension OutgoingMessage {
     /// Does nothing if the message is not an `order.created`, or if the status is not a decision.
     package mutating func addDecision(_ status: OrderStatus?) {
-        guard let status, decisions.contains(status), properties.event(body: body).type == Order.Created.eventType
+        guard let status = status?.decision, decisions.contains(status),
+            properties.event(body: body).type == Order.Created.eventType
         else { return }
         properties.headers[EventHeaders.decision] = .string(status.rawValue)
     }

@@ -34,6 +34,7 @@ struct TransactionalHandlers: Sendable {
         _ handle: @escaping @Sendable (Transaction) throws -> HandlerResult
     ) async throws -> HandlerResult {
         try await database.write(lock: lock) { transaction in
+            try Timers.remove([context.envelope], in: transaction)
             if let earlier = try settledResult(of: event, context, in: transaction) { return earlier }
             let result = try handle(publishing(context, in: transaction))
             guard result.keepsEffect else { throw Rollback(result: result) }
@@ -70,6 +71,7 @@ struct TransactionalHandlers: Sendable {
         in transaction: Transaction,
         _ handle: ([BatchedEvent<Event>], Transaction) throws -> [HandlerResult]
     ) throws -> [Committed<HandlerResult>] {
+        try Timers.remove(items.map(\.context.envelope), in: transaction)
         var results = try settledResults(of: items, in: transaction)
         let actions = items.map { _ in CommitActions() }
         var seen = Set(results.keys)

@@ -30,6 +30,7 @@ package final class Worker: Service {
     private let publisher: Publisher
     private let reporter: OutcomeReporter?
     private let poisonMessages: PoisonMessages
+    private let timers: TimerRelay?
     private let metrics: WorkerMetrics
     private let copyFailures: OutageLog
     private let logger: Logger
@@ -39,6 +40,7 @@ package final class Worker: Service {
     ///   - handlers: One for each type of event. The worker acks events of other types.
     ///   - database: The service's database, which records the possible poison message that is being handled.
     ///   - topology: Declared together with the service's own exchanges and queues.
+    ///   - hasTimers: Whether the database has their table.
     package init(
         service: String,
         handlers: [EventHandler],
@@ -47,6 +49,7 @@ package final class Worker: Service {
         database: Database,
         topology: Topology = Topology(),
         durableOutcomes: DurableOutcomes? = nil,
+        hasTimers: Bool = false,
         logger: Logger
     ) {
         self.service = ServiceTopology(service)
@@ -66,6 +69,8 @@ package final class Worker: Service {
             OutcomeReporter(service: service, exchange: $0, publisher: publisher, durable: durableOutcomes)
         }
         poisonMessages = PoisonMessages(database, logger: logger)
+        timers =
+            hasTimers ? TimerRelay(service: service, database: database, publisher: publisher, logger: logger) : nil
         metrics = WorkerMetrics(service: service, concurrency: settings.concurrency)
         copyFailures = OutageLog(
             began: "Publishing to a retry or dead-letter queue failed; retrying",
@@ -97,7 +102,11 @@ package final class Worker: Service {
             await withTaskGroup(of: Void.self) { reporting in
                 reporting.addTask { [reporter] in await reporter?.run() }
                 await withGracefulShutdownHandler {
-                    await handleDeliveries()
+                    await withTaskGroup { sending in
+                        sending.addTask { [timers] in await timers?.run() }
+                        await handleDeliveries()
+                        sending.cancelAll()
+                    }
                 } onGracefulShutdown: { [consumer] in
                     consumer.cancel()
                 }
@@ -157,7 +166,7 @@ package final class Worker: Service {
             await deadLetter(delivery, nil, .undecodable, error.description)
             return
         }
-        guard settings.filter?.accepts(event) ?? true else {
+        guard event.isTimer || settings.filter?.accepts(event) ?? true else {
             consumer.settle(delivery.tag, .acknowledge)
             metrics.count(.filtered)
             return report(event, .skipped)
@@ -179,7 +188,10 @@ package final class Worker: Service {
     private func runHandler(_ delivery: Delivery, _ event: EventEnvelope) async -> HandlerRun {
         guard !consumer.isStale(delivery.tag) else { return .stale }
         CrashPoint.reached(.deliveryReceived)
-        guard let handler = handlers[event.type] else { return .unknownType }
+        guard let handler = handlers[event.type] ?? handlers[EventHandler.anyType] else {
+            // During an upgrade, another instance may have the handler.
+            return event.isTimer ? .returned(.retry("the worker has no handler for \(event.type)")) : .unknownType
+        }
         let start = ContinuousClock.now
         do throws(UndecodableEvent) {
             let result = try await call(handler, event)
@@ -327,6 +339,7 @@ package final class Worker: Service {
         copy.properties.headers[RetryHeaders.reason] = .string(reason.rawValue)
         copy.properties.headers[RetryHeaders.service] = .string(service.name)
         guard await replace(delivery, event, with: copy) else { return }
+        if let event, let timers { await Timers.remove(event, from: timers.database) }
         metrics.count(.deadLettered)
         if let event { report(event, .deadLettered, at: now, detail: error) }
         let id = event?.id ?? delivery.properties.event(body: delivery.body).id

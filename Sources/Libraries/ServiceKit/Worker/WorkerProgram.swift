@@ -76,7 +76,8 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
     var name: String { "\(service)-worker" }
 
     var allMigrations: [Migration] {
-        EventReceipts.migrations + [PoisonMessages.migration] + Outbox.migrations + migrations
+        EventReceipts.migrations + [PoisonMessages.migration] + Outbox.migrations + Timers.migrations
+            + [RateLimit.migration, Subscriptions.migration] + migrations
     }
 
     func runSetUp(
@@ -84,9 +85,11 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
         database: Database,
         outbox: Outbox,
         keys: APIKeys,
-        context: ProgramContext
+        context: ProgramContext,
+        enforcesRateLimits: Bool = true
     ) async throws -> WorkerSetup {
         let setup = WorkerSetup(service: service, database: database, outbox: outbox, keys: keys, context: context)
+        setup.enforcesRateLimits = enforcesRateLimits
         setup.addReceiptsRoute()
         try await setUp(settings, setup)
         try setup.checkHandlers()
@@ -122,7 +125,7 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
                     connections: settings.connections,
                     logger: context.logger
                 )
-                let broker = settings.broker.identifying(settings.database)
+                var broker = settings.broker.identifying(settings.database)
                 let outbox = Outbox(database, broker: broker.named("events"), logger: context.logger)
                 let setup = try await runSetUp(
                     settings.own,
@@ -131,6 +134,9 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
                     keys: settings.admin.keys,
                     context: context
                 )
+                try await setup.subscriptions.store(in: database)
+                broker.clientProperties[BrokerSettings.awaitedTypesProperty] =
+                    .string(setup.subscriptions.awaited.joined(separator: ","))
                 var workerSettings = settings.worker
                 // Each round trip then serves more events, and no other server gets more requests at a time. With
                 // PostgreSQL 1 ms away, `Config/bench scale` shows about a third more events per second.
@@ -148,6 +154,7 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
                     broker: broker,
                     database: database,
                     durableOutcomes: setup.durableOutcomes,
+                    hasTimers: true,
                     logger: context.logger
                 )
                 context.metrics.describeWorkerMetrics()

@@ -17,6 +17,13 @@ public final class WorkerSetup {
     private var erasers: [@Sendable ([String], Transaction) throws -> Void] = []
     /// Calls that prevent the start.
     private var mistakes: [String] = []
+    private var optionalTypes: Set<String> = []
+    /// False in a `TestWorker`.
+    var enforcesRateLimits: Bool = true
+
+    var subscriptions: Subscriptions {
+        Subscriptions(service: transactional.service, handled: handlers.map(\.eventType), optional: optionalTypes)
+    }
 
     /// The service's own database, with all migrations applied.
     public let database: Database
@@ -140,8 +147,54 @@ public final class WorkerSetup {
         breaker: CircuitBreaker? = nil,
         _ handle: @escaping @Sendable (Event, ExternalContext) async throws -> HandlerResult
     ) {
+        onExternal(type, timeout: timeout, breaker: breaker, limit: nil, handle)
+    }
+
+    /// Like ``onExternal(_:timeout:breaker:_:)``, but each run of the handler waits for its turn in a rate limit.
+    ///
+    /// The wait uses up no attempt, is not part of the timeout, and does not open the breaker.
+    public func onExternal<Event: EventPayload>(
+        _ type: Event.Type,
+        timeout: Duration,
+        breaker: CircuitBreaker? = nil,
+        limit: RateLimit?,
+        _ handle: @escaping @Sendable (Event, ExternalContext) async throws -> HandlerResult
+    ) {
         let external = ExternalHandlers(transactional: transactional)
-        handlers.append(external.handler(type, timeout: timeout, breaker: breaker, handle))
+        handlers.append(external.handler(type, timeout: timeout, breaker: breaker, limit: limit, handle))
+    }
+
+    /// Like ``onExternal(_:timeout:breaker:limit:_:)``, for a handler that reads `context.envelope` itself.
+    ///
+    /// - Parameter types: Nil for all types that have no other handler. The body can have any version, and need not be
+    ///   JSON.
+    public func onAnyExternal(
+        types: [String]? = nil,
+        timeout: Duration,
+        breaker: CircuitBreaker? = nil,
+        limit: RateLimit? = nil,
+        _ handle: @escaping @Sendable (ExternalContext) async throws -> HandlerResult
+    ) {
+        handlers += ExternalHandlers(transactional: transactional)
+            .handler(UntypedEvent.self, timeout: timeout, breaker: breaker, limit: limit) { try await handle($1) }
+            .copies(for: types)
+    }
+
+    /// Creates a limit that all instances of the service share. Calls are spaced evenly, without bursts.
+    ///
+    /// - Parameters:
+    ///   - name: One word for the server. Limits with the same name share their calls.
+    ///   - rate: 0.01 to 10,000. Each call costs a write to the database.
+    public func rateLimit(_ name: String, perSecond rate: Double) -> RateLimit {
+        let isValid = RateLimit.range.contains(rate)
+        if !isValid { mistakes.append("the rate limit \(name) must be 0.01 to 10,000 per second") }
+        return RateLimit(name, perSecond: isValid ? rate : 1, database: enforcesRateLimits ? database : nil)
+    }
+
+    /// Declares that the service also works if it never receives a type that it handles. `orderctl up` then does not add
+    /// the type to `event.types`, and `orderctl doctor` does not miss it there.
+    public func markOptional(_ type: (some EventPayload).Type) {
+        optionalTypes.insert(type.eventType)
     }
 
     /// Creates a circuit breaker for one server. While it is open, `/health/ready` fails.
@@ -168,7 +221,13 @@ public final class WorkerSetup {
         _ type: Event.Type,
         _ handle: @escaping @Sendable (Event, EventContext) async -> HandlerResult
     ) {
-        handlers.append(EventHandler(type) { Task.isShuttingDownGracefully ? .release : await handle($0, $1) })
+        let handler = EventHandler(type) { [database] event, context in
+            if Task.isShuttingDownGracefully { return .release }
+            let result = await handle(event, context)
+            if result.keepsEffect { await Timers.remove(context.envelope, from: database) }
+            return result
+        }
+        handlers.append(handler)
     }
 
     /// Makes the worker take only this many events from the queue at a time, unless `worker.prefetch` is set.
@@ -210,8 +269,12 @@ public final class WorkerSetup {
         erasers.append(erase)
     }
 
-    /// `GET /retention` for `orderctl audit`, and the route for `orderctl erase`.
+    /// The routes for `orderctl` and the dashboard. They are added last, so that they can see all handlers.
     func addDataRoutes() {
+        // A service that was written for an earlier release may have these paths itself.
+        let taken = routes.routes.filter { $0.method == .get }.map(\.path.description)
+        if !taken.contains("/event-types") { subscriptions.addRoute(to: routes) }
+        if !taken.contains("/timers") { Timers.addRoute(to: routes, database: database) }
         routes.get("/retention") { [database] _, _ in
             let horizon = try await database.read(timeout: .seconds(10)) { try RetentionHorizon(in: $0) }
             return Response.json { $0.member("deleted_before", horizon.time) }

@@ -1,0 +1,76 @@
+internal import ServiceLifecycle
+internal import Synchronization
+
+/// Spaces the calls to a server evenly, across all instances of a service; see `WorkerSetup.rateLimit(_:perSecond:)`.
+///
+/// One row holds the next free time, by the database's clock. A caller takes that time and moves it ahead. Only the first
+/// few callers of a process do so; otherwise, an instance that stops would leave a long time unused.
+public final class RateLimit: Sendable {
+    static let migration: Migration = Migration(
+        "rate-limits-1",
+        sql: "CREATE TABLE shared_rate_limits (name TEXT PRIMARY KEY, next_us BIGINT NOT NULL) WITHOUT ROWID"
+    )
+    static let range: ClosedRange<Double> = 0.01...10_000
+
+    private let name: String
+    private let interval: Duration
+    /// How many callers hold a time at once: enough to cover a commit of 100 ms.
+    private let window: Int
+    /// Nil lets all calls pass at once.
+    private let database: Database?
+    private let lastTicket: Atomic<Int> = Atomic(0)
+    /// In the order of arrival; at most `worker.concurrency`.
+    private let waiting: Mutex<[Int]> = Mutex([])
+
+    init(_ name: String, perSecond rate: Double, database: Database?) {
+        self.name = name
+        interval = .microseconds(Int64((1_000_000 / rate).rounded(.up)))
+        window = 1 + Int(rate / 10)
+        self.database = database
+    }
+
+    /// Waits for the turn of one call. `onExternal(_:timeout:breaker:limit:_:)` does this itself.
+    ///
+    /// - Returns: Nil if the call may begin. Otherwise, the handler's result: `postpone` after the deadline or while the
+    ///   database is unavailable, `release` if the program is stopping.
+    public func wait(until deadline: ContinuousClock.Instant) async -> HandlerResult? {
+        guard let database else { return nil }
+        let ticket = lastTicket.add(1, ordering: .relaxed).newValue
+        waiting.withLock { $0.append(ticket) }
+        defer { waiting.withLock { $0.removeAll { $0 == ticket } } }
+        let later = HandlerResult.postpone("waiting for the rate limit \(name)", after: .seconds(60))
+        do {
+            while case let ahead = waiting.withLock({ $0.firstIndex(of: ticket) ?? 0 }) - window, ahead >= 0 {
+                guard .now < deadline else { return later }
+                try await pause(until: .now + min(max(interval * (ahead + 1) / 4, .milliseconds(2)), .seconds(1)))
+            }
+            let turn = try await database.write(lock: .none, timeout: .seconds(10)) { try self.takeTurn(in: $0) }
+            guard turn < deadline else { return later }
+            try await pause(until: turn)
+            return nil
+        } catch {
+            return error is CancellationError ? .release : .postpone("\(error)", after: .seconds(5))
+        }
+    }
+
+    private func pause(until time: ContinuousClock.Instant) async throws {
+        try await cancelWhenGracefulShutdown { try await Task.sleep(until: time) }
+    }
+
+    private func takeTurn(in transaction: Transaction) throws -> ContinuousClock.Instant {
+        let step = Int64(interval / .microseconds(1))
+        let now: SQLStatement = "\(unescaped: transaction.currentTime) * 1000"
+        // A time beyond this is from before the clock was set back.
+        let limit = 60_000_000 + step * 1_000
+        let row = try transaction.query(
+            sql: """
+                INSERT INTO shared_rate_limits AS stored (name, next_us) VALUES (\(name), \(sql: now) + \(step))
+                ON CONFLICT (name) DO UPDATE SET next_us = CASE
+                    WHEN stored.next_us - \(sql: now) BETWEEN 0 AND \(limit) THEN stored.next_us ELSE \(sql: now)
+                END + \(step)
+                RETURNING next_us - \(sql: now) AS ahead
+                """
+        )
+        return .now + .microseconds((try row.first?.integer("ahead") ?? step) - step)
+    }
+}

@@ -1,0 +1,109 @@
+import Logging
+import Metrics
+import OrderEvents
+import RabbitMQ
+import ServiceLifecycle
+
+/// Publishes a service's due timers to its own queue. Every instance runs one.
+///
+/// An instance claims rows by moving `send_ms` ahead. If it crashes before the broker's confirm is recorded, another
+/// one publishes them again, and the receipt prevents a second effect.
+struct TimerRelay: Sendable {
+    private static let interval: Duration = .milliseconds(500)
+    private static let timeout: Duration = .seconds(5)
+    /// Longer than publishing and recording the confirms together.
+    private static let lease: Duration = .seconds(15)
+    private static let batchSize: Int = 256
+
+    let service: String
+    let database: Database
+    let publisher: Publisher
+    let logger: Logger
+
+    /// Runs until it is canceled, or the program stops.
+    func run() async {
+        await cancelWhenGracefulShutdown {
+            await withTaskGroup { group in
+                group.addTask { await sendRegularly() }
+                group.addTask { await countRegularly() }
+            }
+        }
+    }
+
+    private func sendRegularly() async {
+        let log = OutageLog(began: "Sending due timers failed; retrying", ended: "Sending timers again", logger: logger)
+        let overdue = Meter(label: "worker_timers_overdue_seconds", dimensions: [("service", service)])
+        let sent = Counter(label: "worker_timers_sent_total", dimensions: [("service", service)])
+        repeat {
+            // The health checks report a database that cannot be read, and a broker that is unavailable.
+            while let delay = try? await longestDelay() {
+                overdue.set(Double(max(0, delay)) / 1_000)
+                guard delay >= 0, publisher.status.isOpen, !Task.isCancelled else { break }
+                do {
+                    let (count, failure) = try await sendBatch()
+                    sent.increment(by: count)
+                    if let failure { log.failed(["outcome": "\(failure)"]) } else { log.succeeded() }
+                    if count < Self.batchSize { break }
+                } catch {
+                    if !Task.isCancelled { log.failed(["error": "\(error)"]) }
+                    break
+                }
+            }
+        } while (try? await Task.sleep(for: Self.interval)) != nil
+    }
+
+    /// The milliseconds since the first timer should have been sent; negative if none is due. An idle worker only reads.
+    private func longestDelay() async throws -> Int64 {
+        let first = try await database.read(timeout: Self.timeout) {
+            try $0.queryOne("SELECT MIN(send_ms) AS first FROM event_timers")?.integerIfPresent("first")
+        }
+        return first.map { Timestamp.now.milliseconds - $0 } ?? -1
+    }
+
+    private func sendBatch() async throws -> (confirmed: Int, failure: PublishOutcome?) {
+        let messages = try await database.write(lock: .none, timeout: Self.timeout) { transaction in
+            let now = Timestamp.now
+            let rows = try transaction.query(
+                sql: """
+                    SELECT \(unescaped: Timers.columns) FROM event_timers WHERE send_ms <= \(now)
+                    ORDER BY send_ms LIMIT \(Self.batchSize) \(sql: transaction.skipLocked)
+                    """
+            )
+            let ids = try rows.map { try $0.text("id") }
+            try transaction.enqueue(sql: "UPDATE event_timers SET send_ms = \(now + Self.lease) WHERE id \(in: ids)")
+            return try rows.map { try Timers.message($0, service: service) }
+        }
+        let outcomes = await publisher.publish(skippingOversized: messages, within: Self.timeout)
+        for case .unroutable in outcomes { publisher.redeclareTopology() }
+        let confirmed = zip(messages, outcomes).filter(\.1.isConfirmed).compactMap(\.0.properties.messageID)
+        // Handlers are deleting some of these rows already; waiting for them could cause a deadlock.
+        try await database.write(lock: .none, timeout: Self.timeout) { transaction in
+            try transaction.enqueue(
+                sql: """
+                    UPDATE event_timers SET send_ms = NULL
+                    WHERE id IN (SELECT id FROM event_timers WHERE id \(in: confirmed) \(sql: transaction.skipLocked))
+                    """
+            )
+        }
+        return (confirmed.count, outcomes.first { !$0.isConfirmed })
+    }
+
+    /// Counting reads a whole index, so it is repeated less often if it takes long.
+    private func countRegularly() async {
+        let count = Meter(label: "worker_timers", dimensions: [("service", service)])
+        var duration: Duration
+        repeat {
+            let start = ContinuousClock.now
+            let rows = try? await database.read(timeout: .seconds(30)) {
+                try $0.queryOne(sql: "SELECT COUNT(*) FROM event_timers", as: Int64.self)
+            }
+            if let rows { count.set(rows) }
+            duration = start.duration(to: .now)
+        } while (try? await Task.sleep(for: min(max(duration * 500, .seconds(1)), .seconds(60)))) != nil
+    }
+}
+
+extension Transaction {
+    /// SQLite has only one writer.
+    fileprivate var skipLocked: SQLStatement { isPostgreSQL ? "FOR UPDATE SKIP LOCKED" : "" }
+}

@@ -1,0 +1,157 @@
+internal import Hummingbird
+public import OrderEvents
+internal import RabbitMQ
+
+/// The table of events that a service sends to itself later.
+///
+///     schedule ▶ waiting (send_ms = due_ms) ▶ claimed (send_ms later) ▶ queued (send_ms NULL) ▶ deleted
+///
+/// ``TimerRelay`` publishes the due rows. A row stays until its event has a receipt or is a dead letter, so that a backup
+/// contains the timers that are in a queue.
+enum Timers {
+    static let migrations: [Migration] = [
+        Migration(
+            "timers-1",
+            sql: """
+                CREATE TABLE event_timers (
+                    id TEXT PRIMARY KEY,
+                    type TEXT NOT NULL,
+                    key TEXT NOT NULL,
+                    version BIGINT NOT NULL,
+                    subject TEXT NOT NULL,
+                    traceparent TEXT,
+                    body TEXT NOT NULL,
+                    due_ms BIGINT NOT NULL,
+                    send_ms BIGINT,
+                    UNIQUE (type, key)
+                );
+                CREATE INDEX event_timers_by_time ON event_timers (send_ms);
+                CREATE INDEX event_timers_by_subject ON event_timers (subject)
+                """
+        )
+    ]
+
+    static let maxBodySize: Int = 256 << 10
+    static let maxDelay: Duration = .seconds(3_650 * 86_400)
+    /// The columns that ``message(_:service:)`` reads.
+    static let columns: String = "id, type, version, subject, traceparent, body, due_ms"
+
+    static func message(_ row: Row, service: String) throws(DatabaseError) -> OutgoingMessage {
+        let event = StoredEvent(
+            id: try row.text("id"),
+            type: try row.text("type"),
+            version: Int(try row.integer("version")),
+            source: "/\(service)-worker",
+            subject: try row.text("subject"),
+            at: try row.value("due_ms", as: Timestamp.self),
+            traceparent: try row.textIfPresent("traceparent"),
+            body: Array(try row.text("body").utf8)
+        )
+        var message = event.message(exchange: ServiceTopology(service).failures, routingKey: ServiceTopology.retryKey)
+        message.properties.headers[EventHeaders.timer] = .bool(true)
+        return message
+    }
+
+    /// Deletes the rows of those events that are timers.
+    ///
+    /// Call it before their receipts are read. On PostgreSQL, it then waits for a cancellation that is in progress.
+    static func remove(_ events: [EventEnvelope], in transaction: Transaction) throws(DatabaseError) {
+        let ids = events.filter(\.isTimer).map(\.id)
+        if !ids.isEmpty { try transaction.enqueue(sql: "DELETE FROM event_timers WHERE id \(in: ids)") }
+    }
+
+    /// For an event that has left the queue without a receipt from the worker. If this fails, a restore sends it again.
+    static func remove(_ event: EventEnvelope, from database: Database) async {
+        guard event.isTimer else { return }
+        try? await database.write(lock: .none, timeout: .seconds(5)) { try remove([event], in: $0) }
+    }
+
+    /// `GET /timers?subject=<order id>`, for the dashboard.
+    static func addRoute(to routes: Router<ServiceRequestContext>, database: Database) {
+        routes.get("/timers") { request, _ in
+            var query = QueryReader(request)
+            let subject = query.text("subject")
+            try query.finish()
+            guard let subject else { throw HTTPProblem(.badRequest, "The parameter subject is missing.") }
+            let rows = try await database.read(timeout: .seconds(5)) {
+                try $0.query(
+                    sql: """
+                        SELECT id, type, due_ms, send_ms FROM event_timers
+                        WHERE subject = \(subject) ORDER BY due_ms LIMIT 100
+                        """
+                )
+            }
+            let page = try JSONWriter.object { json in
+                try json.member("timers", array: { json in for row in rows { try json.timer(row) } })
+            }
+            return Response.json(page)
+        }
+    }
+}
+
+extension Transaction {
+    /// Sends an event to this service at a later time, if the transaction commits.
+    ///
+    /// The event is handled like any other: once, with retries and dead letters. It replaces the timer with the same
+    /// type and key, as ``cancelScheduled(_:key:)`` would. Begin its type with the service's name and a dot, so that
+    /// `orderctl` does not expect it in `event.types`.
+    ///
+    /// - Parameters:
+    ///   - time: At most 3,650 days ahead. A time in the past means now.
+    ///   - key: One line of 1 to 255 bytes. It is also the subject, if the event has none.
+    /// - Throws: `DatabaseError` if the timer cannot be stored, if a limit is exceeded, or if its JSON is over 256 KiB.
+    public func schedule<Event: EventPayload>(_ event: Event, at time: Timestamp, key: String) throws {
+        let (now, body) = (Timestamp.now, try event.json())
+        let (due, subject) = (max(time, now), event.subject.isEmpty ? key : event.subject)
+        func refusal(_ reason: String) -> DatabaseError {
+            DatabaseError(.misuse, during: .statement, "cannot schedule \(Event.eventType): \(reason)")
+        }
+        guard [key, subject, Event.eventType].allSatisfy({ EventEnvelope.checked($0) != nil }) else {
+            throw refusal("its key, subject and type must each be one line of 1 to 255 bytes")
+        }
+        guard body.count <= Timers.maxBodySize else { throw refusal("its JSON is over 256 KiB") }
+        guard due <= now + Timers.maxDelay else { throw refusal("it is more than 3,650 days ahead") }
+        try cancelScheduled(Event.self, key: key)
+        // `data.retention` judges an event by the time in its id. A conflict is possible only on PostgreSQL, with a
+        // handler that has another key.
+        try enqueue(
+            sql: """
+                INSERT INTO event_timers (id, type, key, version, subject, traceparent, body, due_ms, send_ms)
+                VALUES (\(UUIDv7(at: due)), \(Event.eventType), \(key), \(event.encodedEventVersion), \(subject),
+                    \(publishing?.cause.traceparent), \(String(decoding: body, as: UTF8.self)), \(due), \(due))
+                ON CONFLICT (type, key) DO UPDATE SET id = excluded.id, version = excluded.version,
+                    subject = excluded.subject, traceparent = excluded.traceparent, body = excluded.body,
+                    due_ms = excluded.due_ms, send_ms = excluded.send_ms
+                """
+        )
+    }
+
+    /// Cancels the timer with this type and key, even if it is due and in the queue.
+    ///
+    /// It does not stop an external handler that is running, but what that handler stores or publishes is discarded.
+    ///
+    /// - Returns: False if there is no such timer, if it was handled, or if it is a dead letter.
+    @discardableResult
+    public func cancelScheduled<Event: EventPayload>(_ type: Event.Type, key: String) throws -> Bool {
+        let rows = try query(
+            sql:
+                "DELETE FROM event_timers WHERE type = \(type.eventType) AND key = \(key) RETURNING id, due_ms, send_ms"
+        )
+        guard let row = rows.first else { return false }
+        if try row.integerIfPresent("send_ms") != row.integer("due_ms") {
+            try EventReceipts.insert(row.text("id"), .done("The timer was canceled"), mayExist: true, in: self)
+        }
+        return true
+    }
+}
+
+extension JSONWriter {
+    fileprivate mutating func timer(_ row: Row) throws {
+        try object { json in
+            json.member("id", try row.text("id"))
+            json.member("type", try row.text("type"))
+            json.member("due_at", try row.value("due_ms", as: Timestamp.self))
+            json.member("is_queued", try row.integerIfPresent("send_ms") == nil)
+        }
+    }
+}

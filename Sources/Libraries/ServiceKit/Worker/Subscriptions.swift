@@ -1,0 +1,45 @@
+import Hummingbird
+import OrderEvents
+package import RabbitMQ
+
+/// The types of events that a worker handles. `orderctl` reads them from its route, its connection or its database.
+struct Subscriptions: Sendable {
+    static let migration: Migration = Migration(
+        "subscriptions-1",
+        sql: "CREATE TABLE event_subscriptions (type TEXT PRIMARY KEY) WITHOUT ROWID"
+    )
+
+    let handled: [String]
+    /// Those that the order service's setting `event.types` must list.
+    let awaited: [String]
+
+    /// The types that begin with the service's name are its own, such as those of its timers.
+    init(service: String, handled: [String], optional: Set<String>) {
+        self.handled = handled.sorted()
+        awaited = self.handled.filter { type in
+            !OrderEvents.builtInTypes.contains(type) && type != EventHandler.anyType && !optional.contains(type)
+                && (!type.hasPrefix("\(service).") || type == Order.Reserved.eventType)
+        }
+    }
+
+    func addRoute(to routes: Router<ServiceRequestContext>) {
+        routes.get("/event-types") { _, _ in JSONResponse(["handled": handled, "awaited": awaited]) }
+    }
+
+    /// Lets a restore send the service only the events that it handles. It writes only if the types have changed.
+    func store(in database: Database) async throws {
+        let stored = try await database.read(timeout: .seconds(10)) {
+            try $0.query(sql: "SELECT type FROM event_subscriptions", as: String.self)
+        }
+        guard stored.sorted() != handled else { return }
+        try await database.write(timeout: .seconds(30)) { transaction in
+            try transaction.enqueue("DELETE FROM event_subscriptions")
+            for type in handled { try transaction.enqueue(sql: "INSERT INTO event_subscriptions VALUES (\(type))") }
+        }
+    }
+}
+
+extension BrokerSettings {
+    /// The client property with `Subscriptions.awaited`, separated by commas.
+    package static let awaitedTypesProperty: String = "awaited_types"
+}
