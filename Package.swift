@@ -145,6 +145,7 @@ let products: [Product] = [
     .executable(name: "inventory-worker", targets: ["InventoryWorker"]),
     .executable(name: "analytics-worker", targets: ["AnalyticsWorker"]),
     .executable(name: "loyalty-worker", targets: ["LoyaltyWorker"]),
+    .executable(name: "fulfillment-worker", targets: ["FulfillmentWorker"]),
     .executable(name: "orderctl", targets: ["OrderCtl"]),
 ]
 
@@ -256,6 +257,7 @@ let package = Package(
         worker("InventoryWorker", ["CrashPoints", "ProductCatalog", "RabbitMQ", hummingbird, logging, metrics]),
         worker("AnalyticsWorker", ["CrashPoints", hummingbird, logging, metrics]),
         worker("LoyaltyWorker"),
+        worker("FulfillmentWorker", ["Curl"]),
         program(
             "OrderCtl",
             path: "Sources/Tools/OrderCtl",
@@ -296,7 +298,10 @@ let package = Package(
         ),
         tests(
             "ServiceKitTestingTests",
-            ["Examples", "LoyaltyWorker", "OrderEvents", "ServiceKit", "ServiceKitTesting", hummingbird, metrics]
+            [
+                "Examples", "FulfillmentWorker", "LoyaltyWorker", "OrderEvents", "ServiceKit",
+                "ServiceKitTesting", hummingbird, metrics,
+            ]
         ),
         tests("CurlTests", ["Curl", "SMTP"]),
         tests(

@@ -8,6 +8,8 @@ package final class EventPublishing: Sendable {
     let cause: EventEnvelope
     private let service: String
     private let count = Atomic<Int>(0)
+    /// Whether the handler's writes are committed although its event becomes a dead letter.
+    let keepsWrites: Atomic<Bool> = Atomic(false)
 
     init(outbox: Outbox, service: String, cause: EventEnvelope) {
         self.outbox = outbox

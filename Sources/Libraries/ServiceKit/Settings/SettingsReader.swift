@@ -188,11 +188,22 @@ public struct SettingsReader {
     /// Reads a number per second, or nil for `unlimited`, the default.
     public mutating func rate(_ key: String, upTo maximum: Int, _ help: String) -> Double? {
         optional(key, shownAs: "unlimited", help) { text throws(InvalidValue) in
-            guard let rate = Double(text), (0.1...Double(maximum)).contains(rate) else {
-                throw InvalidValue("must be a number from 0.1 to \(maximum), or unlimited")
-            }
-            return rate
+            try Self.rate(text, upTo: maximum, otherwise: ", or unlimited")
         }
+    }
+
+    /// Reads a number per second.
+    public mutating func rate(_ key: String, upTo maximum: Int, default standard: Int, _ help: String) -> Double {
+        value(key, default: Double(standard), shownAs: "\(standard)", help) { text throws(InvalidValue) in
+            try Self.rate(text, upTo: maximum, otherwise: "")
+        }
+    }
+
+    private static func rate(_ text: String, upTo maximum: Int, otherwise: String) throws(InvalidValue) -> Double {
+        guard let rate = Double(text), (0.1...Double(maximum)).contains(rate) else {
+            throw InvalidValue("must be a number from 0.1 to \(maximum)\(otherwise)")
+        }
+        return rate
     }
 
     /// Reads the path of a PEM file, or nil for the word that the help text shows as the default.

@@ -1,5 +1,6 @@
 import CrashPoints
 import OrderEvents
+import Synchronization
 
 /// Creates handlers that change the service's database once per event.
 ///
@@ -36,7 +37,9 @@ struct TransactionalHandlers: Sendable {
         try await database.write(lock: lock) { transaction in
             try Timers.remove([context.envelope], in: transaction)
             if let earlier = try settledResult(of: event, context, in: transaction) { return earlier }
-            let result = try handle(publishing(context, in: transaction))
+            let own = publishing(context, in: transaction)
+            let result = try handle(own)
+            if case .deadLetter = result, own.publishing?.keepsWrites.load(ordering: .relaxed) == true { return result }
             guard result.keepsEffect else { throw Rollback(result: result) }
             try EventReceipts.insert(context.eventID, result, in: transaction)
             return result
@@ -133,6 +136,17 @@ struct TransactionalHandlers: Sendable {
         var transaction = transaction
         transaction.publishing = EventPublishing(outbox: outbox, service: service, cause: cause.envelope)
         return transaction
+    }
+}
+
+extension Transaction {
+    /// Returns `HandlerResult.deadLetter`, and lets the handler's writes be committed nevertheless.
+    ///
+    /// Use it for an event that is a fact and also needs an operator. There is no receipt, so the handler runs again for
+    /// a repeated delivery or a replay, and must then return the same result. In a batch, the writes are rolled back.
+    public func deadLetterKeepingWrites(_ reason: String) -> HandlerResult {
+        publishing?.keepsWrites.store(true, ordering: .relaxed)
+        return .deadLetter(reason)
     }
 }
 

@@ -1,0 +1,191 @@
+import Hummingbird
+import OrderEvents
+import ServiceKit
+import ServiceKitTesting
+import Synchronization
+import TestSupport
+import Testing
+
+@testable import FulfillmentWorker
+
+@Suite("The fulfillment service", .timeLimit(.minutes(3)))
+struct FulfillmentTests {
+    private struct Paid: EventPayload, Codable {
+        static let eventType = "payment.completed"
+        var subject: String
+    }
+
+    /// The carrier, and the rules of the order service for shipping and canceling.
+    private final class Shop: Sendable {
+        struct Record {
+            var status = "reserved"
+            var isPaid = false
+            var bookings: [String] = []
+            var shipments: [String] = []
+            var cancellations = 0
+        }
+
+        let orders = Mutex<[String: Record]>([:])
+        let carrierStatus = Mutex(HTTPResponse.Status.ok)
+
+        subscript(id: String) -> Record { orders.withLock { $0[id] ?? Record() } }
+
+        func change<Result>(_ id: String, _ body: (inout Record) -> Result) -> Result {
+            var record = self[id]
+            let result = body(&record)
+            orders.withLock { [record] in $0[id] = record }
+            return result
+        }
+
+        func run(_ body: (TestWorker) async throws -> Void) async throws {
+            let router = Router()
+            router.post("/parcels") { request, _ in
+                let key = request.headers.first { $0.name.canonicalName == "idempotency-key" }?.value ?? ""
+                let text = try await String(buffer: request.body.collect(upTo: 1_000))
+                self.change(key) { $0.bookings.append(text) }
+                let reply = ByteBuffer(string: #"{"tracking_number":"T-\#(key)"}"#)
+                return Response(status: self.carrierStatus.withLock { $0 }, body: .init(byteBuffer: reply))
+            }
+            router.post("/orders/{id}/{action}") { request, context -> HTTPResponse.Status in
+                guard request.headers[.authorization] == "Bearer key" else { return .unauthorized }
+                let text = try await String(buffer: request.body.collect(upTo: 1_000))
+                return self.change(try context.parameters.require("id")) { order in
+                    if context.parameters.get("action") == "ship" {
+                        guard order.status == "reserved" else { return .conflict }
+                        order.shipments.append(text)
+                        order.status = "shipped"
+                    } else {
+                        order.cancellations += 1
+                        let isKept = order.isPaid && text.contains(#""unless":"payment.completed""#)
+                        guard !isKept, ["reserved", "canceled"].contains(order.status) else { return .conflict }
+                        order.status = "canceled"
+                    }
+                    return .ok
+                }
+            }
+            try await TestServer.run(router) { url in
+                let settings = ["carrier.url": "\(url)/parcels", "order.service.url": url, "order.service.key": "key"]
+                try await body(TestWorker(FulfillmentWorker.program, settings: settings))
+            }
+        }
+    }
+
+    @Test("an unpaid order is canceled after 30 minutes, and not before")
+    func deadline() async throws {
+        let (shop, order) = (Shop(), Order.example())
+        try await shop.run { worker throws in
+            try await worker.deliver(Order.Created(order))
+            #expect(try await worker.advance(by: .seconds(1_700)).isEmpty)
+            #expect(try await worker.advance(by: .seconds(100)) == [.done("Canceled")])
+            #expect(shop[order.id].status == "canceled")
+        }
+    }
+
+    @Test("a booking waits while the carrier fails, and repeats its idempotency key")
+    func carrierOutage() async throws {
+        let (shop, order) = (Shop(), Order.example())
+        shop.carrierStatus.withLock { $0 = .serviceUnavailable }
+        try await shop.run { worker throws in
+            try await worker.deliver(Paid(subject: order.id.uppercased()))
+            try await worker.deliver(Order.Reserved.example(order))
+            #expect(try await worker.advance(by: .zero) == [.postpone("the server returned 503", after: .seconds(1))])
+            shop.carrierStatus.withLock { $0 = .created }
+            #expect(try await worker.advance(by: .zero) == [.done("The carrier is booked"), .done("Shipped")])
+            #expect(shop[order.id].bookings == Array(repeating: #"{"order_id":"\#(order.id)"}"#, count: 2))
+            #expect(shop[order.id].shipments == [#"{"tracking_number":"T-\#(order.id)"}"#])
+        }
+    }
+
+    @Test("a payment without an order's id is a dead letter")
+    func withoutOrder() async throws {
+        let result = try await TestWorker(FulfillmentWorker.program).deliver(Paid(subject: "WEB-1"))
+        #expect(result == .deadLetter("the subject of the payment is not the id of an order"))
+    }
+
+    @Test(
+        "with events and deadlines in any order and with repeats, an order is shipped, canceled or refunded",
+        arguments: 1...4
+    )
+    func anyOrder(seed: UInt64) async throws {
+        var random = SeededGenerator(seed: seed, name: "fulfillment")
+        let shop = Shop()
+        try await shop.run { worker in
+            for _ in 0..<25 { try await play(Order.example(), shop, worker, using: &random) }
+        }
+    }
+
+    private func play(
+        _ order: Order,
+        _ shop: Shop,
+        _ worker: TestWorker,
+        using random: inout SeededGenerator
+    ) async throws {
+        let (isRejected, payments) = (Int.random(in: 0..<4, using: &random) == 0, Int.random(in: 0...2, using: &random))
+        var waiting: [(id: String, event: any EventPayload)] = [
+            ("created", Order.Created(order)),
+            isRejected ? ("rejected", Order.Rejected.example(order)) : ("reserved", Order.Reserved.example(order)),
+        ]
+        if isRejected { shop.change(order.id) { $0.status = "rejected" } }
+        var actions = Array(repeating: "pay", count: payments) + ["deadline", "deadline", "moment", "moment"]
+        if Int.random(in: 0..<4, using: &random) == 0 { actions.append("cancel") }
+        actions.shuffle(using: &random)
+        var (handled, refunds, steps) = (Set<String>(), Set<String>(), [String]())
+        var (announced, mayBook, wasPaidInTime, wasCanceledByShop) = (isRejected, false, false, false)
+
+        func advance(by seconds: Int) async throws {
+            let before = shop[order.id].bookings.count
+            try await worker.advance(by: .seconds(seconds))
+            #expect(mayBook || shop[order.id].bookings.count == before, "\(steps)")
+        }
+        while true {
+            if !announced, case let status = shop[order.id].status, status != "reserved" {
+                announced = true
+                waiting.append(
+                    (status, status == "shipped" ? Order.Shipped.example(order) : Order.Canceled.example(order))
+                )
+            }
+            if !waiting.isEmpty, actions.isEmpty || Bool.random(using: &random) {
+                let index = Int.random(in: waiting.indices, using: &random)
+                // A third of the deliveries is repeated later.
+                let (id, event) =
+                    Int.random(in: 0..<3, using: &random) == 0 ? waiting[index] : waiting.remove(at: index)
+                steps.append(id)
+                let result = try await worker.deliver(event, id: "\(order.id)/\(id)")
+                if case .deadLetter(let reason) = result, reason.contains("refund") {
+                    refunds.insert(id)
+                } else {
+                    #expect(!refunds.contains(id), "a repeated dead letter has another result: \(steps)")
+                    #expect("\(result)".hasPrefix("done"), "\(steps)")
+                }
+                handled.insert(id.hasPrefix("pay") ? "pay" : id)
+                mayBook = handled.isSuperset(of: ["pay", "reserved"]) && !handled.contains("canceled")
+            } else if let action = actions.popLast() {
+                steps.append("<\(action)>")
+                if action == "pay" {
+                    if shop[order.id].status == "reserved" { wasPaidInTime = true }
+                    shop.change(order.id) { $0.isPaid = true }
+                    waiting.append(("pay-\(actions.count)", Paid(subject: order.id)))
+                } else if action != "cancel" {
+                    try await advance(by: action == "deadline" ? 1_800 : 0)
+                } else if shop[order.id].status == "reserved" {
+                    shop.change(order.id) { $0.status = "canceled" }
+                    wasCanceledByShop = true
+                }
+            } else if steps.last != "<end>" {
+                steps.append("<end>")
+                try await advance(by: 1_800)
+            } else {
+                break
+            }
+        }
+
+        let record = shop[order.id]
+        let expected = isRejected ? "rejected" : wasPaidInTime && !wasCanceledByShop ? "shipped" : "canceled"
+        #expect(record.status == expected, "\(steps)")
+        #expect(record.shipments.count == (expected == "shipped" ? 1 : 0), "\(steps)")
+        #expect(record.bookings.count <= 1 && record.cancellations <= 1, "\(steps)")
+        #expect(refunds.isEmpty == (payments == 0 || expected == "shipped"), "\(steps)")
+        #expect(refunds.count <= payments, "\(steps)")
+        #expect(try await worker.query(sql: "SELECT type FROM event_timers", as: String.self) == [], "\(steps)")
+    }
+}
