@@ -186,6 +186,7 @@ struct FulfillmentTests {
         #expect(record.bookings.count <= 1 && record.cancellations <= 1, "\(steps)")
         #expect(refunds.isEmpty == (payments == 0 || expected == "shipped"), "\(steps)")
         #expect(refunds.count <= payments, "\(steps)")
-        #expect(try await worker.query(sql: "SELECT type FROM event_timers", as: String.self) == [], "\(steps)")
+        let timers: [String] = try await worker.query(sql: "SELECT type FROM event_timers", as: String.self)
+        #expect(timers.isEmpty, "\(steps)")
     }
 }

@@ -23,7 +23,8 @@ struct OrderFilterTests {
         return order
     }
 
-    private func envelope(_ type: String, version: Int, _ body: [UInt8]) throws -> EventEnvelope {
+    private func envelope(_ type: String, version: Int, _ body: [UInt8], subject: String? = nil) throws -> EventEnvelope
+    {
         try EventEnvelope(
             Delivery(
                 tag: DeliveryTag(epoch: 1, number: 1),
@@ -32,6 +33,7 @@ struct OrderFilterTests {
                 routingKey: "",
                 properties: MessageProperties(
                     headers: ["event-version": .int64(Int64(version))],
+                    correlationID: subject,
                     messageID: "1",
                     type: type
                 ),
@@ -101,6 +103,29 @@ struct OrderFilterTests {
     func ownFields() throws {
         #expect(try results(#"product_name == "Lid" && remaining == 2"#, basket()) == [false, true, false])
         #expect(try results(#"reason == "late""#, basket()) == [false, false, true])
+    }
+
+    @Test("selects a reservation and a shipment together with the order", arguments: ["7", "none"])
+    func laterEvents(sku: String) throws {
+        let filter = try EventFilter(#"sku == "\#(sku)" && units > 0"#)
+        let reserved = Order.Reserved(basket(), createdEventID: "e1", reservedAt: .now)
+        let shipped = Order.Shipped(basket(), createdEventID: "e1", shippedAt: .now)
+        #expect(try filter.accepts(envelope("order.reserved", version: 1, reserved.json())) == (sku == "7"))
+        #expect(try filter.accepts(envelope("order.shipped", version: 1, shipped.json())) == (sku == "7"))
+    }
+
+    @Test(
+        "lets a payment pass a condition on a field that only its order has",
+        arguments: [
+            ("total >= 100", true), (#"sku == "7""#, true), (#"metadata.country == "NO""#, true), ("has(email)", true),
+            (#"currency == "EUR""#, false), ("body.amount > 10", false),
+            (#"total >= 100 && type == "order.created""#, false),
+        ]
+    )
+    func payment(expression: String, isSelected: Bool) throws {
+        let body = Array(#"{"amount":5,"currency":"GBP"}"#.utf8)
+        let payment = try envelope("payment.completed", version: 1, body, subject: UUIDv7.next().description)
+        #expect(try EventFilter(expression).accepts(payment) == isSelected)
     }
 
     @Test("lets an invalid basket pass, and reads other events as they are")

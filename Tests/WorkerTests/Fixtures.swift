@@ -69,6 +69,8 @@ struct WorkerFixture {
         return try await worker.worker.handle(properties, body: body, attempt: attempt)
     }
 
+    func advance(by seconds: Int) async throws -> [HandlerResult] { try await worker.advance(by: .seconds(seconds)) }
+
     /// The events that wait for the broker.
     func published() async throws -> [StoredEvent] { try await worker.worker.published() }
 
