@@ -217,7 +217,9 @@ struct Notifier: Sendable {
         guard let pushback = outlet.pushback else { return (claim, await trace(message, through: outlet.transport)) }
         return await withTaskGroup(of: NotificationClaims.Claim.self) { renewal in
             renewal.addTask { await claims.keep(claim) }
-            let error = await pushback.observe(message) { await trace(message, through: outlet.transport) }
+            let error = await pushback.observe(message.eventID, to: message.address ?? "") {
+                await trace(message, through: outlet.transport)
+            }
             renewal.cancelAll()
             return (await renewal.next() ?? claim, error)
         }

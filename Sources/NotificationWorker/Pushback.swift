@@ -40,7 +40,7 @@ final class Pushback: Sendable {
 
     /// Repeats the attempt to send the message about an event until it succeeds, or a refusal has a known cause.
     ///
-    /// - Parameter attempt: Receives the time until which it may wait, and sends with ``observe(_:_:)``.
+    /// - Parameter attempt: Receives the time until which it may wait, and sends with ``observe(_:to:_:)``.
     func run(
         _ eventID: String,
         behind breaker: CircuitBreaker,
@@ -49,7 +49,11 @@ final class Pushback: Sendable {
         var cause: Cause?
         var mayConcernMessage = false
         var limit: ContinuousClock.Instant?
-        defer { connections.restore(for: eventID, after: cause == .load ? .seconds(10) : .zero) }
+        history.withLock { $0.enter(eventID) }
+        defer {
+            history.withLock { $0.leave(eventID) }
+            connections.restore(for: eventID, after: cause == .load ? .seconds(10) : .zero)
+        }
         while true {
             var mustRepeat = false
             let result = try await breaker.run(probesLast: refusedMessage(eventID) != nil) { deadline in
@@ -83,11 +87,12 @@ final class Pushback: Sendable {
     }
 
     /// Sends a message, and records the response.
-    func observe(_ message: Message, _ send: () async -> TransportError?) async -> TransportError? {
-        let (eventID, attempt) = (message.eventID, history.withLock { $0.begin() })
+    func observe(_ eventID: String, to recipient: String, _ send: () async -> TransportError?) async -> TransportError?
+    {
+        let attempt = history.withLock { $0.begin() }
         if let error = await send() {
             let wasConcurrent = history.withLock { history in
-                history.failed(attempt, of: eventID, to: message.address ?? "", with: error)
+                history.failed(attempt, of: eventID, to: recipient, with: error)
                 return history.wasConcurrent(attempt)
             }
             if error.isRefusal, wasConcurrent { connections.withhold(for: eventID) }
@@ -112,16 +117,16 @@ final class Pushback: Sendable {
         let refusedAt = Timestamp.now
         guard let refused = refusedMessage(eventID) else { return .load }
         if refused.isCause { return .message }
-        if !isProbe {
-            if await waitForAcceptance(since: refused, atLeast: .seconds(1), until: deadline) { return .load }
-            if refused.isLikelyCause, error.kind == .rejected, !history.withLock({ $0.refusesEverything }) {
-                return .message
-            }
-        }
+        if !isProbe, await waitForAcceptance(since: refused, atLeast: .seconds(1), until: deadline) { return .load }
         if !refused.isLikelyCause { await shared.recordRefusal(of: refused.recipient) }
         // Orders may arrive one by one, and other instances may still be waiting for their responses.
         var rounds = isProbe || refused.wasUnexplained ? 0 : 5
         while true {
+            if !isProbe, refused.isLikelyCause, error.kind == .rejected,
+                history.withLock({ !$0.refusesEverything && !$0.othersFollow })
+            {
+                return .message
+            }
             if let acceptedAt = await shared.recentElsewhere() {
                 if acceptedAt > refusedAt, error.kind != .rejected { warnAboutLoad(error.reason) }
                 if !isProbe { await waitForOtherInstances(eventID, since: refused, until: deadline) }

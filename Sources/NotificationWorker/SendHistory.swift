@@ -37,6 +37,8 @@ struct SendHistory {
 
     /// By event id.
     var refusedMessages: [String: RefusedMessage] = [:]
+    /// The events that are being sent, or wait for the breaker, a connection or a claim; at most `worker.concurrency`.
+    private var events: [String] = []
     private var latestNumber: Int = 0
     private var running: Set<Int> = []
     /// The latest attempt that began while another one ran.
@@ -47,6 +49,15 @@ struct SendHistory {
     private var refusedRecipients: Set<String> = []
 
     var refusesEverything: Bool { refusedRecipients.count >= Self.outageRecipients }
+
+    /// Whether a message is on its way whose response can still show that the server is the cause.
+    var othersFollow: Bool { events.contains { refusedMessages[$0]?.isLikelyCause != true } }
+
+    mutating func enter(_ eventID: String) { events.append(eventID) }
+
+    mutating func leave(_ eventID: String) {
+        if let index = events.firstIndex(of: eventID) { events.remove(at: index) }
+    }
 
     mutating func begin() -> Send {
         latestNumber += 1
