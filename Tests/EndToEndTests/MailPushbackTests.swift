@@ -57,9 +57,12 @@ struct MailPushbackTests {
         _ rig: NotificationRig
     ) async throws {
         try await eventually(within: .seconds(90), "all emails are sent") { try received(server).count >= sent.count }
-        try await eventually("the dead letters are \(dead)") { try await rig.deadLetters().count >= dead.count }
+        let letters = try await eventualValue("the dead letters are \(dead)") {
+            let letters = try await rig.deadLetters()
+            return letters.count >= dead.count ? letters : nil
+        }
         #expect(try received(server) == sent.sorted())
-        #expect(try await rig.deadLetters().compactMap(\.id).sorted() == dead.sorted())
+        #expect(letters.compactMap(\.id).sorted() == dead.sorted(), "\(letters)")
     }
 
     @Test(
@@ -219,14 +222,15 @@ struct MailPushbackTests {
     @Test("after SIGTERM, a worker finishes the emails that it is sending, and starts no others")
     func stopping() async throws {
         let addresses = Self.addresses(12)
-        try await withBacklog(addresses, server: #"{"late": 4}"#) { server, rig in
+        try await withBacklog(addresses, server: #"{"hold": true}"#) { server, rig in
             try await rig.worker { worker in
                 try await eventually("four emails are being sent") { try received(server).count == 4 }
                 worker.process.send(SIGTERM)
+                _ = try await worker.line(containing: "Draining")
+                try server.control("{}")
                 #expect(try await worker.exit() == .code(0))
             }
             #expect(try received(server).count == 4)
-            try server.control("{}")
             try await rig.worker { _ in try await expect(sent: addresses, server, rig) }
         }
     }
@@ -243,10 +247,11 @@ struct MailPushbackTests {
     @Test("workers that start later share the waiting emails")
     func scaling() async throws {
         let addresses = Self.addresses(60)
-        try await withBacklog(addresses, server: #"{"late": 3}"#) { server, rig in
+        try await withBacklog(addresses, server: #"{"hold": true}"#) { server, rig in
             try await rig.worker { _ in
                 try await eventually("the first worker is sending") { try !received(server).isEmpty }
                 try await rig.workers(2) { later in
+                    try await eventually("each worker is sending four") { try received(server).count == 12 }
                     try server.control(#"{"late": 0.3}"#)
                     try await expect(sent: addresses, server, rig)
                     for worker in later { #expect(worker.lines.count { $0.contains("Email sent") } >= 10) }
@@ -272,7 +277,16 @@ struct MailPushbackTests {
         // The second attempt after a lost reply comes when the server replies again.
         let settings = Self.quick.merging(["RETRY_DELAYS": "3s,3s,3s,3s,3s"]) { $1 }
         try await withBacklog((valid + invalid).shuffled(using: &random), server: control, settings) { server, rig in
-            try await rig.workers(2) { _ in try await rig.depthsBecome(queue: 0, dead: 15, within: .seconds(120)) }
+            try await rig.workers(2) { workers in
+                try await eventually(within: .seconds(120), "only dead letters are left") {
+                    let depths = try await rig.depths()
+                    return depths.values.reduce(0, +) == depths["notification.dead"]
+                }
+                for worker in workers {
+                    let lost = worker.lines.filter { $0.contains("dead-lettered") && $0.contains("customer-") }
+                    #expect(lost.isEmpty, "MAIL_SEED=\(seed)")
+                }
+            }
             let confirmed = try server.events("mail").filter { $0.lost != true }.flatMap { $0.recipients ?? [] }
             let differences = Array(confirmed.sorted().difference(from: valid.sorted()))
             #expect(differences.isEmpty, "MAIL_SEED=\(seed)")

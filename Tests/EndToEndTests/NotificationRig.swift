@@ -4,11 +4,6 @@ import TestSupport
 
 /// The real `notification-worker` with a customer directory.
 struct NotificationRig: Sendable {
-    private struct Queue: Decodable {
-        var name: String
-        var messages: Int
-    }
-
     let system: LooseSystem
     let settings: [String: String]
 
@@ -74,18 +69,21 @@ struct NotificationRig: Sendable {
     }
 
     /// The current number of messages in every queue, including unacknowledged ones.
+    ///
+    /// It asks the queues themselves, because the numbers of `list_queues` are up to 5 s old. It throws if two readings
+    /// differ, because a message that moves between queues can be missing from one.
     func depths() async throws -> [String: Int] {
-        let listed = try await system.broker.rabbitmqctl(
-            "list_queues",
-            "-p",
-            system.host.name,
-            "--formatter",
-            "json",
-            "name",
-            "messages"
-        )
-        let queues = try decode([Queue].self, listed)
-        return Dictionary(uniqueKeysWithValues: queues.map { ($0.name, $0.messages) })
+        let script = """
+            Total = fun(Queue) ->
+                {ok, {_, N}, _} = ra:local_query(amqqueue:get_pid(Queue), fun rabbit_fifo:query_messages_total/1),
+                {element(4, amqqueue:get_name(Queue)), N}
+            end,
+            Queues = rabbit_amqqueue:list(<<"\(system.host.name)">>),
+            First = lists:map(Total, Queues),
+            First = lists:map(Total, Queues).
+            """
+        let queues = try await system.broker.rabbitmqctl("eval", script).matches(of: /<<"([^"]+)">>,\s*([0-9]+)/)
+        return queues.reduce(into: [:]) { $0[String($1.1)] = Int($1.2) }
     }
 
     /// Waits until the retry queues are empty, and the service's queue and dead-letter queue have these lengths.

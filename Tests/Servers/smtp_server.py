@@ -6,6 +6,7 @@ DIRECTORY/control.json is read before each reply:
   {"mode": "accept" | "451" | "550" | "greet421" | "hang" | "keep" | "lose", "times": N}
 or {"MAIL": "550 5.7.1 Not your address"}, a reply to that command; likewise "RCPT" and "DATA".
 {"delay": 0.5} takes that many seconds for each email; {"late": 3} stores it first, and replies after that time.
+{"hold": true} stores it, and replies when the control file has changed.
 {"concurrent": 3} refuses a fourth email at a time, and {"connections": 2} a third connection.
 {"phases": [{"seconds": 2, …}, …]} behaves as each of these in turn from the first connection on, and then accepts.
 Recipients that begin with `unknown` or `gone` do not exist, and emails to `spam` and `full` are always refused.
@@ -118,6 +119,8 @@ class Handler:
             tls=server.transport.get_extra_info("sslcontext") is not None, authenticated=session.authenticated, utf8="SMTPUTF8" in envelope.mail_options,
             lost=is_lost,
         )
+        while control().get("hold"):
+            await asyncio.sleep(0.05)
         await asyncio.sleep(late)
         if wanted == "keep" and mode() == "keep":
             await asyncio.sleep(3600)
