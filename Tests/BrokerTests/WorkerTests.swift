@@ -189,9 +189,12 @@ struct WorkerTests {
             context.envelope.properties.headers["fixed"] == nil && event.number == 2
                 ? .retry("broken") : .done
         }
+        let log = RecordingLog()
         try await rig.run {
-            try await running(rig.worker()) {
+            try await running(rig.worker(logger: log.logger)) {
                 for id in ["a", "b", "c"] { _ = await rig.publish(id: id, body: #"{"number":2}"#) }
+                // If the worker is cancelled between the copy and the ack, the original returns to the queue.
+                try await eventually("all are acknowledged") { log.lines(containing: "dead-lettered").count == 3 }
                 try await eventually("three dead letters") { try await rig.count("replay.dead") == 3 }
             }
             let queue = DeadLetterQueue(service: "replay", broker: rig.inspector)

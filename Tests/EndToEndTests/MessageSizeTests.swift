@@ -56,15 +56,18 @@ struct MessageSizeTests {
 
     private func checkReplays(_ system: OrderSystem, naming order: String) async throws {
         // The worker cannot publish its copy of the large order, so the broker dead-letters the original.
-        try await eventually("both unknown products are dead letters") {
-            try await system.deadLetters(of: "inventory").count == 2
+        // That attempt closes the channel. A small copy that is not confirmed by then is published a second time.
+        let dead = try await eventualValue("both unknown products are dead letters") {
+            let ids = try await system.deadLetters(of: "inventory").map(\.id)
+            return Set(ids).count == 2 ? ids : nil
         }
         #expect(try await system.orderctl("stock", "900", "--add", "5", "--name", "New").exit == .code(0))
         let letters = try await system.orderctl("dead-letters", "replay", "inventory")
-        #expect(letters.output == "1 replayed." && letters.error.contains("max_message_size"), "\(letters.error)")
+        #expect(letters.output == "\(dead.count - 1) replayed.")
+        #expect(letters.error.contains("max_message_size"), "\(letters.error)")
         let steps = try await system.orderctl("dead-letters", "replay", "inventory", "--rate", "10")
         #expect(steps.exit == .code(1) && (steps.output + steps.error).contains("max_message_size"), "\(steps.error)")
-        #expect(try await system.deadLetters(of: "inventory").count == 1)
+        try await eventually("the large one is left") { try await system.deadLetters(of: "inventory").count == 1 }
 
         let events = try await system.orderctl("events", "replay", "--to", "analytics")
         #expect(events.exit == .code(1) && events.error.contains(order), "\(events.error)")
