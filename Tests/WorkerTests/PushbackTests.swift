@@ -28,11 +28,12 @@ struct PushbackTests {
     @Test("it is not a dead letter while another message is on its way to the server, however slowly")
     func slowFollower() async {
         let (hasBegun, isRefused) = (Gate(), Gate())
-        async let follower = pushback.run("slow", behind: breaker) { _ in
+        async let follower = pushback.run("slow", behind: breaker) { deadline in
             hasBegun.open()
             await isRefused.wait()
-            // As with a busy database or a rate limit. This is longer than the first wait for other messages.
-            try? await Task.sleep(for: .milliseconds(1_500))
+            // The second turn comes after the first wait for other messages, which takes 1 s.
+            let rate = SendRateLimiter(perSecond: 0.7)
+            for _ in 0..<2 { #expect(await rate.wait(until: deadline) == nil) }
             return await send("slow", isAccepted: true)
         }
         await hasBegun.wait()
