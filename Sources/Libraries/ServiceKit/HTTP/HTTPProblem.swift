@@ -21,6 +21,8 @@ public struct HTTPProblem: Error, HTTPResponseError {
     public let detail: String
     private(set) var headers: HTTPFields
     private var invalidFields: [InvalidField] = []
+    /// Further members of the document, for clients that must tell problems with the same status apart.
+    package var extensions: [(name: String, value: String)] = []
 
     /// Describes an error response.
     ///
@@ -53,6 +55,7 @@ public struct HTTPProblem: Error, HTTPResponseError {
             writer.member("title", status.reasonPhrase)
             writer.member("status", status.code)
             writer.member("detail", detail)
+            for (name, value) in extensions { writer.member(name, value) }
             guard !invalidFields.isEmpty else { return }
             writer.member("errors", objects: invalidFields) { writer, field in
                 writer.member("field", field.name)

@@ -91,6 +91,19 @@ public struct SettingsReader {
         }
     }
 
+    /// Reads a comma-separated list, which is empty by default. An empty text and `none` are empty lists, too.
+    package mutating func list(_ key: String, _ help: String, rule: String, isValid: (String) -> Bool) -> [String] {
+        guard sources.text(for: key) != "" else {
+            declare(key, shownAs: "none", help)
+            return []
+        }
+        return value(key, default: [], shownAs: "none", help) { text throws(InvalidValue) in
+            let elements = text == "none" ? [] : text.split(separator: ",").map { String($0).withoutOuterSpaces }
+            guard elements.allSatisfy(isValid) else { throw InvalidValue(rule) }
+            return elements
+        }
+    }
+
     /// Whether the text looks like a URL, which can have a password or a token, or like `user:password@host`.
     private static func mayContainLogin(_ text: String) -> Bool {
         let afterColon = text.utf8.drop { $0 != UInt8(ascii: ":") }

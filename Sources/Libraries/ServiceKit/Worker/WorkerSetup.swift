@@ -284,6 +284,7 @@ public final class WorkerSetup {
             try await database.write(timeout: .seconds(30)) { tx in for erase in erasers { try erase(ids, tx) } }
         }
         purge.add(to: routes)
+        TimerErasureRoute(database: database).add(to: routes)
     }
 
     /// `GET /receipts?after=<event id>&limit=N`: the events that the service has applied, for `orderctl audit`.
