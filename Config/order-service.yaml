@@ -35,6 +35,9 @@ outbox:
   # limit: 100000            # maximum number of events that wait for the broker; above it, orders receive 503
 
 event:
+  # Further types of events that the service accepts with POST /events, and keeps in its log if a worker publishes them,
+  # such as [payment.completed]. With order.reserved in the list, the service publishes that event.
+  # types: none
   # retention: 30d           # how long published events and journeys are kept: 1h to 3650d; off: forever
 
 data:

@@ -7,6 +7,8 @@ extension PrometheusRegistry {
         let texts = [
             "orders_accepted_total": "Orders accepted.",
             "orders_canceled_total": "Orders canceled.",
+            "orders_shipped_total": "Orders shipped.",
+            "events_accepted_total": "Events accepted with POST /events.",
             "orders_replayed_total": "Requests that repeated an earlier order with its Idempotency-Key.",
             "outbox_pending": "Events that the broker has not confirmed.",
             "outbox_oldest_event_seconds": "Age of the oldest event that the broker has not confirmed.",

@@ -9,6 +9,7 @@ import ServiceLifecycle
 /// report about each event.
 ///
 ///     POST /orders ──▶ OrderRoutes ──▶ OrderStore ──▶ Outbox ──▶ orders.events
+///     POST /events ──▶ ExternalEventRoutes ──▶ ExternalEvents ──▶ Outbox ──▶ orders.events
 ///     GET /orders/{id} ◀── JourneyStore ◀── orders.outcomes ◀── workers
 @main
 enum OrderService {
@@ -48,7 +49,8 @@ enum OrderService {
                 store: OrderStore(database, outbox: outbox, health: databaseHealth),
                 journeys: journeys,
                 streams: streams,
-                defaultCurrency: settings.currency
+                defaultCurrency: settings.currency,
+                eventTypes: settings.eventTypes
             ),
             database: database,
             outbox: outbox,
@@ -78,7 +80,7 @@ enum OrderService {
                 period: settings.dataRetention,
                 logger: logger
             ),
-            outcomesWorker(settings, database: database, journeys: journeys, context), server, streams,
+            outcomesWorker(settings, database: database, outbox: outbox, journeys: journeys, context), server, streams,
         ]
     }
 
@@ -119,19 +121,22 @@ enum OrderService {
     private static func outcomesWorker(
         _ settings: OrderServiceSettings,
         database: Database,
+        outbox: Outbox,
         journeys: JourneyStore,
         _ context: ProgramContext
     ) -> Worker {
         let databaseGuard = DatabaseGuard(logger: context.logger, metrics: context.metrics)
+        let reservations = settings.eventTypes.publishesReservations ? outbox : nil
+        let external = ExternalEvents(database, outbox: outbox, journeys: journeys)
         let outcomes = BatchedWrite<OutcomeBatch, HandlerResult>(database, size: { $0.outcomes.count * 1_000 }) {
             batches,
             tx in
             try journeys.record(batches, in: tx)
-            for batch in batches { try InventoryDecisions.record(batch, in: tx) }
+            for batch in batches { try InventoryDecisions.record(batch, announcingIn: reservations, in: tx) }
             return batches.map { _ in .done }
         }
-        // Both handlers are idempotent, so they need no receipts.
-        let handlers = [
+        // All handlers are idempotent, so they need no receipts.
+        var handlers = [
             EventHandler(OutcomeBatch.self) { batch, _ in
                 await databaseGuard.run { try await outcomes.write(batch) }
             },
@@ -146,6 +151,9 @@ enum OrderService {
                 }
             },
         ]
+        handlers += EventHandler.untyped(settings.eventTypes.external) { context in
+            await databaseGuard.run { try await external.keep(context.envelope) }
+        }
         let worker = Worker(
             service: "order-service",
             handlers: handlers,
@@ -160,7 +168,7 @@ enum OrderService {
             ),
             broker: settings.broker.named("outcomes").identifying(settings.database),
             database: database,
-            topology: .orderService(retry: settings.retry),
+            topology: .orderService(retry: settings.retry, types: settings.eventTypes.external),
             logger: context.logger
         )
         context.metrics.addCollector { worker.updateMetrics() }

@@ -14,6 +14,7 @@ struct OrderServiceSettings: Sendable {
     /// The currency of orders that name none.
     let currency: String
     let outboxLimit: Int
+    let eventTypes: EventTypes
     /// Nil keeps all events.
     let retention: Duration?
     /// Nil keeps all orders.
@@ -50,6 +51,7 @@ struct OrderServiceSettings: Sendable {
             default: 100_000,
             "maximum number of events that wait for the broker; above it, orders receive 503"
         )
+        eventTypes = EventTypes(reading: &reader)
         retention = reader.retention(
             "event.retention",
             default: 30,

@@ -16,6 +16,8 @@ extension Router where Context == ServiceRequestContext {
     ) -> Router {
         let router = Router(keys: keys, rate: rate, access: RouteAccess.orderService)
         orders.add(to: router)
+        let external = ExternalEvents(database, outbox: outbox, journeys: orders.journeys)
+        ExternalEventRoutes(events: external, types: orders.eventTypes, bodyTimeout: orders.bodyTimeout).add(to: router)
         EventRoutes(log: EventLog(database: database)).add(to: router)
         ErasureRoutes(database: database).add(to: router)
         RetentionRoute(database: database).add(to: router)
@@ -38,9 +40,16 @@ extension RouteAccess {
         switch route {
         case _ where route.hasPrefix("/orders"): .scope(method == .get ? .readOrders : .writeOrders)
         case "/health/accepting", "/openapi.yaml", "/asyncapi.yaml": .everyone
+        case "/events" where method == .post: .scope(.writeEvents)
         // Events contain the addresses of customers.
-        case _ where ["/events", "/replays", "/erasures"].contains(where: route.hasPrefix): .strict
+        case _ where ["/events", "/event-types", "/replays", "/erasures"].contains(where: route.hasPrefix): .strict
         default: standard(method, route: route)
         }
+    }
+}
+
+extension HTTPProblem {
+    static func outboxFull(_ consequence: String) -> HTTPProblem {
+        .unavailable("Too many events are waiting for the message broker. \(consequence)", retryAfter: 5)
     }
 }

@@ -23,6 +23,9 @@ channels:
       order.created: { $ref: '#/components/messages/order.created' }
       order.created.v2: { $ref: '#/components/messages/order.created.v2' }
       order.canceled: { $ref: '#/components/messages/order.canceled' }
+      order.reserved: { $ref: '#/components/messages/order.reserved' }
+      order.shipped: { $ref: '#/components/messages/order.shipped' }
+      event.listed: { $ref: '#/components/messages/event.listed' }
       inventory.rejected: { $ref: '#/components/messages/inventory.rejected' }
       inventory.rejected.v2: { $ref: '#/components/messages/inventory.rejected.v2' }
     bindings:
@@ -44,10 +47,13 @@ channels:
         bindingVersion: 0.3.0
   order-service.filter:
     address: order-service.filter
-    description: Passes the events of other services on to the order service.
+    description: >-
+      Passes the events of other services on to the order service, by their header cloudEvents_type. It has one
+      more binding for each type in the setting event.types, except order.reserved.
     messages:
       inventory.rejected: { $ref: '#/components/messages/inventory.rejected' }
       inventory.rejected.v2: { $ref: '#/components/messages/inventory.rejected.v2' }
+      event.listed: { $ref: '#/components/messages/event.listed' }
     bindings:
       amqp:
         is: routingKey
@@ -61,6 +67,7 @@ channels:
       worker.outcomes: { $ref: '#/components/messages/worker.outcomes' }
       inventory.rejected: { $ref: '#/components/messages/inventory.rejected' }
       inventory.rejected.v2: { $ref: '#/components/messages/inventory.rejected.v2' }
+      event.listed: { $ref: '#/components/messages/event.listed' }
     bindings:
       amqp:
         is: queue
@@ -90,6 +97,9 @@ channels:
       order.created: { $ref: '#/components/messages/order.created' }
       order.created.v2: { $ref: '#/components/messages/order.created.v2' }
       order.canceled: { $ref: '#/components/messages/order.canceled' }
+      order.reserved: { $ref: '#/components/messages/order.reserved' }
+      order.shipped: { $ref: '#/components/messages/order.shipped' }
+      event.listed: { $ref: '#/components/messages/event.listed' }
       inventory.rejected: { $ref: '#/components/messages/inventory.rejected' }
       inventory.rejected.v2: { $ref: '#/components/messages/inventory.rejected.v2' }
     parameters: { service: { $ref: '#/components/parameters/service' } }
@@ -183,6 +193,21 @@ operations:
     channel: { $ref: '#/channels/orders.events' }
     summary: 'The order service: the shop canceled an order.'
     messages: [{ $ref: '#/channels/orders.events/messages/order.canceled' }]
+  publish-order.reserved:
+    action: send
+    channel: { $ref: '#/channels/orders.events' }
+    summary: 'The order service, if event.types lists the type: inventory reserved an order.'
+    messages: [{ $ref: '#/channels/orders.events/messages/order.reserved' }]
+  publish-order.shipped:
+    action: send
+    channel: { $ref: '#/channels/orders.events' }
+    summary: 'The order service: the shop shipped an order.'
+    messages: [{ $ref: '#/channels/orders.events/messages/order.shipped' }]
+  publish-event.listed:
+    action: send
+    channel: { $ref: '#/channels/orders.events' }
+    summary: 'The order service for POST /events, or any service: an event of a type in event.types.'
+    messages: [{ $ref: '#/channels/orders.events/messages/event.listed' }]
   publish-inventory.rejected:
     action: send
     channel: { $ref: '#/channels/orders.events' }
@@ -203,6 +228,9 @@ operations:
       - { $ref: '#/channels/service/messages/order.created' }
       - { $ref: '#/channels/service/messages/order.created.v2' }
       - { $ref: '#/channels/service/messages/order.canceled' }
+      - { $ref: '#/channels/service/messages/order.reserved' }
+      - { $ref: '#/channels/service/messages/order.shipped' }
+      - { $ref: '#/channels/service/messages/event.listed' }
       - { $ref: '#/channels/service/messages/inventory.rejected' }
       - { $ref: '#/channels/service/messages/inventory.rejected.v2' }
   consume-outcomes:
@@ -213,6 +241,7 @@ operations:
       - { $ref: '#/channels/order-service/messages/worker.outcomes' }
       - { $ref: '#/channels/order-service/messages/inventory.rejected' }
       - { $ref: '#/channels/order-service/messages/inventory.rejected.v2' }
+      - { $ref: '#/channels/order-service/messages/event.listed' }
 components:
   parameters:
     service:
@@ -255,6 +284,35 @@ components:
       bindings: { amqp: { messageType: order.canceled, bindingVersion: 0.3.0 } }
       x-version: 1
       x-source: /order-service
+    order.reserved:
+      name: order.reserved
+      title: All lines of an order are taken out of the stock.
+      contentType: application/json
+      headers:
+        type: object
+        allOf: [{ $ref: '#/components/schemas/headers' }]
+        properties: { cloudEvents_type: { const: order.reserved }, event-version: { const: 1 } }
+      payload: { $ref: '#/components/schemas/order.reserved' }
+      bindings: { amqp: { messageType: order.reserved, bindingVersion: 0.3.0 } }
+      x-version: 1
+      x-source: /order-service
+    order.shipped:
+      name: order.shipped
+      title: The shop shipped an order.
+      contentType: application/json
+      headers:
+        type: object
+        allOf: [{ $ref: '#/components/schemas/headers' }]
+        properties: { cloudEvents_type: { const: order.shipped }, event-version: { const: 1 } }
+      payload: { $ref: '#/components/schemas/order.shipped' }
+      bindings: { amqp: { messageType: order.shipped, bindingVersion: 0.3.0 } }
+      x-version: 1
+      x-source: /order-service
+    event.listed:
+      title: An event of a type in the setting event.types, such as payment.completed.
+      contentType: application/json
+      headers: { $ref: '#/components/schemas/headers' }
+      payload: { $ref: '#/components/schemas/event.listed' }
     inventory.rejected:
       name: inventory.rejected
       title: A short order exceeds the stock.
@@ -302,6 +360,9 @@ components:
         - { $ref: '#/components/schemas/order.created' }
         - { $ref: '#/components/schemas/order.created.v2' }
         - { $ref: '#/components/schemas/order.canceled' }
+        - { $ref: '#/components/schemas/order.reserved' }
+        - { $ref: '#/components/schemas/order.shipped' }
+        - { $ref: '#/components/schemas/event.listed' }
         - { $ref: '#/components/schemas/inventory.rejected' }
         - { $ref: '#/components/schemas/inventory.rejected.v2' }
     order.created:
@@ -410,6 +471,70 @@ components:
         created_event_id: { type: string, description: The id of the event order.created of this order. }
         reason: { type: string, description: Free text from the shop. }
         canceled_at: { type: string, format: date-time, description: The time of the cancellation. }
+    order.reserved:
+      description: The whole order. A short order has items, too, but no shipping, tax or discount.
+      type: object
+      required: [id, customer_id, items, total, currency, created_at, order_id, created_event_id, reserved_at]
+      properties:
+        id: { type: string, format: uuid, description: The id of the order. }
+        reference: { type: string, description: The order number of the shop. }
+        customer_id: { type: [string, 'null'], description: Null for a guest. }
+        items: { type: array, minItems: 1, maxItems: 2000, items: { $ref: '#/components/schemas/item' } }
+        shipping: { type: number, minimum: 0 }
+        tax: { type: number, minimum: 0 }
+        discount: { type: number, minimum: 0 }
+        total: { type: number, description: 'The lines plus shipping and tax, minus the discount.' }
+        currency: { type: string, description: ISO 4217. }
+        created_at: { type: string, format: date-time, description: The time at which the order was accepted. }
+        name: { type: string, description: The name of the customer. }
+        email: { type: string, description: The email address of the customer. }
+        phone: { type: string, description: The telephone number of the customer. }
+        language: { type: string, examples: [en-GB] }
+        metadata: { type: object, description: 'Data of the shop, unchanged. Treat it as personal data.' }
+        erased: { type: boolean, description: The personal data was removed. Do not contact the customer. }
+        user_id: { type: integer, format: int64, description: Only for a short order. }
+        product_id: { type: integer, format: int64, description: Only for a short order. }
+        quantity: { type: integer, format: int64, description: Only for a short order. }
+        price: { type: number, description: Only for a short order. }
+        order_id: { type: string, format: uuid, description: The same as id. }
+        created_event_id: { type: string, description: The id of the event order.created of this order. }
+        reserved_at: { type: string, format: date-time, description: The time of the reservation. }
+    order.shipped:
+      description: The whole order. A short order has items, too, but no shipping, tax or discount.
+      type: object
+      required: [id, customer_id, items, total, currency, created_at, order_id, created_event_id, shipped_at]
+      properties:
+        id: { type: string, format: uuid, description: The id of the order. }
+        reference: { type: string, description: The order number of the shop. }
+        customer_id: { type: [string, 'null'], description: Null for a guest. }
+        items: { type: array, minItems: 1, maxItems: 2000, items: { $ref: '#/components/schemas/item' } }
+        shipping: { type: number, minimum: 0 }
+        tax: { type: number, minimum: 0 }
+        discount: { type: number, minimum: 0 }
+        total: { type: number, description: 'The lines plus shipping and tax, minus the discount.' }
+        currency: { type: string, description: ISO 4217. }
+        created_at: { type: string, format: date-time, description: The time at which the order was accepted. }
+        name: { type: string, description: The name of the customer. }
+        email: { type: string, description: The email address of the customer. }
+        phone: { type: string, description: The telephone number of the customer. }
+        language: { type: string, examples: [en-GB] }
+        metadata: { type: object, description: 'Data of the shop, unchanged. Treat it as personal data.' }
+        erased: { type: boolean, description: The personal data was removed. Do not contact the customer. }
+        user_id: { type: integer, format: int64, description: Only for a short order. }
+        product_id: { type: integer, format: int64, description: Only for a short order. }
+        quantity: { type: integer, format: int64, description: Only for a short order. }
+        price: { type: number, description: Only for a short order. }
+        order_id: { type: string, format: uuid, description: The same as id. }
+        created_event_id: { type: string, description: The id of the event order.created of this order. }
+        carrier: { type: string }
+        tracking_number: { type: string, description: Personal data. }
+        tracking_url: { type: string, description: An http or https URL. Personal data. }
+        notify: { type: boolean, description: Whether the customer gets a message. }
+        shipped_at: { type: string, format: date-time, description: The time of the shipment. }
+    event.listed:
+      type: object
+      properties:
+        metadata: { description: Personal data belongs here. An erasure removes it. }
     item:
       type: object
       required: [sku, quantity, price]

@@ -90,7 +90,7 @@ paths:
         - name: status
           in: query
           description: With `failing`, only orders with an event that failed and has not been handled since.
-          schema: { enum: [accepted, reserved, rejected, canceled, unknown, failing] }
+          schema: { enum: [accepted, reserved, rejected, canceled, unknown, shipped, failing] }
         - name: journey
           in: query
           description: Whether each order contains its journey.
@@ -146,6 +146,9 @@ paths:
               additionalProperties: false
               properties:
                 reason: { type: [string, 'null'], maxLength: 500, pattern: '^[^\x00]*$' }
+                unless:
+                  description: A type in `event.types`. If the order has had such an event, the response is 409.
+                  type: [string, 'null']
       responses:
         '200':
           description: The canceled order.
@@ -157,7 +160,44 @@ paths:
         '403': { $ref: '#/components/responses/Problem' }
         '404': { $ref: '#/components/responses/Problem' }
         '408': { $ref: '#/components/responses/Problem' }
-        '409': { $ref: '#/components/responses/Problem', description: The order was rejected. }
+        '409': { $ref: '#/components/responses/Conflict' }
+        '413': { $ref: '#/components/responses/Problem' }
+        '415': { $ref: '#/components/responses/Problem' }
+        '422': { $ref: '#/components/responses/Invalid' }
+        '429': { $ref: '#/components/responses/TryLater' }
+        '503': { $ref: '#/components/responses/TryLater' }
+  /orders/{id}/ship:
+    post:
+      operationId: shipOrder
+      summary: Marks a reserved order as shipped.
+      description: >-
+        Stores the status and the event `order.shipped` together. A repeated request gets 200 and changes nothing.
+      parameters:
+        - { name: id, in: path, required: true, schema: { type: string } }
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                carrier: { $ref: '#/components/schemas/Identifier' }
+                tracking_number: { $ref: '#/components/schemas/Identifier' }
+                tracking_url: { type: [string, 'null'], maxLength: 2000, description: An http or https URL. }
+                notify: { enum: [true, false, null, ''], default: true, description: Whether to send a message. }
+      responses:
+        '200':
+          description: The shipped order.
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/ShownOrder' }
+        '400': { $ref: '#/components/responses/Problem' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Problem' }
+        '404': { $ref: '#/components/responses/Problem' }
+        '408': { $ref: '#/components/responses/Problem' }
+        '409': { $ref: '#/components/responses/Conflict' }
         '413': { $ref: '#/components/responses/Problem' }
         '415': { $ref: '#/components/responses/Problem' }
         '422': { $ref: '#/components/responses/Invalid' }
@@ -198,6 +238,65 @@ paths:
         '429': { $ref: '#/components/responses/TryLater' }
         '503': { $ref: '#/components/responses/TryLater' }
   /events:
+    post:
+      operationId: postEvent
+      summary: Stores an event of a type in `event.types`, and publishes it. Needs the scope `events:write`.
+      parameters:
+        - name: Idempotency-Key
+          in: header
+          description: >-
+            Required, except for a CloudEvent, whose `source` and `id` are the key. A repeated request gets the
+            first response again; with another type, subject or data, it gets 422.
+          schema: { type: string, minLength: 1, maxLength: 255, pattern: '^[!-~]+$' }
+        - name: traceparent
+          in: header
+          description: W3C trace context, published with the event. Ignored if it is malformed.
+          schema: { type: string }
+      requestBody:
+        required: true
+        description: At most 1 MiB.
+        content:
+          application/json:
+            schema: { $ref: '#/components/schemas/NewEvent', unevaluatedProperties: false }
+          application/cloudevents+json:
+            schema:
+              description: The event gets a new id, source and time. Other attributes are ignored.
+              allOf: [{ $ref: '#/components/schemas/NewEvent' }]
+              required: [specversion, source, id]
+              properties:
+                specversion: { const: '1.0' }
+                source: { type: string, minLength: 1 }
+                id: { type: string, minLength: 1 }
+                eventversion: { type: [integer, 'null'], minimum: 1, maximum: 1000000, default: 1 }
+      responses:
+        '201':
+          description: The event is on disk.
+          headers:
+            Location: { description: The path of the event., schema: { type: string } }
+            Idempotent-Replay: { description: Present if this repeats the first response., schema: { const: 'true' } }
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [event]
+                properties:
+                  event:
+                    type: object
+                    required: [id, type, subject, time]
+                    properties:
+                      id: { $ref: '#/components/schemas/ID' }
+                      type: { type: string }
+                      subject: { type: string, description: Empty if the event has none. }
+                      time: { type: string, format: date-time }
+        '400': { $ref: '#/components/responses/Problem' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Problem' }
+        '408': { $ref: '#/components/responses/Problem' }
+        '413': { $ref: '#/components/responses/Problem' }
+        '415': { $ref: '#/components/responses/Problem' }
+        '422': { $ref: '#/components/responses/Invalid' }
+        '429': { $ref: '#/components/responses/TryLater' }
+        '503': { $ref: '#/components/responses/TryLater' }
     get:
       operationId: listEvents
       security: [{ key: [] }]
@@ -250,6 +349,20 @@ paths:
         '404': { $ref: '#/components/responses/Problem' }
         '429': { $ref: '#/components/responses/TryLater' }
         '503': { $ref: '#/components/responses/TryLater' }
+  /event-types:
+    get:
+      operationId: listEventTypes
+      security: [{ key: [] }]
+      summary: Shows the setting `event.types`, without built-in types. Always requires a key with the scope `admin`.
+      responses:
+        '200':
+          description: The types.
+          content:
+            application/json:
+              schema: { type: object, required: [listed], properties: { listed: { type: array, items: { type: string } } } }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Problem' }
+        '429': { $ref: '#/components/responses/TryLater' }
   /replays/{service}:
     parameters:
       - { name: service, in: path, required: true, schema: { type: string } }
@@ -493,8 +606,8 @@ components:
       type: http
       scheme: bearer
       description: >-
-        A key from the setting `http.keys`. The scope `orders:write` allows a client to place and cancel
-        orders, `orders:read` to read them, and `admin` to do everything.
+        A key from the setting `http.keys`. The scope `orders:write` allows a client to place, cancel and ship
+        orders, `orders:read` to read them, `events:write` to post events, and `admin` to do everything.
   schemas:
     ID:
       type: string
@@ -504,7 +617,7 @@ components:
       description: >-
         The value of `after` for the next page; null on the last page. A page ends after about 4 MiB, so one
         with fewer than `limit` elements need not be the last.
-      oneOf: [{ $ref: '#/components/schemas/ID' }, { type: 'null' }]
+      type: [string, 'null']
     Price:
       type: number
       description: Exact, with at most two decimals.
@@ -632,9 +745,9 @@ components:
         status:
           description: >-
             `accepted` until inventory has decided. Then `reserved` if it took all lines from the stock, or
-            `rejected` if it took none. `canceled` is final. `unknown` is for an order that was stored without
-            a status and whose journey has been deleted.
-          enum: [accepted, reserved, rejected, canceled, unknown]
+            `rejected` if it took none. `shipped` and `canceled` are final. `unknown` is for an order that was
+            stored without a status and whose journey has been deleted.
+          enum: [accepted, reserved, rejected, canceled, unknown, shipped]
         status_reason:
           description: The SKUs that were out of stock, or the reason for the cancellation.
           type: string
@@ -673,7 +786,10 @@ components:
       type: object
       required: [service, state, attempt, at, event_type, event_id]
       properties:
-        service: { type: string, examples: [inventory] }
+        service:
+          description: '`order-service` marks the arrival of an event of a type in `event.types`.'
+          type: string
+          examples: [inventory]
         state: { enum: [done, rejected, retrying, dead-lettered, skipped] }
         attempt: { type: integer, minimum: 1 }
         at: { type: string, format: date-time }
@@ -684,6 +800,15 @@ components:
           description: The time of the next attempt, if the state is `retrying`.
           type: string
           format: date-time
+    NewEvent:
+      type: object
+      required: [type]
+      properties:
+        type: { type: string, examples: [payment.completed] }
+        subject: { type: [string, 'null'], maxLength: 255, description: 'One line, such as the id of an order.' }
+        data:
+          description: The body, nested at most 28 levels deep; `{}` by default. Personal data belongs under `metadata`.
+          anyOf: [{ type: object }, { enum: [null, ''] }]
     Event:
       type: object
       required: [id, type, version, source, subject, time, state, data]
@@ -692,7 +817,7 @@ components:
         type: { type: string, examples: [order.created] }
         version: { type: integer, minimum: 1 }
         source: { type: string, examples: [/order-service] }
-        subject: { type: string, description: The id of the order. }
+        subject: { type: string, description: 'The id of the order, other text, or empty.' }
         time: { type: string, format: date-time }
         traceparent: { type: string }
         state: { enum: [pending, published] }
@@ -706,6 +831,12 @@ components:
         title: { type: string }
         status: { type: integer }
         detail: { type: string }
+        code:
+          description: >-
+            The cause of a 409: the order is `shipped`, `canceled` or `rejected`, is `not_reserved` yet, or has
+            the event that `unless` names.
+          enum: [shipped, canceled, rejected, not_reserved, unless]
+        order_status: { type: string, description: 'With 409, the status of the order.' }
         errors:
           type: array
           items:
@@ -717,6 +848,10 @@ components:
   responses:
     Problem:
       description: The request failed.
+      content:
+        application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } }
+    Conflict:
+      description: The order cannot be changed; `code` has the cause.
       content:
         application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } }
     Unauthorized:

@@ -5,13 +5,25 @@ extension Erasure {
     /// Changes an order, its events, its journey and its idempotency key together, and returns the number of events
     /// that it changed. Events can exist without their order.
     func apply(toSubject subject: String, in tx: Transaction) throws -> Int {
-        let isOwn = try StoredOrder.find(subject, in: tx).map { try apply(to: $0, in: tx) } ?? false
+        // An event whose subject has the address is the person's own.
+        let erasedSubject = redacted(subject)
+        let isOwn =
+            try StoredOrder.find(subject, in: tx).map { try apply(to: $0, in: tx) } ?? (erasedSubject != subject)
         try applyToJourney(of: subject, isOwn: isOwn, in: tx)
+        // Any number of events can share a subject that is not an order, such as the empty one.
+        let rows =
+            try UUIDv7(subject) == nil
+            ? ErasureSearch.events(withSubject: subject, self, in: tx)
+            : tx.query("SELECT id, body FROM events WHERE subject = $1", [.text(subject)])
         var count = 0
-        for row in try tx.query("SELECT id, body FROM events WHERE subject = $1", [.text(subject)]) {
-            guard let body = try row.json("body"), case let erased = applied(to: body, isOwn: isOwn), erased != body
+        for row in rows {
+            guard let body = try row.json("body"), case let erased = applied(to: body, isOwn: isOwn),
+                erased != body || erasedSubject != subject
             else { continue }
-            try tx.enqueue("UPDATE events SET body = $2 WHERE id = $1", [row.value("id"), .json(erased.bytes)])
+            try tx.enqueue(
+                "UPDATE events SET body = $2, subject = $3 WHERE id = $1",
+                [row.value("id"), .json(erased.bytes), .text(erasedSubject.singleLine(limit: 255))]
+            )
             count += 1
         }
         return count

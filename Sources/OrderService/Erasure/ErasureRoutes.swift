@@ -19,7 +19,7 @@ struct ErasureRoutes: Sendable {
         let position: ErasureSearch.Position? = reader.value("after", "must be the value of next") {
             $0.string.flatMap { ErasureSearch.Position($0) }
         }
-        let erasure = try Self.erasure(&reader)
+        let erasure = try reader.finishWithErasure()
         let found = try await database.read(timeout: Self.timeout) {
             try ErasureSearch(erasure, after: position ?? ErasureSearch.Position(), in: $0)
         }
@@ -36,25 +36,13 @@ struct ErasureRoutes: Sendable {
     private func erase(_ body: [UInt8]) async throws -> Response {
         var reader = try FieldReader(requestBody: body)
         let subjects = reader.identifiers("subjects", limit: 100)
-        let erasure = try Self.erasure(&reader)
+        let erasure = try reader.finishWithErasure()
         var events = 0
         // One transaction each, because new orders wait for it.
         for subject in subjects {
             events += try await database.write(timeout: Self.timeout) { try erasure.apply(toSubject: subject, in: $0) }
         }
         return Response.json { $0.member("events", events) }
-    }
-
-    /// Reads the last members of a request.
-    private static func erasure(_ reader: inout FieldReader) throws -> Erasure {
-        let customerID = reader.identifier("customer_id", limit: 255)
-        let email = reader.text("email", Contact.emailRule, Contact.isEmail)
-        if customerID == nil, email == nil, reader.errors.isEmpty {
-            reader.reject("customer_id", "is missing; provide customer_id or email")
-        }
-        reader.rejectUnknownMembers()
-        try reader.finish()
-        return Erasure(customerID: customerID, email: email)
     }
 
     /// PostgreSQL shows samples of each column in `pg_stats`.

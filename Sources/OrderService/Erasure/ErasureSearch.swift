@@ -48,9 +48,23 @@ struct ErasureSearch: Sendable {
             ?? Table.allCases.drop { $0 != table }.dropFirst().first.map { Position(table: $0) }
     }
 
+    /// The events with a subject that may contain data of the person.
+    static func events(withSubject subject: String, _ erasure: Erasure, in tx: Transaction) throws -> [Row] {
+        try candidates(
+            erasure,
+            in: Position(table: .events),
+            subject: subject,
+            key: "id",
+            through: nil,
+            limit: .max,
+            tx
+        )
+    }
+
     private static func candidates(
         _ erasure: Erasure,
         in position: Position,
+        subject: String? = nil,
         key: String,
         through end: String?,
         limit: Int,
@@ -68,39 +82,28 @@ struct ErasureSearch: Sendable {
                     StoredOrder.select,
                     ["email", "customer_id", "reference", "name", "status_reason", "metadata", "items"]
                 )
-            case .events: ("SELECT id, subject, body FROM events", ["body"])
+            case .events: ("SELECT id, subject, body FROM events", ["subject", "body"])
             case .journey: ("SELECT order_id, detail FROM journey", ["detail"])
             }
         var conditions: [String] = []
-        if let email = erasure.email {
-            // SQLite changes the case of ASCII letters only.
-            let pattern = bind("%\(pattern(email, keepsNonASCII: false))%")
-            conditions += columns.map { "LOWER(\($0)) LIKE \(pattern)" }
-        }
+        if let pattern = erasure.emailPattern.map(bind) { conditions += columns.map { "LOWER(\($0)) LIKE \(pattern)" } }
         if let id = erasure.customerID, position.table == .orders { conditions.append("customer_id = \(bind(id))") }
-        if let id = erasure.customerID.map({ pattern($0, keepsNonASCII: true) }), position.table == .events {
-            conditions += [#"%"customer_id":"\#(id)"%"#, #"%"user_id":\#(id),%"#].map { "body LIKE \(bind($0))" }
-        }
+        if position.table == .events { conditions += erasure.customerPatterns.map { "body LIKE \(bind($0))" } }
         guard !conditions.isEmpty else { return [] }
-        let range = "\(key) > $1" + (end.map { " AND \(key) <= \(bind($0))" } ?? "")
+        var range = "\(key) > $1" + (end.map { " AND \(key) <= \(bind($0))" } ?? "")
+        if let subject { range += " AND subject = \(bind(subject))" }
         return try tx.query(
             "\(select) WHERE \(range) AND (\(conditions.joined(separator: " OR "))) ORDER BY \(key) LIMIT \(limit)",
             arguments
         )
     }
 
-    /// A pattern for `LIKE` with wildcards in place of the characters that JSON escapes.
-    private static func pattern(_ text: String, keepsNonASCII: Bool) -> String {
-        text.unicodeScalars.map { $0 == "\"" || $0 == "\\" || !($0.isASCII || keepsNonASCII) ? "%" : String($0) }
-            .joined()
-    }
-
     private mutating func add(_ row: Row, of table: Table, _ erasure: Erasure) throws {
         switch table {
         case .orders: try add(StoredOrder(row: row), erasure)
         case .events:
-            guard let body = try row.json("body"), erasure.applied(to: body) != body else { return }
-            mentions.append(try row.text("subject"))
+            let (subject, body) = (try row.text("subject"), try row.json("body") ?? .null)
+            if erasure.applied(to: body) != body || erasure.redacted(subject) != subject { mentions.append(subject) }
         case .journey:
             let detail = try row.text("detail")
             if erasure.redacted(detail) != detail { mentions.append(try row.text("order_id")) }

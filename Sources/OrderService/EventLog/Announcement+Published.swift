@@ -3,12 +3,18 @@ import OrderEvents
 import ServiceKit
 
 extension Announcement {
-    /// The log line for an `order.created` or `order.canceled` that the broker has confirmed, without personal data.
+    /// The log line for an event that the broker has confirmed, without personal data.
     init(published event: StoredEvent) throws {
+        guard OrderEvents.builtInTypes.contains(event.type) || event.type == Order.Reserved.eventType else {
+            // The body and the subject of a posted event can contain anything.
+            var fields: Logger.Metadata = ["event_id": .string(event.id), "event_type": .string(event.type)]
+            fields["order_id"] = UUIDv7(event.subject).map { .string($0.description) }
+            self.init("Event published", title: "📢 Published to '\(event.type)': \(event.id)", fields: fields)
+            return
+        }
         let order =
-            try event.type == Order.Canceled.eventType
-            ? Order.Canceled(json: event.body, version: event.version).order
-            : Order.Created(json: event.body, version: event.version).order
+            try event.type == Order.Created.eventType
+            ? Order.Created(json: event.body, version: event.version).order : Order(JSONObject(body: event.body))
         var fields: Logger.Metadata = [
             "event_id": .string(event.id), "event_type": .string(event.type), "order_id": .string(order.id),
             "quantity": .stringConvertible(order.units), "total": .string(order.total.decimalText),

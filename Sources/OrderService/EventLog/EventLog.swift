@@ -58,21 +58,45 @@ struct EventLog: Sendable {
         FROM events LEFT JOIN outbox ON outbox.event_id = events.id
         """
 
-    /// Deletes published events that are older than a time, oldest first, and returns how many.
+    /// The types of the events that each order has had, including listed types whose events have expired.
+    static func types(ofOrders ids: [String], in tx: Transaction) throws -> [String: Set<String>] {
+        guard !ids.isEmpty else { return [:] }
+        let select: SQLStatement = """
+            SELECT subject, type FROM events WHERE subject \(in: ids)
+            UNION SELECT order_id, type FROM expired_events WHERE order_id \(in: ids)
+            """
+        return try tx.query(sql: select)
+            .reduce(into: [:]) { $0[try $1.text("subject"), default: []].insert(try $1.text("type")) }
+    }
+
+    /// Deletes published events that are older than a time, oldest first, with their keys, and returns how many.
     func prune(before time: Timestamp, limit: Int) async throws -> Int {
         try await database.write { tx in
-            let rows = try tx.query(
+            let isExpired: SQLStatement = "at_ms < \(time) AND id NOT IN (SELECT event_id FROM outbox)"
+            let found = try tx.query(together: [
                 """
-                DELETE FROM events WHERE id IN (
-                    SELECT id FROM events WHERE id < $1 AND at_ms < $3 AND id NOT IN (SELECT event_id FROM outbox)
-                    ORDER BY id LIMIT $2
-                ) RETURNING id
+                SELECT id FROM events WHERE id < \(UUIDv7(firstAt: time).description) AND \(sql: isExpired)
+                ORDER BY id LIMIT \(limit)
                 """,
-                [.text(UUIDv7(firstAt: time).description), .integer(Int64(limit)), .integer(time.milliseconds)]
+                """
+                SELECT id FROM events WHERE id NOT LIKE '________-____-7___-____-____________' AND \(sql: isExpired)
+                ORDER BY at_ms LIMIT \(limit)
+                """,
+            ])
+            let ids = try found.joined().prefix(limit).map { try $0.text("id") }
+            guard !ids.isEmpty else { return 0 }
+            // Without this record, a cancellation with `unless` would cancel an order that was paid long ago.
+            try tx.enqueue(
+                sql: """
+                    INSERT INTO expired_events (order_id, type) SELECT subject, type FROM events
+                    WHERE id \(in: ids) AND NOT (type \(in: Array(OrderEvents.builtInTypes)))
+                        AND EXISTS (SELECT 1 FROM orders WHERE orders.id = events.subject)
+                    ON CONFLICT DO NOTHING
+                    """
             )
-            let ids = try rows.map { try $0.text("id") }
+            try tx.enqueue(sql: "DELETE FROM event_keys WHERE event_id \(in: ids)")
             try RetentionHorizon.advance(.events, past: ids.filter(RetentionHorizon(time).covers), in: tx)
-            return ids.count
+            return try tx.execute(sql: "DELETE FROM events WHERE id \(in: ids)")
         }
     }
 

@@ -58,6 +58,24 @@ struct JourneyStore: Sendable {
         return summary
     }
 
+    /// Adds an entry of the order service for each event, so that a journey also shows one that no worker handles.
+    func recordArrival(of events: [StoredEvent], in transaction: Transaction) throws {
+        let outcomes = events.filter { UUIDv7($0.subject) != nil }
+            .map {
+                Outcome(
+                    eventID: $0.id,
+                    eventType: $0.type,
+                    subject: $0.subject,
+                    state: .done,
+                    attempt: 1,
+                    at: $0.at,
+                    detail: "Received"
+                )
+            }
+        guard !outcomes.isEmpty else { return }
+        try record([OutcomeBatch(service: "order-service", outcomes: outcomes)], in: transaction)
+    }
+
     // MARK: - Read
 
     /// The entries of an order with a higher number, in the order of the numbers.

@@ -147,7 +147,7 @@ extension FieldReader {
 }
 
 extension JSONValue {
-    fileprivate var depth: Int {
+    var depth: Int {
         guard let children = array ?? object?.members.map(\.value) else { return 0 }
         return 1 + (children.map(\.depth).max() ?? 0)
     }

@@ -5,28 +5,29 @@ import OrderEvents
 import ServiceKit
 import Tracing
 
-/// The routes for customers: place or cancel an order, read orders, and follow the journey of an order.
+/// The routes for customers: place, cancel or ship an order, read orders, and follow the journey of an order.
 struct OrderRoutes: Sendable {
     let store: OrderStore
     let journeys: JourneyStore
     let streams: JourneyStreams
     let defaultCurrency: String
+    var eventTypes: EventTypes = EventTypes()
     var bodyTimeout = Duration.seconds(30)
 
     private let accepted = Counter(label: "orders_accepted_total")
     private let replayed = Counter(label: "orders_replayed_total")
     private let canceled = Counter(label: "orders_canceled_total")
+    private let shipped: Counter = Counter(label: "orders_shipped_total")
 
     func add(to router: Router<ServiceRequestContext>) {
         router.post("/orders") { request, _ in
             try await request.withJSONBody(timeout: bodyTimeout) { try await place(request, body: $0) }
         }
         router.post("/orders/{id}/cancel") { request, context in
-            // Any web page can make a browser send an empty POST, but not one with a key or the type JSON.
-            let isFromPage = request.headers[.origin] != nil && request.bearerToken == nil
-            return try await request.withJSONBody(isOptional: !isFromPage, timeout: bodyTimeout) { body in
-                try await cancel(request, context, body: body)
-            }
+            try await withOptionalBody(of: request) { try await cancel(request, context, body: $0) }
+        }
+        router.post("/orders/{id}/ship") { request, context in
+            try await withOptionalBody(of: request) { try await ship(request, context, body: $0) }
         }
         router.get("/orders") { request, _ in try await list(request) }
         router.get("/orders/{id}") { _, context in try await show(context) }
@@ -42,7 +43,7 @@ struct OrderRoutes: Sendable {
         guard let draft, errors.isEmpty else { throw HTTPProblem.invalid(errors) }
         CrashPoint.reached(.requestRead)
         let placement = try await OTLPTracer.withSpan("create \(Order.Created.eventType)", ofKind: .producer) { _ in
-            try await store.place(draft, key: key, traceParent: traceParent(request))
+            try await store.place(draft, key: key, traceParent: request.traceParent)
         }
         switch placement {
         case .accepted(let stored):
@@ -56,16 +57,8 @@ struct OrderRoutes: Sendable {
             return response
         case .keyTaken:
             throw HTTPProblem.invalid([.init("Idempotency-Key", "was already used for a different order")])
-        case .outboxFull:
-            throw HTTPProblem.unavailable(
-                "Too many events are waiting for the message broker. The order was not accepted.",
-                retryAfter: 5
-            )
+        case .outboxFull: throw HTTPProblem.outboxFull("The order was not accepted.")
         }
-    }
-
-    private func traceParent(_ request: Request) -> String? {
-        (ServiceContext.current?.trace ?? request.headers[.traceParent].flatMap { TraceContext($0) })?.text
     }
 
     /// The same request always gives the same bytes, so the status is `accepted` even if it has changed since.
@@ -97,37 +90,73 @@ struct OrderRoutes: Sendable {
         return response
     }
 
-    // MARK: - Cancel an order
+    // MARK: - Cancel or ship an order
 
-    private func cancel(_ request: Request, _ context: ServiceRequestContext, body: [UInt8]) async throws -> Response {
-        let (id, reason) = (try id(context), try cancellationReason(body))
-        let cancellation = try await OTLPTracer.withSpan("create \(Order.Canceled.eventType)", ofKind: .producer) { _ in
-            try await store.cancel(id, reason: reason, traceParent: traceParent(request))
-        }
-        switch cancellation {
-        case .canceled(let order):
-            canceled.increment()
-            // The cancellation is stored, so the response must not report a failure.
-            return show(order, journey: (try? await journeys.entries(of: order.id)) ?? [])
-        case .unchanged(let order) where order.status == .rejected:
-            throw HTTPProblem(.conflict, "The order was rejected, so it cannot be canceled.")
-        case .unchanged(let order): return show(order, journey: try await journeys.entries(of: order.id))
-        case .notFound: throw Self.notFound
-        case .outboxFull:
-            throw HTTPProblem.unavailable(
-                "Too many events are waiting for the message broker. The order was not canceled.",
-                retryAfter: 5
-            )
+    private func withOptionalBody(
+        of request: Request,
+        _ respond: ([UInt8]) async throws -> Response
+    ) async throws -> Response {
+        // Any web page can make a browser send an empty POST, but not one with a key or the type JSON.
+        let isFromPage = request.headers[.origin] != nil && request.bearerToken == nil
+        return try await request.withJSONBody(isOptional: !isFromPage, timeout: bodyTimeout) { body in
+            try await respond(body.isEmpty ? Array("{}".utf8) : body)
         }
     }
 
-    private func cancellationReason(_ body: [UInt8]) throws(HTTPProblem) -> String? {
-        guard !body.isEmpty else { return nil }
+    private func cancel(_ request: Request, _ context: ServiceRequestContext, body: [UInt8]) async throws -> Response {
+        let id = try id(context)
         var reader = try FieldReader(requestBody: body)
         let reason = reader.text("reason", limit: 500)
+        // The log has no events of other types, so the condition would never prevent a cancellation.
+        let unless = reader.text(
+            "unless",
+            "must be listed in the order service's setting event.types",
+            eventTypes.isLogged
+        )
         reader.rejectUnknownMembers()
         try reader.finish()
-        return reason
+        let change = try await OTLPTracer.withSpan("create \(Order.Canceled.eventType)", ofKind: .producer) { _ in
+            try await store.cancel(id, reason: reason, unless: unless, traceParent: request.traceParent)
+        }
+        return try await response(to: change, toward: .canceled, counter: canceled)
+    }
+
+    private func ship(_ request: Request, _ context: ServiceRequestContext, body: [UInt8]) async throws -> Response {
+        let id = try id(context)
+        var reader = try FieldReader(requestBody: body)
+        let shipment = Shipment(&reader)
+        reader.rejectUnknownMembers()
+        try reader.finish()
+        let change = try await OTLPTracer.withSpan("create \(Order.Shipped.eventType)", ofKind: .producer) { _ in
+            try await store.ship(id, shipment, traceParent: request.traceParent)
+        }
+        return try await response(to: change, toward: .shipped, counter: shipped)
+    }
+
+    private func response(
+        to change: OrderStore.Change,
+        toward status: OrderStatus,
+        counter: Counter
+    ) async throws -> Response {
+        func conflict(_ code: String, _ order: StoredOrder, _ cause: String) -> HTTPProblem {
+            var problem = HTTPProblem(.conflict, "The order \(cause), so it cannot be \(status.rawValue).")
+            problem.extensions = [("code", code), ("order_status", order.status.rawValue)]
+            return problem
+        }
+        switch change {
+        case .changed(let order):
+            counter.increment()
+            // The change is stored, so the response must not report a failure.
+            return show(order, journey: (try? await journeys.entries(of: order.id)) ?? [])
+        case .unchanged(let order) where order.status == status:
+            return show(order, journey: try await journeys.entries(of: order.id))
+        case .unchanged(let order) where order.status == .accepted || order.status == .unknown:
+            throw conflict("not_reserved", order, "is not reserved")
+        case .unchanged(let order): throw conflict(order.status.rawValue, order, "was \(order.status.rawValue)")
+        case .prevented(let order): throw conflict("unless", order, "has an event of the type in unless")
+        case .notFound: throw Self.notFound
+        case .outboxFull: throw HTTPProblem.outboxFull("The order was not \(status.rawValue).")
+        }
     }
 
     // MARK: - Read orders

@@ -155,6 +155,21 @@ enum OrderSchema {
                     CREATE INDEX idempotency_keys_order ON idempotency_keys (order_id);
                     """
             ),
+            // Retention finds events by the time in their ids, and needs the index for ids that have none.
+            Migration(
+                "event-types-1",
+                sql: """
+                    CREATE TABLE event_keys (key TEXT PRIMARY KEY, event_id TEXT NOT NULL) WITHOUT ROWID;
+                    CREATE INDEX event_keys_event ON event_keys (event_id);
+                    CREATE TABLE expired_events (
+                        order_id TEXT NOT NULL,
+                        type TEXT NOT NULL,
+                        PRIMARY KEY (order_id, type)
+                    ) WITHOUT ROWID;
+                    CREATE INDEX events_other_ids ON events (at_ms)
+                    WHERE id NOT LIKE '________-____-7___-____-____________';
+                    """
+            ),
         ]
 
     /// What `data.retention` deletes. An order stays until its event is published.
@@ -162,6 +177,6 @@ enum OrderSchema {
         "orders",
         id: "id",
         condition: "NOT EXISTS (SELECT 1 FROM outbox WHERE outbox.event_id = orders.event_id)",
-        dependents: ["idempotency_keys", "journey"]
+        dependents: ["idempotency_keys", "journey", "expired_events"]
     )
 }

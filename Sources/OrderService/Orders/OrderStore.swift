@@ -17,11 +17,14 @@ struct OrderStore: Sendable {
         case outboxFull
     }
 
-    enum Cancellation: Sendable {
+    /// The result of a request to cancel or to ship an order.
+    enum Change: Sendable {
         /// The status and the event are on disk.
-        case canceled(StoredOrder)
-        /// The order was canceled or rejected before.
+        case changed(StoredOrder)
+        /// The order has the requested status already, or one that does not allow the change.
         case unchanged(StoredOrder)
+        /// The order has an event of the type in `unless`.
+        case prevented(StoredOrder)
         case notFound
         /// The outbox is full. Nothing was stored.
         case outboxFull
@@ -37,7 +40,12 @@ struct OrderStore: Sendable {
     }
 
     private typealias Request = (draft: OrderDraft, key: IdempotencyKey?, traceParent: String?)
-    private typealias CancelRequest = (id: UUIDv7, reason: String?, traceParent: String?, hasPlace: Bool)
+    private typealias ChangeRequest = (id: String, action: Action, traceParent: String?, hasPlace: Bool)
+
+    private enum Action {
+        case cancel(reason: String?, unless: String?)
+        case ship(Shipment)
+    }
 
     /// A stalled disk must not hold requests for longer.
     private static let timeout = Duration.seconds(10)
@@ -46,7 +54,7 @@ struct OrderStore: Sendable {
     private let outbox: Outbox
     private let health: DatabaseHealth
     private let placements: BatchedWrite<Request, Placement>
-    private let cancellations: BatchedWrite<CancelRequest, Cancellation>
+    private let changes: BatchedWrite<ChangeRequest, Change>
 
     init(_ database: Database, outbox: Outbox, health: DatabaseHealth) {
         self.database = database
@@ -56,7 +64,7 @@ struct OrderStore: Sendable {
             try Self.place($0, outbox, in: $1)
         }
         // The size of an order is not known before it is read, so a batch has at most 32 of them.
-        cancellations = BatchedWrite(database, size: { _ in 32 << 10 }) { try Self.cancel($0, outbox, in: $1) }
+        changes = BatchedWrite(database, size: { _ in 32 << 10 }) { try Self.change($0, outbox, in: $1) }
     }
 
     /// Stores a new order and its event, unless the same idempotency key was used before.
@@ -102,37 +110,54 @@ struct OrderStore: Sendable {
 
     /// Stores the status `canceled` and the event `order.canceled` in one transaction.
     ///
+    /// - Parameter unless: The type of an event that prevents the cancellation.
     /// - Throws: `DatabaseError`, as for ``place(_:key:traceParent:)``. Repeating the call is safe.
-    func cancel(_ id: UUIDv7, reason: String?, traceParent: String?) async throws -> Cancellation {
+    func cancel(_ id: UUIDv7, reason: String?, unless: String? = nil, traceParent: String?) async throws -> Change {
+        try await change(id, .cancel(reason: reason, unless: unless), traceParent)
+    }
+
+    /// Stores the status `shipped` and the event `order.shipped` in one transaction. Throws as a cancellation does.
+    func ship(_ id: UUIDv7, _ shipment: Shipment, traceParent: String?) async throws -> Change {
+        try await change(id, .ship(shipment), traceParent)
+    }
+
+    private func change(_ id: UUIDv7, _ action: Action, _ traceParent: String?) async throws -> Change {
         let hasPlace = outbox.reserve()
         var isStored = false
         defer { if hasPlace, !isStored { outbox.release() } }
-        let cancellation = try await cancellations.write((id, reason, traceParent, hasPlace), timeout: Self.timeout)
-        if case .canceled = cancellation { isStored = true }
-        return cancellation
+        let change = try await changes.write((id.description, action, traceParent, hasPlace), timeout: Self.timeout)
+        if case .changed = change { isStored = true }
+        return change
     }
 
-    private static func cancel(
-        _ requests: [CancelRequest],
-        _ outbox: Outbox,
-        in tx: Transaction
-    ) throws -> [Cancellation] {
-        var orders = try StoredOrder.find(requests.map(\.id.description), in: tx)
-        return try requests.map { id, reason, traceParent, hasPlace in
-            guard var stored = orders[id.description] else { return .notFound }
-            guard stored.status != .canceled, stored.status != .rejected else { return .unchanged(stored) }
+    private static func change(_ requests: [ChangeRequest], _ outbox: Outbox, in tx: Transaction) throws -> [Change] {
+        var orders = try StoredOrder.find(requests.map(\.id), in: tx)
+        let conditional = requests.filter { if case .cancel(_, _?) = $0.action { true } else { false } }
+        let types = try EventLog.types(ofOrders: conditional.map(\.id), in: tx)
+        return try requests.map { id, action, traceParent, hasPlace in
+            guard var stored = orders[id] else { return .notFound }
+            let now = Timestamp.now
+            let payload: any EventPayload
+            switch action {
+            case .cancel(let reason, let unless):
+                guard ![.canceled, .rejected, .shipped].contains(stored.status) else { return .unchanged(stored) }
+                if let unless, types[id]?.contains(unless) == true { return .prevented(stored) }
+                (stored.status, stored.statusReason) = (.canceled, reason)
+                payload = Order.Canceled(stored.order, createdEventID: stored.eventID, reason: reason, canceledAt: now)
+            case .ship(let shipment):
+                guard stored.status == .reserved else { return .unchanged(stored) }
+                stored.status = .shipped
+                payload = shipment.event(for: stored, at: now)
+            }
             guard hasPlace else { return .outboxFull }
             try tx.enqueue(
-                "UPDATE orders SET status = 'canceled', status_reason = $2 WHERE id = $1",
-                [.text(stored.id), .text(ifPresent: reason)]
+                "UPDATE orders SET status = $2, status_reason = $3 WHERE id = $1",
+                [.text(id), .text(stored.status.rawValue), .text(ifPresent: stored.statusReason)]
             )
-            let now = Timestamp.now
-            let canceled = Order.Canceled(stored.order, createdEventID: stored.eventID, reason: reason, canceledAt: now)
             let eventID = UUIDv7.next(after: UUIDv7(stored.eventID))
-            try outbox.append(StoredEvent(canceled, id: eventID, at: now, traceParent: traceParent), in: tx)
-            (stored.status, stored.statusReason) = (.canceled, reason)
-            orders[stored.id] = stored
-            return .canceled(stored)
+            try outbox.append(StoredEvent(payload, id: eventID, at: now, traceParent: traceParent), in: tx)
+            orders[id] = stored
+            return .changed(stored)
         }
     }
 
@@ -160,20 +185,5 @@ struct OrderStore: Sendable {
                 try tx.query(sql, [.text(after ?? "z"), .integer(Int64(count))] + arguments)
             }
         }
-    }
-}
-
-extension StoredEvent {
-    fileprivate init<Event: EventPayload>(_ event: Event, id: UUIDv7, at: Timestamp, traceParent: String?) throws {
-        self.init(
-            id: id.description,
-            type: Event.eventType,
-            version: event.encodedEventVersion,
-            source: OrderEvents.source,
-            subject: event.subject,
-            at: at,
-            traceparent: traceParent,
-            body: try event.json()
-        )
     }
 }

@@ -1,0 +1,69 @@
+import Hummingbird
+import OrderEvents
+import ServiceKit
+
+/// A valid `POST /events`, in the plain form or as a CloudEvent in structured mode
+/// (https://github.com/cloudevents/spec/blob/main/cloudevents/formats/json-format.md).
+struct EventRequest: Sendable {
+    /// `GET /events` embeds a body at the fourth level, and ``JSONValue`` reads 32 levels.
+    static let maxDepth: Int = 28
+    static let dataRule: String = "must be a JSON object, nested at most \(maxDepth) levels deep"
+
+    let type: String
+    /// Empty if there is none.
+    let subject: String
+    let data: JSONValue
+    private(set) var version: Int = 1
+    /// A digest, because a key can be long, and can contain an email address that an erasure would have to delete.
+    let key: String
+    /// Where the client has put the key.
+    let keyName: String
+    var traceParent: String?
+
+    init(_ request: Request, body: [UInt8], types: EventTypes) throws(HTTPProblem) {
+        var reader = try FieldReader(requestBody: body)
+        let rule = "must be listed in the order service's setting event.types; built-in types cannot be posted"
+        let type = reader.value("type", isRequired: true, rule) { value in
+            types.external.first { $0 == value.string }
+        }
+        let subject = reader.text("subject", "must be one line of at most 255 bytes") {
+            $0.singleLine(limit: 255) == $0
+        }
+        let data = reader.value("data", Self.dataRule) { Self.isValidData($0) ? $0 : nil }
+        let keyParts: [String]
+        if request.headers[.contentType]?.lowercased().hasPrefix("application/cloudevents+json") == true {
+            // Other members are optional attributes and extensions.
+            _ = reader.value("specversion", isRequired: true, "must be 1.0") { $0.string == "1.0" ? true : nil }
+            _ = reader.text("data_base64", "is not supported; send a JSON object as data") { _ in false }
+            version = Int(reader.integer("eventversion", in: 1...1_000_000) ?? 1)
+            keyName = "id"
+            keyParts = ["source", "id"]
+                .compactMap { name in
+                    reader.value(name, isRequired: true, "must be a string that is not empty") {
+                        $0.string == "" ? nil : $0.string
+                    }
+                }
+            try reader.finish()
+        } else {
+            reader.rejectUnknownMembers()
+            keyName = "Idempotency-Key"
+            keyParts = [try reader.finish(requiringIdempotencyKeyOf: request)]
+        }
+        self.type = type ?? ""
+        self.subject = StoredEvent.normalized(subject: subject ?? "")
+        self.data = data ?? .object(JSONObject())
+        key = Hex.text(Digest.sha256(JSONValue.array(keyParts.map { .string($0) }).bytes))
+    }
+
+    static func isValidData(_ data: JSONValue) -> Bool { data.object != nil && data.depth <= maxDepth }
+
+    /// Whether an earlier request with this content has created the event, which may have been erased since.
+    func isRepeat(of event: StoredEvent) throws -> Bool {
+        let stored = try JSONValue(event.body)
+        let isErased = stored.object?["erased"] == .bool(true)
+        let data = [stored, data]
+            .map { isErased ? Erasure(customerID: nil, email: nil).applied(to: $0, isOwn: true) : $0 }
+        return (event.type, event.version) == (type, version) && ExactText(event.subject) == ExactText(subject)
+            && data[0].normalized.bytes == data[1].normalized.bytes
+    }
+}

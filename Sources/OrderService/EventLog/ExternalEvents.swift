@@ -1,0 +1,111 @@
+import OrderEvents
+import ServiceKit
+
+/// Stores the events of the types in `event.types`: those that clients post, and those that workers publish.
+///
+/// Both kinds are written under the service's exclusive lock, as cancellations are, which makes `unless` exact.
+struct ExternalEvents: Sendable {
+    enum Result: Sendable {
+        /// A new event; it is on disk together with its key.
+        case accepted(StoredEvent)
+        /// The event that was created earlier with the same key and the same content.
+        case replayed(StoredEvent)
+        /// The key belongs to an event with other content. Nothing was stored.
+        case keyTaken
+        /// The outbox is full. Nothing was stored.
+        case outboxFull
+    }
+
+    private typealias Post = (request: EventRequest, bytes: [UInt8], hasPlace: Bool)
+
+    /// Enough for an event that contains the largest order.
+    private static let maxBodySize: Int = 2 << 20
+
+    private let outbox: Outbox
+    private let posts: BatchedWrite<Post, Result>
+    private let deliveries: BatchedWrite<StoredEvent, HandlerResult>
+
+    init(_ database: Database, outbox: Outbox, journeys: JourneyStore) {
+        self.outbox = outbox
+        posts = BatchedWrite(database, size: { $0.bytes.count }) { try Self.post($0, outbox, journeys, in: $1) }
+        deliveries = BatchedWrite(database, size: { $0.body.count }) { try Self.keep($0, journeys, in: $1) }
+    }
+
+    /// Stores an event and publishes it, unless its key was used before.
+    ///
+    /// - Throws: `DatabaseError`. Nothing was stored, unless the error is `outcomeUnknown`. Repeating the call is safe.
+    func post(_ request: EventRequest) async throws -> Result {
+        let hasPlace = outbox.reserve()
+        var isStored = false
+        defer { if hasPlace, !isStored { outbox.release() } }
+        let result = try await posts.write((request, request.data.bytes, hasPlace), timeout: .seconds(10))
+        if case .accepted = result { isStored = true }
+        return result
+    }
+
+    private static func post(
+        _ posts: [Post],
+        _ outbox: Outbox,
+        _ journeys: JourneyStore,
+        in tx: Transaction
+    ) throws -> [Result] {
+        let select: SQLStatement = """
+            SELECT key, events.* FROM event_keys JOIN events ON events.id = event_id
+            WHERE key \(in: posts.map(\.request.key))
+            """
+        var keyed = try tx.query(sql: select).keyed(by: "key") { try StoredEvent(row: $0) }
+        var accepted: [StoredEvent] = []
+        let results: [Result] = try posts.map { request, bytes, hasPlace in
+            if let earlier = keyed[request.key] {
+                return try request.isRepeat(of: earlier) ? .replayed(earlier) : .keyTaken
+            }
+            guard hasPlace else { return .outboxFull }
+            let event = StoredEvent(
+                id: UUIDv7.next().description,
+                type: request.type,
+                version: request.version,
+                source: OrderEvents.source,
+                subject: request.subject,
+                at: .now,
+                traceparent: request.traceParent,
+                body: bytes
+            )
+            try outbox.append(event, in: tx)
+            try tx.enqueueInsert(
+                "INSERT INTO event_keys (key, event_id) VALUES ($1, $2)",
+                [.text(request.key), .text(event.id)]
+            )
+            keyed[request.key] = event
+            accepted.append(event)
+            return .accepted(event)
+        }
+        try journeys.recordArrival(of: accepted, in: tx)
+        return results
+    }
+
+    /// Adds an event from the broker to the log. One that is there already, such as a posted one, changes nothing.
+    func keep(_ envelope: EventEnvelope) async throws -> HandlerResult {
+        guard envelope.body.count <= Self.maxBodySize, let data = try? JSONValue(envelope.body),
+            EventRequest.isValidData(data)
+        else { return .deadLetter("the body of an event in event.types \(EventRequest.dataRule), of at most 2 MiB") }
+        // With a time in the future, the event would outlive `event.retention`.
+        var event = StoredEvent(envelope, at: min(envelope.time.flatMap { Timestamp($0) } ?? .now, .now))
+        event.subject = StoredEvent.normalized(subject: event.subject)
+        // The search for personal data relies on this spacing and escaping.
+        event.body = data.bytes
+        return try await deliveries.write(event)
+    }
+
+    private static func keep(
+        _ events: [StoredEvent],
+        _ journeys: JourneyStore,
+        in tx: Transaction
+    ) throws -> [HandlerResult] {
+        let stored = try tx.query(sql: "SELECT id FROM events WHERE id \(in: events.map(\.id))", as: String.self)
+        var seen = Set(stored.map { ExactText($0) })
+        let new = events.filter { seen.insert(ExactText($0.id)).inserted }
+        for event in new { try Outbox.store(event, in: tx) }
+        try journeys.recordArrival(of: new, in: tx)
+        return events.map { _ in .done }
+    }
+}
