@@ -6,6 +6,7 @@ package struct ErasureReport: Encodable {
     /// The number of other orders whose data contained the address or the customer's events.
     package var mentions: Int = 0
     package var events: Int = 0
+    package var timers: Int = 0
     package var deadLetters: Int = 0
     package var discardedEvents: Int = 0
     /// Events of these and of recently erased orders that are in queues, and still contain personal data.

@@ -27,7 +27,8 @@ struct MessageEraser: Sendable {
             RetryHeaders.removeBrokerHeaders(from: &original.properties.headers)
         }
         var copy = original
-        let isOwn = eraseBody(of: &copy, isOwn: letter.orderID.map(orders.contains) ?? false)
+        let subject = letter.orderID ?? original.properties.subject ?? ""
+        let isOwn = eraseBody(of: &copy, isOwn: orders.contains(subject) || erasure.redacted(subject) != subject)
         copy.properties.headers = redacted(original.properties.headers, isOwn: isOwn)
         copy.properties.correlationID = original.properties.correlationID.map { erasure.redacted($0, isOwn: isOwn) }
         copy.properties.replyTo = original.properties.replyTo.map { erasure.redacted($0, isOwn: isOwn) }

@@ -36,13 +36,16 @@ package struct SystemEraser {
         (report.orders, report.mentions) = (found.orders, mentions.count)
         let messages = MessageEraser(erasure, orders: found.orders, emails: found.emails)
         // Before the dead letters, because a queued event can become one.
-        let waiting = try await countWaitingEvents(of: found.orders + mentions)
+        let waiting = try await countWaitingEvents(of: found.orders + mentions.filter { UUIDv7($0) != nil })
         let services = await servicesWithDeadLetters()
         for service in services {
             await attempt("\(service).dead") { try await $0.eraseDeadLetters(of: service, messages) }
         }
         await attempt("The dashboard's database") { try await $0.eraseRepairs(messages, waiting: waiting) }
         guard !report.dryRun else { return report }
+        for service in client.location.servicesWithWorkers where StandardService(rawValue: service) == nil {
+            await attempt("The timers of \(service)") { try await $0.eraseTimers(of: service, orders: found.orders) }
+        }
         let areMessagesErased = report.failures.isEmpty
         await purgeWorkers(of: services, customerIDs: found.customerIds)
         guard areMessagesErased else {
@@ -93,7 +96,7 @@ package struct SystemEraser {
         do {
             return try await ManagementAPI(client.location).services()
         } catch {
-            let known = Set(client.location.services + ["analytics", "inventory", "notification", "order-service"])
+            let known = Set(client.location.services + StandardService.names + [Topology.orderServiceName])
             report.notReached.append("Dead letters of services that the settings do not name. \(error)")
             return known.sorted()
         }
@@ -154,14 +157,31 @@ package struct SystemEraser {
         }
     }
 
+    /// The standard services have no timers, and a worker of an earlier release has neither timers nor this route.
+    private mutating func eraseTimers(of service: String, orders: [String]) async throws {
+        struct Changes: Decodable { var timers: Int }
+        // `purgeWorkers` reports this.
+        guard !client.addresses(of: service).isEmpty else { return }
+        try await client.checkLiveness(of: service)
+        for start in stride(from: 0, to: max(orders.count, 1), by: 10_000) {
+            let part = JSONValue.array(orders[start...].prefix(10_000).map { .string($0) })
+            let body = request { $0.member("orders", part) }
+            let response = try await client.post(body, "/erasures/timers", to: service, timeout: Self.timeout)
+            guard response.status != 404 else { return }
+            report.timers += try ServiceClient.decode(Changes.self, response, to: "/erasures/timers", from: service)
+                .timers
+        }
+    }
+
     private mutating func purgeWorkers(of services: [String], customerIDs: [String]) async {
         let given = [erasure.customerID, erasure.email].compactMap(\.self).filter(Contact.isEmail)
         let ids = Set(customerIDs + given).sorted()
         // Notification stores only the ids of events and orders.
-        let expected = services.filter { $0 != Topology.orderServiceName && $0 != "notification" }
-        for service in Set(client.location.servicesWithWorkers + expected + ["analytics", "inventory"]).sorted() {
+        let expected = (services + StandardService.names)
+            .filter { $0 != Topology.orderServiceName && $0 != StandardService.notification.name }
+        for service in Set(client.location.servicesWithWorkers + expected).sorted() {
             // The outbox of inventory has contained rejections, so that step fails without a worker.
-            if client.addresses(of: service).isEmpty, service != "inventory" {
+            if client.addresses(of: service).isEmpty, service != StandardService.inventory.name {
                 report.notReached.append("The database of \(service), because no worker of it is known.")
             } else {
                 await attempt(service) { try await $0.purge(service, customerIDs: ids) }
@@ -194,12 +214,15 @@ package struct SystemEraser {
         _ path: String,
         _ members: (inout JSONWriter) -> Void
     ) async throws -> Value {
-        let body = JSONWriter.object { writer in
+        let response = try await client.post(request(members), path, timeout: Self.timeout)
+        return try ServiceClient.decode(type, response, to: path, from: Topology.orderServiceName)
+    }
+
+    private func request(_ members: (inout JSONWriter) -> Void) -> [UInt8] {
+        JSONWriter.object { writer in
             writer.member("customer_id", erasure.customerID)
             writer.member("email", erasure.email)
             members(&writer)
         }
-        let response = try await client.post(body, path, timeout: Self.timeout)
-        return try ServiceClient.decode(type, response, to: path, from: Topology.orderServiceName)
     }
 }

@@ -1,3 +1,4 @@
+import OrderEvents
 import ServiceKit
 
 /// Finds the events of some orders that are still in the broker, where an erasure cannot change them.
@@ -11,8 +12,6 @@ struct WaitingEvents {
         let service: String
     }
 
-    /// Other services may ignore an event or report no outcomes, so only their retries count.
-    private static let reportingServices: [String] = ["analytics", "inventory", "notification"]
     /// Longer than the interval at which the broker updates its statistics.
     private static let timeout: Duration = .seconds(6)
 
@@ -47,9 +46,9 @@ struct WaitingEvents {
                 let reports = journey.filter { $0.eventType == event.type }
                 let last = Dictionary(reports.map { ($0.service, $0.outcome) }) { $1 }
                 let retrying = last.filter { $0.value == .retrying }.map(\.key)
-                let silent = Self.reportingServices.filter {
-                    !last.keys.contains($0) && Audit.needsReceipt(event.type, from: $0)
-                }
+                // Other services may ignore an event or report no outcomes, so only their retries count.
+                let silent = StandardService.allCases
+                    .filter { !last.keys.contains($0.name) && $0.eventTypes.contains(event.type) }.map(\.name)
                 open += (retrying + silent).map { Entry(order: order, event: event.id, service: $0) }
             }
         }
