@@ -32,8 +32,8 @@ package struct Journey {
     package mutating func add(_ json: [UInt8]) -> Entry? {
         guard let entry = try? Entry(snakeCaseJSON: json) else { return nil }
         entries.removeAll {
-            ($0.service, $0.state, $0.attempt, $0.eventType)
-                == (entry.service, entry.state, entry.attempt, entry.eventType)
+            ($0.service, $0.state, $0.attempt, $0.eventType, $0.eventId)
+                == (entry.service, entry.state, entry.attempt, entry.eventType, entry.eventId)
         }
         entries.insert(entry, at: entries.firstIndex { $0.at > entry.at } ?? entries.count)
         return entry

@@ -13,9 +13,25 @@ extension ServiceClient {
     }
 
     /// Returns the canceled order.
-    package func cancelOrder(_ id: UUIDv7, reason: String?) async throws(CommandError) -> JSONValue {
-        let body = JSONWriter.object { $0.member("reason", reason == "" ? nil : reason) }
-        let response = try await post(body, "/orders/\(id)/cancel")
+    package func cancelOrder(
+        _ id: UUIDv7,
+        reason: String?,
+        unless: String? = nil
+    ) async throws(CommandError) -> JSONValue {
+        let body = JSONWriter.object { writer in
+            writer.member("reason", reason == "" ? nil : reason)
+            writer.member("unless", unless)
+        }
+        return try await changeOrder(body, "/orders/\(id)/cancel")
+    }
+
+    /// Returns the shipped order.
+    package func shipOrder(_ id: UUIDv7, body: [UInt8]) async throws(CommandError) -> JSONValue {
+        try await changeOrder(body, "/orders/\(id)/ship")
+    }
+
+    private func changeOrder(_ body: [UInt8], _ path: String) async throws(CommandError) -> JSONValue {
+        let response = try await post(body, path)
         guard response.status == 200, let order = try? JSONValue(response.body) else {
             throw Self.error(response, from: Topology.orderServiceName)
         }

@@ -8,24 +8,27 @@ struct CancelCommand: AsyncParsableCommand {
         commandName: "cancel",
         abstract: "Cancels an order and returns its stock.",
         discussion: """
-            A cancellation is final, and repeating it has no effect. The exit code is 1 if the order does not exist or \
-            was rejected.
+            A cancellation is final, and repeating it has no effect. The exit code is 1 if the order does not exist, \
+            was rejected or shipped, or has the event that --unless names.
             """
     )
 
     @Argument(help: "The order's id.", transform: textArgument) var order: String
     @Option(help: "The reason, one line of at most 500 characters.") var reason: String?
+    @Option(help: "Do not cancel if the order has an event of this type, such as payment.completed.")
+    var unless: String?
     @OptionGroup var location: LocationOptions
 
+    func validate() throws {
+        // The order service would ignore it, and an unset variable in a script must not cancel a paid order.
+        guard unless != "" else { throw ValidationError("--unless must not be empty") }
+    }
+
     func run() async throws {
-        guard let id = UUIDv7(order) else {
-            throw CommandError.negativeResult(
-                "There is no order with the id \"\(order)\". To find the id for a reference, use `orderctl show`."
-            )
-        }
+        let id = try orderID(order)
         let client = ServiceClient(try await location.locate())
         try await client.checkLiveness()
-        let canceled = try await client.cancelOrder(id, reason: reason)
+        let canceled = try await client.cancelOrder(id, reason: reason, unless: unless)
         Console.line(location.json ? LogText.escapedJSON(canceled.bytes) : "Order \(id) is canceled.")
     }
 }

@@ -5,12 +5,12 @@ import OrderEvents
 struct EventsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "events",
-        abstract: "Lists and shows published events, and sends past events again to one service.",
+        abstract: "Lists, shows and publishes events, and sends past events again to one service.",
         discussion: """
             The order service stores events until event.retention expires. It stores the CloudEvents attributes, the \
             version, the trace and the body of an event, but no other headers.
             """,
-        subcommands: [List.self, Show.self, EventsReplayCommand.self]
+        subcommands: [List.self, Show.self, EventsPublishCommand.self, EventsReplayCommand.self]
     )
 
     struct List: AsyncParsableCommand {

@@ -8,7 +8,8 @@ struct KeyCommand: ParsableCommand {
         abstract: "Creates an API key.",
         discussion: """
             Prints the key, which is not stored anywhere, and its entry for http.keys (HTTP_KEYS), which contains only a \
-            hash. Scopes: orders:write places orders, orders:read reads them, admin permits everything.
+            hash. Scopes: orders:write places, cancels and ships orders, orders:read reads them, events:write posts \
+            events, admin permits everything.
             """
     )
 

@@ -1,0 +1,47 @@
+import ArgumentParser
+import Operations
+import OrderEvents
+import ServiceKit
+
+struct ShipCommand: AsyncParsableCommand {
+    static let configuration: CommandConfiguration = CommandConfiguration(
+        commandName: "ship",
+        abstract: "Marks reserved orders as shipped.",
+        discussion: """
+            Shipping is final, and repeating it has no effect. The options apply to all orders. If an order does not \
+            exist or is not reserved, the others are still shipped, and the exit code is 1.
+            """
+    )
+
+    @Argument(help: "The ids of the orders.", transform: textArgument) var orders: [String]
+    @Option(help: "The name of the carrier.") var carrier: String?
+    @Option(help: "The carrier's number of the parcel.") var trackingNumber: String?
+    @Option(help: "The http or https address at which the customer can track the parcel.") var trackingURL: String?
+    @Flag(inversion: .prefixedNo, help: "Whether the customer gets a message.") var notify: Bool = true
+    @OptionGroup var location: LocationOptions
+
+    func run() async throws {
+        let client = ServiceClient(try await location.locate())
+        try await client.checkLiveness()
+        let body = JSONWriter.object { writer in
+            writer.member("carrier", carrier)
+            writer.member("tracking_number", trackingNumber)
+            writer.member("tracking_url", trackingURL)
+            writer.member("notify", notify)
+        }
+        var failures: [String] = []
+        for order in orders {
+            do throws(CommandError) {
+                let id = try orderID(order)
+                let shipped = try await client.shipOrder(id, body: body)
+                Console.line(location.json ? LogText.escapedJSON(shipped.bytes) : "Order \(id) is shipped.")
+            } catch {
+                failures.append("\(order): \(error.message)")
+                guard error.code == CommandError.negativeResult.code else {
+                    throw failures.dropLast().reduce(error) { $0.adding($1) }
+                }
+            }
+        }
+        if !failures.isEmpty { throw CommandError.negativeResult(failures.joined(separator: "\n")) }
+    }
+}
