@@ -15,7 +15,7 @@ struct DataLifeCycleTests {
 
     private func rig() async throws -> (OrderRig, HTTPFields) {
         let keys = try APIKeys("open,\(APIKeys.entry(name: "a", scopes: "admin", key: "secret"))")
-        return (try await OrderRig(keys: keys), [.authorization: "Bearer secret"])
+        return (try await OrderRig(keys: keys, types: OrderRig.types), [.authorization: "Bearer secret"])
     }
 
     /// Searches and erases, and returns the orders that were found.
@@ -54,6 +54,29 @@ struct DataLifeCycleTests {
         #expect(try await rig.count("events WHERE body LIKE '%nne%'") == 0)
         #expect(try await rig.post(Self.basket, headers: [.idempotencyKey: "k"]).body == first.body)
         #expect(try await rig.send(.get, "/orders/\(first.orderID)").body.contains(#""erased":true"#))
+    }
+
+    @Test("an erasure reaches payments, reservations, shipments, subjects and keys, and a repeated payment stays one")
+    func otherEvents() async throws {
+        let (rig, key) = try await rig()
+        let id = try await rig.post(Self.basket).orderID
+        try await rig.decide(.done, [#require(await rig.store.order(#require(UUIDv7(id))))])
+        _ = try await rig.post(
+            #"{"tracking_number":"secret","tracking_url":"http://a.example/secret"}"#,
+            path: "/orders/\(id)/ship"
+        )
+        let data = #"{"amount":5,"metadata":{"card":"secret"}}"#
+        let first = try await rig.pay(id, data: data, key: "secret@home.example")
+        _ = try await rig.pay("Änne@home.example", data: data)
+        _ = try await rig.pay("", data: #"{"note":"from Änne@home.example"}"#)
+        _ = try await rig.pay("", data: #"{"name":"Otto"}"#)
+        try await rig.deliver(id: "pay-1", subject: "invoice", body: #"{"name": "secret", "customer_id": "K"}"#)
+
+        _ = try await erase(#""customer_id":"K","email":"änne@home.example""#, in: rig, key: key)
+        #expect(try await rig.count("events WHERE subject || body LIKE '%nne%' OR body LIKE '%secret%'") == 0)
+        #expect(try await rig.count("event_keys WHERE key LIKE '%secret%'") == 0)
+        #expect(try await [rig.count("events"), rig.count("events WHERE body LIKE '%Otto%'")] == [8, 1])
+        #expect(try await rig.pay(id, data: data, key: "secret@home.example").body == first.body)
     }
 
     @Test("an order is deleted with its key after its event is published, and the event can still be erased")

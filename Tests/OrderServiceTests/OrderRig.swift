@@ -17,7 +17,9 @@ struct OrderRig {
     let directory: TemporaryDirectory
     let database: Database
     let databaseHealth: DatabaseHealth
+    let outbox: Outbox
     let store: OrderStore
+    let eventTypes: EventTypes
     let journeys: JourneyStore
     let log: EventLog
     let streams: JourneyStreams
@@ -32,6 +34,7 @@ struct OrderRig {
         currency: String = "USD",
         keys: APIKeys = .open,
         rate: Double? = nil,
+        types: [String] = [],
         logger: Logger = quiet,
         in directory: TemporaryDirectory? = nil
     ) async throws {
@@ -51,12 +54,15 @@ struct OrderRig {
             logger: logger
         )
         try await outbox.refresh()
+        self.outbox = outbox
+        eventTypes = EventTypes(types)
         store = OrderStore(database, outbox: outbox, health: databaseHealth)
         journeys = JourneyStore(database)
         log = EventLog(database: database)
         self.streams = streams(database)
         var routes = OrderRoutes(store: store, journeys: journeys, streams: self.streams, defaultCurrency: currency)
         routes.bodyTimeout = bodyTimeout
+        routes.eventTypes = eventTypes
         makeRouter = { [routes, database] in
             Router.orderService(
                 orders: routes,
@@ -167,8 +173,9 @@ struct OrderRig {
 
     @discardableResult
     func record(_ batch: OutcomeBatch) async throws -> JourneyStore.Summary {
-        try await database.write { [journeys] in
-            try InventoryDecisions.record(batch, in: $0)
+        let reservations = eventTypes.publishesReservations ? outbox : nil
+        return try await database.write { [journeys] in
+            try InventoryDecisions.record(batch, announcingIn: reservations, in: $0)
             return try journeys.record([batch], in: $0)
         }
     }

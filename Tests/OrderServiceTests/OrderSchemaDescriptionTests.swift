@@ -62,7 +62,7 @@ struct OrderSchemaDescriptionTests {
 
     @Test(
         "the events that contain an order describe its members as order.created does",
-        arguments: ["inventory.rejected.v2", "order.canceled"]
+        arguments: ["inventory.rejected.v2", "order.canceled", "order.reserved", "order.shipped"]
     )
     func sharedMembers(event: String) throws {
         let schemas = try #require(try compose(yaml: APIDescriptions.asyncAPI)?["components"]?["schemas"])
@@ -87,6 +87,16 @@ struct OrderSchemaDescriptionTests {
             .map {
                 try JSONValue(Order.Canceled($0, createdEventID: "", reason: $0.name, canceledAt: .now).json())
             }
+        let reserved = try [order, guest, short]
+            .map { try JSONValue(Order.Reserved($0, createdEventID: "", reservedAt: .now).json()) }
+        let shipped = try [order, guest, short]
+            .map {
+                var event = Order.Shipped($0, createdEventID: "", shippedAt: .now)
+                (event.carrier, event.trackingNumber, event.trackingURL) = ($0.name, $0.name, $0.name)
+                return try JSONValue(event.json())
+            }
+        try expect(reserved, match: "order.reserved", in: document)
+        try expect(shipped, match: "order.shipped", in: document)
         try expect(created, match: "order.created.v2", in: document)
         try expect(rejected, match: "inventory.rejected.v2", in: document)
         try expect(canceled, match: "order.canceled", in: document)
