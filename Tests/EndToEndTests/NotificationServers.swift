@@ -44,13 +44,14 @@ final class PythonServer: Sendable {
         _ script: String,
         _ arguments: [String] = [],
         in directory: TemporaryDirectory? = nil,
+        python: String = "/usr/bin/python3",
         _ body: (PythonServer) async throws -> Result
     ) async throws -> Result {
         let directory = try directory ?? TemporaryDirectory("python-server")
         let path = "\(PackageLayout.root)/Tests/Servers/\(script).py"
         // Debian's Python has the required packages; another Python on the PATH may not.
         let all = [path, directory.text] + arguments
-        return try await ProgramUnderTest.with("/usr/bin/python3", all) { program in
+        return try await ProgramUnderTest.with(python, all) { program in
             let line = try await program.line(containing: "listening on")
             guard let port = line.split(separator: " ").last.flatMap({ Int($0) }) else {
                 throw TestFailure(description: "no port in: \(line)")

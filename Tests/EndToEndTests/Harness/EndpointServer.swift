@@ -1,0 +1,50 @@
+import FoundationEssentials
+import TestSupport
+
+/// `Tests/Servers/endpoint_server.py`, which receives the requests of `webhooks-worker`.
+extension PythonServer {
+    /// One request, whatever the response was.
+    struct Delivery: Decodable, Sendable {
+        var id: String
+        /// Nil if the signature is invalid.
+        var type: String?
+        var verified: Bool
+        var body: String
+        var status: Int
+        var path: String
+        var timestamp: Int
+        var subject: String?
+    }
+
+    static let endpointSecret = "whsec_" + Data("the secret of the test endpoint".utf8).base64EncodedString()
+
+    /// Has the packages of `Tests/Servers/requirements.txt`.
+    static let pythonWithPackages = "\(PackageLayout.root)/.build/test-python/bin/python3"
+
+    static func runEndpoint<Result>(
+        port: Int = 0,
+        _ body: (PythonServer) async throws -> Result
+    ) async throws -> Result {
+        guard FileManager.default.fileExists(atPath: pythonWithPackages) else {
+            throw TestFailure(description: "\(pythonWithPackages) is missing; run `Config/install test`")
+        }
+        return try await run(
+            "endpoint_server",
+            [endpointSecret, "--port", "\(port)"],
+            python: pythonWithPackages,
+            body
+        )
+    }
+
+    /// The variables with which `webhooks-worker` sends to this server.
+    var endpointSettings: [String: String] {
+        ["ENDPOINT_URL": "http://127.0.0.1:\(port)/hooks/token-in-path", "ENDPOINT_SECRET": Self.endpointSecret]
+    }
+
+    func deliveries() throws -> [Delivery] {
+        let log = FileManager.default.contents(atPath: directory.text(of: "log.jsonl")) ?? Data()
+        // The last line may be incomplete.
+        return try log.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false).dropLast()
+            .map { try JSONDecoder().decode(Delivery.self, from: $0) }
+    }
+}
