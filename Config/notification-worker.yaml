@@ -50,6 +50,8 @@ notification:
   # templates: Config/templates       # <kind>.<language>.text, .html and .sms, and webhook.json, each with .mustache
   # language: en                      # if the customer's language is unknown or has no templates
   # rate: unlimited                   # messages per second through each transport of this process, 0.1 to 10000
+  # rate.total: unlimited             # the same for all workers together
+  # confirm: created                  # reserved: confirm after the stock check; needs order.reserved in event.types
   sms:
     # transport: log                  # for customers with the channel sms: log, webhook
 

@@ -69,5 +69,10 @@ extension NotificationClaims {
                 );
                 """
         ),
+        Migration(
+            "notification-6",
+            sql: "CREATE TABLE notification_skips (event_id TEXT PRIMARY KEY, skipped TEXT NOT NULL) WITHOUT ROWID"
+        ),
+        .comparingBytes("notification-retention-2", in: ["notification_skips"]),
     ]
 }

@@ -10,11 +10,14 @@ import ServiceKit
 /// A rejection or a cancellation *closes* its order, in the transaction of its claim. After that, no claim is granted
 /// for the confirmation. Another closing event gets a claim only if the first one certainly sent nothing.
 /// A closing event waits for a confirmation that is being sent, because a short apology would overtake a long list.
+/// A shipment waits likewise, but neither closes the order nor is prevented by another event.
 ///
 /// Claims and receipts are written in batches that lock only their events and orders, so instances do not wait for each
 /// other.
 struct NotificationClaims: Sendable {
     struct Claim: Equatable, Sendable {
+        /// Differs from `eventID` for `order.reserved`.
+        let id: String
         let eventID: String
         let orderID: String
         /// Milliseconds since 1970; also distinguishes this claim from later ones of the same event.
@@ -24,14 +27,14 @@ struct NotificationClaims: Sendable {
         /// How often the server has not responded after it received the message.
         var unknownOutcomes: Int64
 
-        fileprivate var keys: [String] { [eventID, orderID] }
+        fileprivate var keys: [String] { [id, eventID, orderID] }
     }
 
     enum ClaimResult: Equatable, Sendable {
         case granted(Claim)
         /// The message was sent before, with this result, or its event is older than the receipts.
         case handled(HandlerResult)
-        /// Another event has closed the order. This event now has a receipt with this result, and needs no message.
+        /// Another event has closed or confirmed the order. This event now has a receipt with this result.
         case superseded(HandlerResult)
         /// Another instance is sending the message, or an earlier one about the order, or crashed while sending it.
         /// Try again after this time.
@@ -44,12 +47,15 @@ struct NotificationClaims: Sendable {
     private static let clockTolerance = Duration.seconds(600)
 
     private struct Request {
+        let claimID: String
         let eventID: String
         let orderID: String
         let rejectionID: String
-        let closesOrder: Bool
+        let kind: CustomerEvent.Kind
         /// Milliseconds since 1970.
         let now: Int64
+
+        var closesOrder: Bool { kind == .rejection || kind == .cancellation }
     }
 
     private typealias Completion = (claim: Claim, result: HandlerResult)
@@ -61,7 +67,7 @@ struct NotificationClaims: Sendable {
 
     init(database: Database) {
         self.database = database
-        requests = BatchedWrite(database, keys: { [$0.eventID, $0.orderID] }, Self.claim)
+        requests = BatchedWrite(database, keys: { [$0.claimID, $0.eventID, $0.orderID] }, Self.claim)
         completions = BatchedWrite(database, keys: \.claim.keys) { completions, tx in
             try Self.complete(completions, in: tx)
             return completions.map { _ in }
@@ -74,11 +80,12 @@ struct NotificationClaims: Sendable {
     func claim(_ eventID: String, for event: CustomerEvent, at now: Timestamp = .now) async throws -> ClaimResult {
         try await requests.write(
             Request(
+                claimID: event.claimID(eventID: eventID),
                 eventID: eventID,
                 // Other publishers can use any text as an id, but a key has a limited length and no NUL.
                 orderID: event.order.id.singleLine(limit: 1_024),
                 rejectionID: Self.rejectionID(of: event, eventID: eventID),
-                closesOrder: event.kind != .confirmation,
+                kind: event.kind,
                 now: now.milliseconds
             )
         )
@@ -86,47 +93,60 @@ struct NotificationClaims: Sendable {
 
     /// The requests concern different events and orders, so none depends on the writes for another.
     private static func claim(_ requests: [Request], in tx: Transaction) throws -> [ClaimResult] {
-        let events = requests.flatMap { [$0.eventID, $0.rejectionID] }
-        let closed = requests.filter(\.closesOrder).map(\.orderID)
+        let reserved: [String] = requests.filter { $0.claimID != $0.eventID }.map(\.claimID)
+        let events: [String] = requests.flatMap { [$0.eventID, $0.rejectionID] } + reserved
+        let waiting: [String] = requests.filter { $0.kind != .confirmation }.map(\.orderID)
         let rows = try tx.query(
             together: [EventReceipts.select(events), SQL.claims(events), SQL.closings(requests.map(\.orderID))]
-                + (closed.isEmpty ? [] : [SQL.claims(ofOrders: closed)])
+                + (waiting.isEmpty ? [] : [SQL.claims(ofOrders: waiting)])
+                + (reserved.isEmpty ? [] : [ConfirmationChoice.select(reserved)])
         )
         let receipts = try EventReceipts(rows[0])
         let expiries = try rows[1].keyed(by: "event_id") { try $0.integer("expires_at") }
         let unknownOutcomes = try rows[1].keyed(by: "event_id") { try $0.integer("unknown_outcomes") }
         let closings = try rows[2]
             .keyed(by: "order_id") { (try $0.text("event_id"), try $0.integer("may_have_sent") == 1) }
-        let sending = try (rows.dropFirst(3).first ?? []).keyed(by: "order_id") { try $0.integer("expires_at") }
+        let sending = try (waiting.isEmpty ? [] : rows[3]).keyed(by: "order_id") { try $0.integer("expires_at") }
+        let skipped = try (reserved.isEmpty ? [] : rows[rows.count - 1])
+            .keyed(by: "event_id") { try $0.text("skipped") }
         var superseded: [Completion] = []
         var (newClosings, newClaims): ([[any SQLConvertible]], [[any SQLConvertible]]) = ([], [])
         let results: [ClaimResult] = requests.map { request in
             let (eventID, orderID, rejectionID) = (request.eventID, request.orderID, request.rejectionID)
+            let id: String = request.claimID
             if let result = receipts.settledResult(of: eventID) { return .handled(result) }
-            if let remaining = remaining(expiries[eventID], at: request.now) { return .claimedElsewhere(remaining) }
+            if let remaining = remaining(expiries[id], at: request.now) { return .claimedElsewhere(remaining) }
             let expiry = request.now + lifetime.components.seconds * 1_000
             let claim = Claim(
+                id: id,
                 eventID: eventID,
                 orderID: orderID,
                 expiresAt: expiry,
-                isRepeat: expiries[eventID] != nil,
-                unknownOutcomes: unknownOutcomes[eventID] ?? 0
+                isRepeat: expiries[id] != nil,
+                unknownOutcomes: unknownOutcomes[id] ?? 0
             )
-            // A rejection from before the table notification_closings existed has only a receipt or a claim.
-            let wasRejected = receipts[rejectionID] != nil || expiries[rejectionID] != nil
-            if let (other, mayHaveSent) = closings[orderID] ?? (wasRejected ? (rejectionID, true) : nil),
-                other != eventID, !request.closesOrder || mayHaveSent
-            {
-                let note = claim.isRepeat ? "Not sent again" : "No message"
-                let result = HandlerResult.done("\(note): the order was already rejected or canceled")
+            func supersede(_ reason: String) -> ClaimResult {
+                let result = HandlerResult.done("\(claim.isRepeat ? "Not sent again" : "No message"): \(reason)")
                 superseded.append((claim, result))
                 return .superseded(result)
             }
-            if request.closesOrder {
-                newClosings.append([orderID, eventID])
-                if remaining(sending[orderID], at: request.now) != nil { return .claimedElsewhere(.seconds(1)) }
+            // A rejection from before the table notification_closings existed has only a receipt or a claim.
+            let wasRejected = receipts[rejectionID] != nil || expiries[rejectionID] != nil
+            if let (other, mayHaveSent) = closings[orderID] ?? (wasRejected ? (rejectionID, true) : nil),
+                other != eventID, request.kind == .confirmation || (request.closesOrder && mayHaveSent)
+            {
+                return supersede("the order was already rejected or canceled")
             }
-            newClaims.append([eventID, expiry, 1, orderID])
+            if let created = receipts.settledResult(of: id), skipped[id] != ConfirmationChoice.Trigger.created.rawValue
+            {
+                guard case .done = created else { return .handled(created) }
+                return supersede("order.created has already caused the confirmation")
+            }
+            if request.closesOrder { newClosings.append([orderID, eventID]) }
+            if request.kind != .confirmation, remaining(sending[orderID], at: request.now) != nil {
+                return .claimedElsewhere(.seconds(1))
+            }
+            newClaims.append([id, expiry, 1, orderID])
             return .granted(claim)
         }
         try tx.enqueue(sql: SQL.insertClosings(newClosings))
@@ -145,11 +165,15 @@ struct NotificationClaims: Sendable {
 
     /// The id that `inventory.rejected` has, or would have, for the order of this event.
     private static func rejectionID(of event: CustomerEvent, eventID: String) -> String {
+        let created: String
         switch event {
-        case .created: UUIDv7(derivedFrom: eventID, for: Order.Rejected.eventType).description
-        case .rejected: eventID
-        case .canceled(let event): UUIDv7(derivedFrom: event.createdEventID, for: Order.Rejected.eventType).description
+        case .rejected: return eventID
+        case .created: created = eventID
+        case .reserved(let event): created = event.createdEventID
+        case .canceled(let event): created = event.createdEventID
+        case .shipped(let event): created = event.createdEventID
         }
+        return UUIDv7(derivedFrom: created, for: Order.Rejected.eventType).description
     }
 
     /// Renews a claim regularly until the task is cancelled, and returns its current form.
@@ -173,9 +197,10 @@ struct NotificationClaims: Sendable {
     }
 
     private static func complete(_ completions: [Completion], in tx: Transaction) throws {
-        try tx.enqueue(sql: "DELETE FROM notification_claims WHERE event_id \(in: completions.map(\.claim.eventID))")
+        try tx.enqueue(sql: "DELETE FROM notification_claims WHERE event_id \(in: completions.map(\.claim.id))")
         // If a claim has expired, another instance may have replaced it with a receipt.
         for (claim, result) in completions { try EventReceipts.insert(claim.eventID, result, mayExist: true, in: tx) }
+        try ConfirmationChoice.finish(completions.map(\.claim).filter { $0.id != $0.eventID }.map(\.id), in: tx)
     }
 
     /// Permits the next attempt at once, and marks it as a repeat if the message may have been sent.
@@ -193,7 +218,7 @@ struct NotificationClaims: Sendable {
 
     private enum SQL {
         static func matches(_ claim: Claim) -> SQLStatement {
-            "event_id = \(claim.eventID) AND expires_at = \(claim.expiresAt)"
+            "event_id = \(claim.id) AND expires_at = \(claim.expiresAt)"
         }
 
         static func claims(_ eventIDs: [String]) -> SQLStatement {

@@ -22,6 +22,9 @@ struct NotificationSettings: Sendable {
     var language: String
     /// Messages per second through each transport; nil if unlimited.
     var rate: Double?
+    /// The same for all workers together.
+    var totalRate: Double?
+    var confirm: ConfirmationChoice.Trigger
     var customers: String
     var breaker: BreakerPolicy
 
@@ -57,6 +60,8 @@ struct NotificationSettings: Sendable {
             "language of customers whose own is unknown or has no templates"
         )
         rate = reader.rate("notification.rate", upTo: 10_000, "messages per second through each transport")
+        totalRate = reader.rate("notification.rate.total", upTo: 10_000, "the same for all workers together")
+        confirm = reader.choice("notification.confirm", default: .created, "event that causes the confirmation")
         customers = reader.configurationPath(
             "customers.file",
             default: CustomerDirectory.defaultFile,

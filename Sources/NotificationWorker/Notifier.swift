@@ -6,7 +6,8 @@ import ServiceKit
 import ServiceLifecycle
 import Tracing
 
-/// Sends the confirmation of an order, and at most one message about its rejection or cancellation.
+/// Sends the confirmation of an order, a message about its shipment, and at most one about its rejection or
+/// cancellation.
 ///
 /// ```text
 /// compose ▶ wait for the breaker, a connection and the rate limit ▶ claim ▶ send ▶ announce ▶ write the receipt
@@ -19,6 +20,7 @@ struct Notifier: Sendable {
     private let composer: MessageComposer
     private let outlets: Outlets
     private let claims: NotificationClaims
+    private let choice: ConfirmationChoice
     private let databaseGuard: DatabaseGuard
     private let logger: Logger
     private let counters: [Outcome: Counter]
@@ -35,6 +37,7 @@ struct Notifier: Sendable {
         composer: MessageComposer,
         outlets: Outlets,
         claims: NotificationClaims,
+        confirms trigger: ConfirmationChoice.Trigger = .created,
         databaseGuard: DatabaseGuard,
         logger: Logger,
         metrics: PrometheusRegistry
@@ -42,6 +45,7 @@ struct Notifier: Sendable {
         self.composer = composer
         self.outlets = outlets
         self.claims = claims
+        choice = ConfirmationChoice(trigger, database: claims.database)
         self.databaseGuard = databaseGuard
         self.logger = logger
         counters = Outcome.allCases.reduce(into: [:]) { counters, outcome in
@@ -54,12 +58,18 @@ struct Notifier: Sendable {
     }
 
     func notify(about event: CustomerEvent, eventID: String) async -> HandlerResult {
-        if event.order.isErased { return await skipErased(event, eventID: eventID) }
-        // The currency is part of the text.
-        guard event.order.currency.isCurrencyCode else { return .deadLetter("currency must be three capital letters") }
-        let message = composer.message(about: event, eventID: eventID)
-        let outlet = outlets[message.channel]
-        return await databaseGuard.run {
+        await databaseGuard.run {
+            if let result = try await choice.skip(eventID, event) {
+                count(.skipped)
+                return result
+            }
+            if let reason = event.reasonForNoMessage { return try await skip(event, eventID: eventID, because: reason) }
+            // The currency is part of the text.
+            guard event.order.currency.isCurrencyCode else {
+                return .deadLetter("currency must be three capital letters")
+            }
+            let message = composer.message(about: event, eventID: eventID)
+            let outlet = outlets[message.channel]
             if message.address == nil, message.customerID == nil || outlet.transport.needsAddress {
                 switch try await claim(eventID, for: event) {
                 case .granted(let claim): return try await finishWithoutAddress(message, claim)
@@ -91,6 +101,7 @@ struct Notifier: Sendable {
             return .finished(.serverFailed(.postpone(outage, after: .seconds(1)), reason: outage))
         }
         if let result = await outlet.rate?.wait(until: deadline) { return .finished(.inconclusive(result)) }
+        if let result = await outlet.totalRate?.wait(until: deadline) { return .finished(.inconclusive(result)) }
         // Other messages can use the connection while this one waits for another message about its order.
         let permission = try await claim(eventID, for: event) { pause in
             connection.take()?.release()
@@ -108,17 +119,14 @@ struct Notifier: Sendable {
         }
     }
 
-    /// The customer directory may still have an address, which must not be used.
-    private func skipErased(_ event: CustomerEvent, eventID: String) async -> HandlerResult {
-        await databaseGuard.run {
-            switch try await claim(eventID, for: event) {
-            case .refused(let result): return result
-            case .granted(let claim):
-                let result = HandlerResult.done("No message: the customer's data was erased")
-                try await claims.complete(claim, result)
-                count(.skipped)
-                return result
-            }
+    private func skip(_ event: CustomerEvent, eventID: String, because reason: String) async throws -> HandlerResult {
+        switch try await claim(eventID, for: event) {
+        case .refused(let result): return result
+        case .granted(let claim):
+            let result = HandlerResult.done("No message: \(reason)")
+            try await claims.complete(claim, result)
+            count(.skipped)
+            return result
         }
     }
 

@@ -8,6 +8,8 @@ struct Outlet: Sendable {
     let transport: any Transport
     let breaker: CircuitBreaker
     let rate: SendRateLimiter?
+    /// Shared by all workers.
+    var totalRate: RateLimit?
     /// Nil if the transport has no server.
     var pushback: Pushback?
 
@@ -51,6 +53,7 @@ extension Outlets {
                 transport: transport,
                 breaker: worker.circuitBreaker(name, policy: settings.breaker, addsHealthCheck: false),
                 rate: settings.rate.map(SendRateLimiter.init(perSecond:)),
+                totalRate: settings.totalRate.map { worker.rateLimit(name, perSecond: $0) },
                 pushback: connections.map {
                     Pushback(transport: name, connections: $0, database: worker.database, logger: worker.logger)
                 }

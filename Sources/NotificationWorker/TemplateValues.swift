@@ -44,8 +44,20 @@ struct TemplateValues: MustacheParent, Sendable {
         case ("rejected_at", .rejected(let rejection)): rejection.rejectedAt
         case ("reason", .canceled(let cancellation)): cancellation.reason.map { destination == .log ? "[reason]" : $0 }
         case ("canceled_at", .canceled(let cancellation)): cancellation.canceledAt
+        case ("carrier", .shipped(let shipment)): line(shipment.carrier)
+        case ("tracking_number", .shipped(let shipment)): line(shipment.trackingNumber, logged: "[tracking number]")
+        // Other publishers can send any link, including one that runs a script.
+        case ("tracking_url", .shipped(let shipment))
+        where ["http://", "https://"].contains(where: (shipment.trackingURL ?? "").lowercased().hasPrefix):
+            line(shipment.trackingURL, logged: "[tracking link]")
+        case ("shipped_at", .shipped(let shipment)): shipment.shippedAt
         default: nil
         }
+    }
+
+    private func line(_ text: String?, logged placeholder: String? = nil) -> String? {
+        guard let text, !text.isEmpty else { return nil }
+        return (destination == .log ? placeholder : nil) ?? text.singleLine()
     }
 
     private func orderText(_ variable: String) -> String? {

@@ -289,6 +289,23 @@ struct NotificationWorkerTests {
         #expect(identifiers == Array(repeating: "Message-ID: <event-1@x.example>", count: times))
     }
 
+    @Test("notification.rate.total limits all workers together")
+    func totalRate() async throws {
+        try await PythonServer.run("smtp_server") { python in
+            let limits = ["NOTIFICATION_RATE_TOTAL": "10", "WORKER_CONCURRENCY": "2"]
+            try await NotificationRig.run(settings(python, limits)) { rig in
+                try await rig.workers(2) { workers in
+                    let start = ContinuousClock.now
+                    try await rig.publishOrders(0..<32)
+                    try await eventually("all are there") { try python.events("mail").count == 32 }
+                    // With a limit for each worker, half of this would be enough.
+                    #expect(start.duration(to: .now) >= .seconds(3))
+                    #expect(workers.allSatisfy { $0.transcript.contains("Email sent") })
+                }
+            }
+        }
+    }
+
     @Test("a thousand mails are sent once each, and not faster than the rate limit")
     func rate() async throws {
         try await PythonServer.run("smtp_server") { python in

@@ -42,6 +42,11 @@ BEGIN("orderctl.yaml")
 #embed "../../../Config/orderctl.yaml" suffix(,)
 END
 #endif
+#if __has_embed("../../../Config/webhooks-worker.yaml")
+BEGIN("webhooks-worker.yaml")
+#embed "../../../Config/webhooks-worker.yaml" suffix(,)
+END
+#endif
 
 BEGIN("rabbitmq/definitions.json")
 #embed "../../../Config/rabbitmq/definitions.json" suffix(,)
@@ -176,6 +181,24 @@ BEGIN("templates/order-created.en.sms.mustache")
 END
 BEGIN("templates/order-created.en.text.mustache")
 #embed "../../../Config/templates/order-created.en.text.mustache" suffix(,)
+END
+BEGIN("templates/order-shipped.de.html.mustache")
+#embed "../../../Config/templates/order-shipped.de.html.mustache" suffix(,)
+END
+BEGIN("templates/order-shipped.de.sms.mustache")
+#embed "../../../Config/templates/order-shipped.de.sms.mustache" suffix(,)
+END
+BEGIN("templates/order-shipped.de.text.mustache")
+#embed "../../../Config/templates/order-shipped.de.text.mustache" suffix(,)
+END
+BEGIN("templates/order-shipped.en.html.mustache")
+#embed "../../../Config/templates/order-shipped.en.html.mustache" suffix(,)
+END
+BEGIN("templates/order-shipped.en.sms.mustache")
+#embed "../../../Config/templates/order-shipped.en.sms.mustache" suffix(,)
+END
+BEGIN("templates/order-shipped.en.text.mustache")
+#embed "../../../Config/templates/order-shipped.en.text.mustache" suffix(,)
 END
 BEGIN("templates/webhook.json.mustache")
 #embed "../../../Config/templates/webhook.json.mustache" suffix(,)
