@@ -144,6 +144,7 @@ let products: [Product] = [
     .executable(name: "notification-worker", targets: ["NotificationWorker"]),
     .executable(name: "inventory-worker", targets: ["InventoryWorker"]),
     .executable(name: "analytics-worker", targets: ["AnalyticsWorker"]),
+    .executable(name: "webhooks-worker", targets: ["WebhooksWorker"]),
     .executable(name: "loyalty-worker", targets: ["LoyaltyWorker"]),
     .executable(name: "fulfillment-worker", targets: ["FulfillmentWorker"]),
     .executable(name: "orderctl", targets: ["OrderCtl"]),
@@ -256,6 +257,7 @@ let package = Package(
         ),
         worker("InventoryWorker", ["CrashPoints", "ProductCatalog", "RabbitMQ", hummingbird, logging, metrics]),
         worker("AnalyticsWorker", ["CrashPoints", hummingbird, logging, metrics]),
+        worker("WebhooksWorker", ["Curl", "RabbitMQ"]),
         worker("LoyaltyWorker"),
         worker("FulfillmentWorker", ["Curl"]),
         program(
@@ -315,8 +317,9 @@ let package = Package(
             "WorkerTests",
             [
                 "AnalyticsWorker", "Curl", "InventoryWorker", "LoyaltyWorker", "NotificationWorker", "OrderEvents",
-                "OrderService", "ProductCatalog", "RabbitMQ", "ServiceKit", "ServiceKitTesting", "SMTP", lifecycle,
-                logging, system,
+                "OrderService", "ProductCatalog", "RabbitMQ", "ServiceKit", "ServiceKitTesting", "SMTP",
+                "WebhooksWorker",
+                lifecycle, logging, system,
             ]
         ),
         tests(

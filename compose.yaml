@@ -3,6 +3,7 @@
 #   docker compose up --build --scale inventory-worker=3 --scale order-service=2
 #   docker compose --profile cluster up --build     # three RabbitMQ nodes
 #   docker compose --profile observe up --build     # with Prometheus and Grafana
+#   docker compose --profile webhooks up --build    # posts events to ENDPOINT_URL, signed with ENDPOINT_SECRET
 #
 # Ports are published on 127.0.0.1 only. To use other ports, set HTTP_PORT, DASHBOARD_PORT, MANAGEMENT_PORT or
 # RABBITMQ_PORT. The first start creates a password for each service and for the operator, and the operator's API key; a
@@ -57,6 +58,8 @@ x-operator: &operator
     NOTIFICATION_URL: http://notification-worker:9100
     INVENTORY_URL: http://inventory-worker:9100
     ANALYTICS_URL: http://analytics-worker:9100
+    # With the profile `webhooks`: http://webhooks-worker:9100
+    WEBHOOKS_URL: ${WEBHOOKS_URL:-}
   volumes:
     - operator-login:/run/login:ro
 
@@ -89,6 +92,7 @@ services:
       - notification-login:/logins/notification
       - inventory-login:/logins/inventory
       - analytics-login:/logins/analytics
+      - webhooks-login:/logins/webhooks
       - postgres-logins:/logins/postgresql
 
   rabbitmq: &rabbitmq
@@ -209,6 +213,7 @@ services:
       <<: *environment
       HTTP_HOST: 0.0.0.0
       HTTP_PORT: "8001"
+      EVENT_TYPES: ${EVENT_TYPES:-}
     volumes:
       - order-service-login:/run/login:ro
 
@@ -236,6 +241,7 @@ services:
     command: ["notification-worker"]
     environment:
       <<: *worker-environment
+      NOTIFICATION_CONFIRM: ${NOTIFICATION_CONFIRM:-}
       NOTIFICATION_DIRECTORY: /var/lib/order-events/data/mail
     volumes:
       - notification-data:/var/lib/order-events/data
@@ -256,6 +262,20 @@ services:
       <<: *worker-environment
     volumes:
       - analytics-login:/run/login:ro
+
+  # Declares its queue at its first start, and receives the events from then on.
+  webhooks-worker:
+    <<: *program
+    profiles: [webhooks]
+    command: ["webhooks-worker"]
+    environment:
+      <<: *worker-environment
+      ENDPOINT_URL: ${ENDPOINT_URL:-}
+      ENDPOINT_SECRET: ${ENDPOINT_SECRET:-}
+      ENDPOINT_EVENTS: ${ENDPOINT_EVENTS:-}
+      ENDPOINT_PERSONAL: ${ENDPOINT_PERSONAL:-}
+    volumes:
+      - webhooks-login:/run/login:ro
 
   # Prints its address, which contains a token: docker compose logs dashboard
   dashboard:
@@ -304,6 +324,7 @@ services:
       NOTIFICATION_DATABASE_FILE: /run/logins/notification/database
       INVENTORY_DATABASE_FILE: /run/logins/inventory/database
       ANALYTICS_DATABASE_FILE: /run/logins/analytics/database
+      WEBHOOKS_DATABASE_FILE: /run/logins/webhooks/database
     volumes:
       - ./backups:/backups
       - operator-login:/run/login:ro
@@ -311,6 +332,7 @@ services:
       - notification-login:/run/logins/notification:ro
       - inventory-login:/run/logins/inventory:ro
       - analytics-login:/run/logins/analytics:ro
+      - webhooks-login:/run/logins/webhooks:ro
 
   prometheus:
     image: prom/prometheus:v3
@@ -345,6 +367,7 @@ volumes:
   notification-login:
   inventory-login:
   analytics-login:
+  webhooks-login:
   notification-data:
   postgres-data:
   postgres-logins:

@@ -1,4 +1,5 @@
 # For the Debian package on one machine. Add a target for each further worker: instance n listens at 127.0.0.<n>.
+# If you have enabled webhooks, add 127.0.0.1:9110.
 global:
   scrape_interval: 5s
   evaluation_interval: 15s

@@ -13,6 +13,7 @@ extension DocumentationTests {
 
     private static let programs = [
         "order-service", "notification-worker", "inventory-worker", "analytics-worker", "loyalty-worker",
+        "webhooks-worker",
     ]
 
     @Test(

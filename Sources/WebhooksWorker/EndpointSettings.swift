@@ -1,0 +1,70 @@
+import FoundationEssentials
+import ServiceKit
+
+/// The settings of this service.
+struct EndpointSettings: Sendable {
+    let url: String
+    /// Each signs every request.
+    let keys: [[UInt8]]
+    /// Nil for all types.
+    let events: [String]?
+    let sendsPersonalData: Bool
+    let timeout: Duration
+
+    init(reading reader: inout SettingsReader) {
+        let url = reader.url("endpoint.url", "URL that receives the events")
+        let keys = reader.optional(
+            "endpoint.secret",
+            isSecret: true,
+            "signing secrets of the form whsec_…, separated by commas",
+            parse: Self.keys
+        )
+        if url == nil { reader.refuse("endpoint.url", because: "must be set") }
+        if keys == nil { reader.refuse("endpoint.secret", because: "must be set") }
+        (self.url, self.keys) = (url ?? "", keys ?? [])
+        events = reader.optional("endpoint.events", shownAs: "all", "types to send, separated by commas") {
+            text throws(InvalidValue) in
+            let types: [String] = Set(Self.words(text)).sorted()
+            guard !types.isEmpty, !text.contains("*") else {
+                throw InvalidValue("must be types separated by commas, such as order.reserved,order.canceled, or all")
+            }
+            return types
+        }
+        sendsPersonalData = reader.value(
+            "endpoint.personal",
+            default: false,
+            shownAs: "false",
+            "whether names, addresses and metadata are sent"
+        ) { text throws(InvalidValue) in
+            guard let value = Bool(text.lowercased()) else { throw InvalidValue("must be true or false") }
+            return value
+        }
+        timeout = reader.duration(
+            "endpoint.timeout",
+            in: .milliseconds(100) ... .seconds(60),
+            default: .seconds(15),
+            "timeout for one request"
+        )
+    }
+
+    private static func keys(_ text: String) throws(InvalidValue) -> [[UInt8]] {
+        let secrets: [String] = words(text)
+        let keys: [[UInt8]] = secrets.compactMap { secret in
+            guard secret.hasPrefix("whsec_") else { return nil }
+            let base64: String = secret.dropFirst("whsec_".count).replacing("=", with: "").description
+            let padding = String(repeating: "=", count: -base64.count & 3)
+            return Data(base64Encoded: base64 + padding).map(Array.init)
+        }
+        // Standard Webhooks requires 192 bits.
+        guard !keys.isEmpty, keys.count == secrets.count, keys.allSatisfy({ $0.count >= 24 }) else {
+            throw InvalidValue(
+                "must be whsec_ and at least 24 bytes in Base64; to create one: echo whsec_$(openssl rand -base64 32)"
+            )
+        }
+        return keys
+    }
+
+    private static func words(_ text: String) -> [String] {
+        text.split { $0 == "," || $0.isWhitespace }.map(String.init)
+    }
+}
