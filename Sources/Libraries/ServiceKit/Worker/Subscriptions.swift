@@ -6,7 +6,7 @@ package import RabbitMQ
 struct Subscriptions: Sendable {
     static let migration: Migration = Migration(
         "subscriptions-1",
-        sql: "CREATE TABLE event_subscriptions (type TEXT PRIMARY KEY) WITHOUT ROWID"
+        sql: "CREATE TABLE event_subscriptions (type TEXT PRIMARY KEY, since_ms BIGINT NOT NULL) WITHOUT ROWID"
     )
 
     let handled: [String]
@@ -22,19 +22,34 @@ struct Subscriptions: Sendable {
         }
     }
 
-    func addRoute(to routes: Router<ServiceRequestContext>) {
-        routes.get("/event-types") { _, _ in JSONResponse(["handled": handled, "awaited": awaited]) }
+    func addRoute(to routes: Router<ServiceRequestContext>, database: Database) {
+        routes.get("/event-types") { _, _ in
+            let rows = try await database.read(timeout: .seconds(10)) {
+                try $0.query(sql: "SELECT type, since_ms FROM event_subscriptions", as: (String, Timestamp).self)
+            }
+            return Response.json { json in
+                json.member("handled", JSONValue.array(handled.map { .string($0) }))
+                json.member("awaited", JSONValue.array(awaited.map { .string($0) }))
+                json.member("since", JSONValue.object(JSONObject(members: rows.map { ($0, .string($1.text)) })))
+            }
+        }
     }
 
-    /// Lets a restore send the service only the events that it handles. It writes only if the types have changed.
+    /// Lets the audit and a restore expect only the events that arrived while the service had a handler for them. It
+    /// writes only if the types have changed.
     func store(in database: Database) async throws {
         let stored = try await database.read(timeout: .seconds(10)) {
             try $0.query(sql: "SELECT type FROM event_subscriptions", as: String.self)
         }
         guard stored.sorted() != handled else { return }
         try await database.write(timeout: .seconds(30)) { transaction in
-            try transaction.enqueue("DELETE FROM event_subscriptions")
-            for type in handled { try transaction.enqueue(sql: "INSERT INTO event_subscriptions VALUES (\(type))") }
+            try transaction.enqueue(sql: "DELETE FROM event_subscriptions WHERE NOT (type \(in: handled))")
+            let now = Timestamp.now
+            for type in handled {
+                try transaction.enqueue(
+                    sql: "INSERT INTO event_subscriptions VALUES (\(type), \(now)) ON CONFLICT DO NOTHING"
+                )
+            }
         }
     }
 }

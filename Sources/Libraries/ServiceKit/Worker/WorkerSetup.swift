@@ -273,7 +273,7 @@ public final class WorkerSetup {
     func addDataRoutes() {
         // A service that was written for an earlier release may have these paths itself.
         let taken = routes.routes.filter { $0.method == .get }.map(\.path.description)
-        if !taken.contains("/event-types") { subscriptions.addRoute(to: routes) }
+        if !taken.contains("/event-types") { subscriptions.addRoute(to: routes, database: database) }
         if !taken.contains("/timers") { Timers.addRoute(to: routes, database: database) }
         routes.get("/retention") { [database] _, _ in
             let horizon = try await database.read(timeout: .seconds(10)) { try RetentionHorizon(in: $0) }
