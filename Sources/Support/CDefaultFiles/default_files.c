@@ -76,6 +76,9 @@ END
 BEGIN("dashboard/error.mustache")
 #embed "../../../Config/dashboard/error.mustache" suffix(,)
 END
+BEGIN("dashboard/events.mustache")
+#embed "../../../Config/dashboard/events.mustache" suffix(,)
+END
 BEGIN("dashboard/failures.mustache")
 #embed "../../../Config/dashboard/failures.mustache" suffix(,)
 END

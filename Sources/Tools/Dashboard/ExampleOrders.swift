@@ -1,5 +1,6 @@
 import FoundationEssentials
 import Operations
+import OrderEvents
 import ProductCatalog
 import ServiceKit
 
@@ -11,10 +12,10 @@ enum ExampleOrders {
 
     /// Whether workers with this environment use the sample catalog and send no messages to other servers.
     static func areHarmless(environment: [String: String]) -> Bool {
-        var notification = SettingsReader(of: "notification-worker", environment: environment)
+        var notification = SettingsReader(of: "\(StandardService.notification.name)-worker", environment: environment)
         let transports = ["notification.transport", "notification.sms.transport"]
             .map { notification.text($0, default: "log", "") }
-        var reader = SettingsReader(of: "inventory-worker", environment: environment)
+        var reader = SettingsReader(of: "\(StandardService.inventory.name)-worker", environment: environment)
         let file: String = Catalog.file(reading: &reader)
         let catalog: [UInt8]? =
             file == Catalog.sampleName ? Catalog.sampleText : FileManager.default.contents(atPath: file).map(Array.init)

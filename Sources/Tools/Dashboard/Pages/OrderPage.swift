@@ -10,7 +10,11 @@ extension DashboardPages {
             throw HTTPProblem(.notFound, "There is no order with this id.")
         }
         let summary = OrderSummary(order, state, root: address.root, mayChange: address.mayChange)
-        let regions = ["order", "cancel", "journey"].map { region($0, summary) } + [region("lines", OrderLines(order))]
+        let timeline = await OrderTimeline(of: summary.id, ServiceClient(try await location(), http: monitor.http))
+        let regions = [
+            region("order", summary), region("cancel", summary), region("events", timeline), region("journey", summary),
+            region("lines", OrderLines(order)),
+        ]
         return Page(title: "Order \(summary.reference ?? summary.id)", section: "orders", regions: regions)
     }
 

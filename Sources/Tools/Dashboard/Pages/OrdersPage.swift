@@ -26,7 +26,10 @@ extension DashboardPages {
         let client = ServiceClient(try await location(), http: monitor.http)
         if let id = UUIDv7(text) {
             if try await client.json("/orders/\(id)") != nil { return "orders/\(id)" }
-            if let event = try await client.event(id.description) { return "orders/\(event.subject.percentEncoded)" }
+            if let event = try await client.event(id.description) {
+                // Other events than those of orders have no page.
+                if let order = UUIDv7(event.subject) { return "orders/\(order)" }
+            }
         }
         let (reference, customer) = ("reference=\(text.percentEncoded)", "customer_id=\(text.percentEncoded)")
         let (matches, next) = try await client.orders("limit=1&\(reference)")
@@ -64,8 +67,8 @@ struct OrderList {
         searchedReference = query["reference"]
         encodedReference = searchedReference?.percentEncoded
         let links: [(name: String, status: String?)] = [
-            ("All", nil), ("Accepted", "accepted"), ("Reserved", "reserved"), ("Rejected", "rejected"),
-            ("Canceled", "canceled"), ("With a failure", "failing"),
+            ("All", nil), ("Accepted", "accepted"), ("Reserved", "reserved"), ("Shipped", "shipped"),
+            ("Rejected", "rejected"), ("Canceled", "canceled"), ("With a failure", "failing"),
         ]
         statusLinks = links.map { name, status in
             var linked = query

@@ -66,7 +66,7 @@ struct OrderSummary {
         status = listed.status.rawValue
         statusReason = listed.statusReason
         shortStatusReason = listed.statusReason?.shortened(to: 60)
-        mayCancel = mayChange && listed.status != .rejected && listed.status != .canceled
+        mayCancel = mayChange && ![.rejected, .canceled, .shipped].contains(listed.status)
         total = listed.totalText
         let event = json.object?["event"]?.object
         isPublished = event?["state"]?.string == "published"
@@ -103,11 +103,11 @@ struct OrderSummary {
         }
     }
 
-    /// A service's last entry for `order.created`, unless it fails to handle a rejection or a cancellation.
+    /// A service's last entry for `order.created` or, if it has none, for any event, unless it fails to handle one.
     private static func result(in entries: [Journey.Entry]) -> Journey.Entry? {
-        let types = [Order.Created.eventType, Order.Rejected.eventType, Order.Canceled.eventType]
-        let results = types.map { type in entries.last { $0.eventType == type } }
-        return results.compactMap { $0 }.first(where: \.isFailure) ?? results[0]
+        let results = entries.compactMap { entry in entries.last { $0.eventType == entry.eventType } }
+        return results.first(where: \.isFailure) ?? results.first { $0.eventType == Order.Created.eventType }
+            ?? entries.last
     }
 
     /// A symbol and a word for each state of a journey.

@@ -1,0 +1,57 @@
+import Operations
+import OrderEvents
+
+/// The events of an order and the timers that wait for it, for the template `events`.
+struct OrderTimeline {
+    struct Event {
+        let time: String
+        let type: String
+        /// Without personal data. The members of the order are left out.
+        let data: String
+    }
+
+    struct Timer {
+        let due: String
+        let service: String
+        let type: String
+        let state: String
+    }
+
+    let events: [Event]
+    let timers: [Timer]
+    let hasEvents: Bool
+    let hasTimers: Bool
+
+    /// Leaves out what a service does not return, so that the rest of the page still appears.
+    init(of order: String, _ client: ServiceClient) async {
+        let page = try? await client.events(EventQuery(subject: order), after: nil, limit: 100)
+        events = (page?.events ?? []).sorted { $0.time < $1.time }
+            .map { Event(time: $0.time.readableTime, type: $0.type, data: Self.data(of: $0).shortened(to: 300)) }
+        timers = await withTaskGroup(of: [Timer].self) { group in
+            for service in client.location.servicesWithWorkers {
+                group.addTask {
+                    await client.timers(of: service, subject: order, timeout: .seconds(1))
+                        .map { timer in
+                            let state = timer.isQueued ? "queued" : "waiting"
+                            return Timer(
+                                due: timer.dueAt.readableTime,
+                                service: service,
+                                type: timer.type,
+                                state: state
+                            )
+                        }
+                }
+            }
+            return await group.reduce([], +).sorted { ($0.due, $0.service) < ($1.due, $1.service) }
+        }
+        (hasEvents, hasTimers) = (!events.isEmpty, !timers.isEmpty)
+    }
+
+    private static func data(of event: LoggedEvent) -> String {
+        guard (OrderEvents.builtInTypes + [Order.Reserved.eventType]).contains(event.type) else {
+            return PersonalData.masked(String(decoding: event.data.bytes, as: UTF8.self))
+        }
+        return ["carrier", "tracking_number", "tracking_url"].compactMap { event.data.object?[$0]?.string }
+            .joined(separator: ", ")
+    }
+}

@@ -1,0 +1,15 @@
+/// A timer that a service has not handled yet.
+package struct WaitingTimer: Decodable, Sendable {
+    package var type: String
+    package var dueAt: String
+    package var isQueued: Bool
+}
+
+extension ServiceClient {
+    /// Empty if no worker responds in time, or if the service is from a release without timers.
+    package func timers(of service: String, subject: String, timeout: Duration) async -> [WaitingTimer] {
+        struct List: Decodable { var timers: [WaitingTimer] }
+        let path = "/timers?subject=\(subject.percentEncoded)"
+        return (try? await get(List.self, path, from: service, timeout: timeout))?.timers ?? []
+    }
+}
