@@ -228,7 +228,7 @@ package struct EventReplay {
             // Through the default exchange, which only the operator's login may use.
             var message = event.message(exchange: "", routingKey: to)
             message.properties.headers[EventHeaders.replayed] = .bool(true)
-            if to == "inventory" { message.addDecision(event.orderStatus) }
+            if to == StandardService.inventory.name { message.addDecision(event.orderStatus) }
             return message
         }
         while true {

@@ -14,6 +14,7 @@ package struct Audit {
     /// If false, events in queues and dead letters count as missing.
     private let readsQueues: Bool
     private var report = AuditReport()
+    private var handledTypes: [String: HandledTypes] = [:]
     /// Events without a receipt, by service, each with the id of the event before it.
     private var open: [String: [OpenEvent]] = [:]
     /// Receipts without an event.
@@ -42,6 +43,7 @@ package struct Audit {
 
     package mutating func run() async throws -> AuditReport {
         sums = try await AuditSums.read(client, services)
+        for service in services { handledTypes[service] = try await HandledTypes.read(of: service, client) }
         try await period.update(client)
         try await compareEvents()
         try await dropDeleted()
@@ -94,6 +96,9 @@ package struct Audit {
 
     /// Outside the range of the event log, only ids with a time can be those of lost events.
     private mutating func addUnmatched(_ ids: [String], of service: String, isBetweenEvents: Bool) {
+        // Timers have receipts, but are not in the log. By convention, their types begin with the service's name.
+        let hasTimers = handledTypes[service]?.since.keys.contains { $0.hasPrefix("\(service).") } == true
+        guard !hasTimers || StandardService.names.contains(service) else { return }
         unmatchedReceipts += ids.filter { isBetweenEvents || RetentionHorizon(period.end).covers($0) }
             .map { (service, $0) }
     }
@@ -127,7 +132,7 @@ package struct Audit {
             )
         }
         for (service, unmatched) in Dictionary(grouping: receipts, by: \.service).sorted(by: { $0.key < $1.key }) {
-            guard ["analytics", "inventory", "notification"].contains(service) else {
+            guard StandardService.names.contains(service) else {
                 report.notJudged.append(
                     "\(service), because it may handle events that the log does not keep: "
                         + "\(counted(unmatched.count, "receipt")) without an event"
@@ -168,13 +173,13 @@ package struct Audit {
             let reason =
                 if hasChanged {
                     "its data changed during the audit"
-                } else if service == "analytics", kind == .missing, lacksRejections {
+                } else if service == StandardService.analytics.name, kind == .missing, lacksRejections {
                     "some rejections are not in the event log"
                 } else if isPruned {
                     "old events were deleted"
                 } else if editedEvents[service] != nil {
                     "it handled edited events"
-                } else if editedEvents["inventory"] != nil {
+                } else if editedEvents[StandardService.inventory.name] != nil {
                     "inventory may have rejected edited events"
                 } else {
                     String?.none
@@ -194,9 +199,11 @@ package struct Audit {
     /// Equal sums are not sufficient, because a cancellation can return what another order took during the audit.
     private func hasChanged() async throws -> Bool {
         guard try await AuditSums.read(client, services) == sums,
-            try await client.events(EventQuery(), after: lastEvent, limit: 1).events.isEmpty
+            try await client.events(EventQuery(), after: lastEvent, limit: 1).events.isEmpty,
+            // The last id may be one that a publisher chose, which says nothing about the time.
+            try await client.events(EventQuery(since: period.end.text), after: period.endID, limit: 1).events.isEmpty
         else { return true }
-        for (service, events) in open where ["inventory", "analytics"].contains(service) {
+        for (service, events) in open where AuditSums.services.contains(service) {
             var reader = reader(of: service, after: events.first?.previous)
             for event in events where try await reader.receipt(for: event.event.id).state != nil { return true }
         }
@@ -220,11 +227,11 @@ package struct Audit {
     }
 
     private mutating func record(_ state: String?, _ event: OpenEvent, _ service: String) {
-        guard Self.needsReceipt(event.event.type, from: service) else { return }
+        guard handledTypes[service]?.start(of: event.event.type) != nil else { return }
         if let state {
             report.count(state == "done" ? .done : .refused, service)
             orders.recordReceipt(for: event.event, of: service, isDone: state == "done")
-        } else if service == "analytics", event.event.type == Order.Rejected.eventType,
+        } else if service == StandardService.analytics.name, event.event.type == Order.Rejected.eventType,
             let since = sums.rejectionsSince, event.event.time < since
         {
             oldRejections += 1
@@ -233,18 +240,23 @@ package struct Audit {
         }
     }
 
-    /// Services that users add may ignore rejections and cancellations.
+    /// The receipts that a worker of any release writes. Services that users add may ignore all but new orders.
     static func needsReceipt(_ type: String, from service: String) -> Bool {
-        switch type {
-        case Order.Created.eventType: true
-        case Order.Rejected.eventType: ["analytics", "notification"].contains(service)
-        case Order.Canceled.eventType: ["analytics", "inventory", "notification"].contains(service)
-        default: false
-        }
+        guard let types = StandardService(rawValue: service)?.eventTypes else { return type == Order.Created.eventType }
+        return types.contains(type) && ![Order.Reserved.eventType, Order.Shipped.eventType].contains(type)
     }
 
     /// Searches for events without a receipt: they may be in a queue, or may have been handled in the meantime.
     private mutating func searchOpenEvents(of service: String) async throws {
+        var earlier = 0
+        defer {
+            if earlier > 0 {
+                report.hints.append(
+                    "\(service) has not handled \(counted(earlier, "event")) from before it had a handler for the type. "
+                        + "If it needs them, run: orderctl events replay --to \(service) --type <type>"
+                )
+            }
+        }
         // Longer than the interval at which the broker updates its statistics.
         for attempt in 0...7 {
             if attempt > 0 {
@@ -259,6 +271,12 @@ package struct Audit {
             let queues =
                 readsQueues
                 ? try await ServiceQueues.read(of: service, client.location) : ServiceQueues(waiting: 0, dead: [:])
+            // An event from before the service existed may be in its queue, or a dead letter, but it is not lost.
+            let count = events.count
+            events = zip(events, queues.places(of: events))
+                .filter { $1.state != .missing || isExpected($0.event, by: service) }.map(\.0)
+            earlier += count - events.count
+            open[service] = events
             var places = queues.places(of: events)
             // Some events need no receipt, but take the place of one that is in a queue, or have a copy with a receipt.
             var unexplained = max(
@@ -296,10 +314,19 @@ package struct Audit {
         }
     }
 
-    /// What the service reported about the events of this type for the order.
+    private func isExpected(_ event: LoggedEvent, by service: String) -> Bool {
+        handledTypes[service]?.includes(event.type, at: Timestamp(event.time) ?? period.end) == true
+    }
+
+    /// What the service reported about the event, and about edited copies, which are not in the log.
     private func reports(about event: LoggedEvent, _ service: String) async throws -> [Journey.Entry] {
-        let order = try await client.json("/orders/\(event.subject.percentEncoded)")
-        return order.map { Journey($0).entries.filter { $0.service == service && $0.eventType == event.type } } ?? []
+        guard let id = UUIDv7(event.subject), let order = try await client.json("/orders/\(id)") else { return [] }
+        var entries = Journey(order).entries.filter { $0.service == service && $0.eventType == event.type }
+        // An order can have several events of one type, for example payments.
+        for other in Set(entries.compactMap(\.eventId)) where other != event.id {
+            if try await client.event(other) != nil { entries.removeAll { $0.eventId == other } }
+        }
+        return entries
     }
 
     /// Whether the event needs no receipt: the service's filter does not accept it, or an operator sent it with an
@@ -329,7 +356,8 @@ package struct Audit {
     private mutating func recordMissing(_ event: LoggedEvent, _ service: String) async throws {
         let last = try await reports(about: event, service).last
         let reported = last.map { "; last reported as \($0.state): \($0.detail ?? "-")" } ?? ""
-        let detail = "\(event.type) was published, but there is no receipt and no message in a queue\(reported)"
-        report.add(.missing, service, event.subject, detail)
+        let name = UUIDv7(event.subject) == nil ? "\(event.type) \(event.id)" : event.type
+        let detail = "\(name) was published, but there is no receipt and no message in a queue\(reported)"
+        report.add(.missing, service, event.subject.isEmpty ? nil : event.subject, detail)
     }
 }

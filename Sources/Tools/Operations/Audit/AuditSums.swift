@@ -3,6 +3,8 @@ import OrderEvents
 
 /// The items that inventory has reserved, and the orders that analytics has counted.
 struct AuditSums: Equatable {
+    static let services: [String] = [StandardService.inventory.name, StandardService.analytics.name]
+
     /// Items by SKU. The keys are bytes, because `String` treats composed and decomposed characters as equal.
     var sold: [[UInt8]: Int64] = [:]
     /// Orders, items and cents by currency.
@@ -12,14 +14,18 @@ struct AuditSums: Equatable {
 
     static func read(_ client: ServiceClient, _ services: [String]) async throws(CommandError) -> AuditSums {
         var sums = AuditSums()
-        if services.contains("inventory") {
+        if services.contains(StandardService.inventory.name) {
             for product in try await client.stock() {
                 guard let delivered = product.delivered, delivered != product.stock else { continue }
                 sums.sold[Array(product.sku.utf8)] = delivered - product.stock
             }
         }
-        if services.contains("analytics") {
-            let statistics = try await client.get(StatsReport.self, "/stats?top=1", from: "analytics")
+        if services.contains(StandardService.analytics.name) {
+            let statistics = try await client.get(
+                StatsReport.self,
+                "/stats?top=1",
+                from: StandardService.analytics.name
+            )
             sums.rejectionsSince = statistics.rejectionsSince
             for row in statistics.totals {
                 let revenue = try? Money.parse("\(row.revenue)")
@@ -32,10 +38,10 @@ struct AuditSums: Equatable {
     /// Adds the order in an event to the sums of a service, or subtracts it if the sign is -1.
     mutating func add(_ event: LoggedEvent, _ service: String, sign: Int64 = 1) {
         guard let order = event.order else { return }
-        if service == "inventory" {
+        if service == StandardService.inventory.name {
             for item in order.items { sold[Array(item.sku.utf8), default: 0] += sign * Int64(item.quantity) }
         }
-        if service == "analytics" {
+        if service == StandardService.analytics.name {
             let sums = counted[order.currency] ?? [0, 0, 0]
             let figures: [Int64] = [1, Int64(order.units), order.total.minorUnits]
             counted[order.currency] = zip(sums, figures).map { $0 &+ sign &* $1 }
@@ -48,7 +54,9 @@ struct AuditSums: Equatable {
             let (found, due) = (sold[product] ?? 0, expected.sold[product] ?? 0)
             let sku = String(decoding: product, as: UTF8.self)
             let detail = "items of product \(sku) deducted: \(found); items in the receipts: \(due)"
-            if found != due { differences.append((found > due ? .double : .missing, "inventory", detail)) }
+            if found != due {
+                differences.append((found > due ? .double : .missing, StandardService.inventory.name, detail))
+            }
         }
         for currency in Set(counted.keys).union(expected.counted.keys).sorted() {
             let (found, due) = (counted[currency] ?? [0, 0, 0], expected.counted[currency] ?? [0, 0, 0])
@@ -57,7 +65,9 @@ struct AuditSums: Equatable {
             }
             let detail = "orders, items, revenue in the statistics: \(text(found)); in the receipts: \(text(due))"
             let isMore = due.lexicographicallyPrecedes(found)
-            if found != due { differences.append((isMore ? .double : .missing, "analytics", detail)) }
+            if found != due {
+                differences.append((isMore ? .double : .missing, StandardService.analytics.name, detail))
+            }
         }
         return differences
     }

@@ -40,15 +40,15 @@ struct AuditedOrders {
     }
 
     mutating func recordReceipt(for event: LoggedEvent, of service: String, isDone: Bool) {
-        guard ["inventory", "analytics"].contains(service), let id = UUIDv7(event.subject) else { return }
+        guard AuditSums.services.contains(service), let id = UUIDv7(event.subject) else { return }
         let isOrder = event.type == Order.Created.eventType
         var facts = orders[id] ?? Facts()
-        let before = service == "inventory" ? facts.stock : facts.revenue
+        let before = service == StandardService.inventory.name ? facts.stock : facts.revenue
         var effect = before
         if isOrder { effect.isApplied = isDone } else if isDone { effect.isUndone = true }
         if effect.count != before.count { sums.add(event, service, sign: effect.count - before.count) }
-        if service == "inventory" { facts.stock = effect } else { facts.revenue = effect }
-        if service == "inventory", isOrder { facts.decision = isDone ? .reserved : .rejected }
+        if service == StandardService.inventory.name { facts.stock = effect } else { facts.revenue = effect }
+        if service == StandardService.inventory.name, isOrder { facts.decision = isDone ? .reserved : .rejected }
         orders[id] = facts
     }
 }

@@ -3,6 +3,8 @@ import OrderEvents
 
 /// Compares the receipts of notification with the emails that were sent, by the event id in their `Message-ID`.
 package struct MailAudit {
+    private static let service: String = StandardService.notification.name
+
     let client: ServiceClient
     /// A maildir, a folder of `.eml` files, or a file with one `Message-ID` per line.
     let path: String
@@ -20,17 +22,30 @@ package struct MailAudit {
             let order = try await client.event(event.description)?.subject
             if let count = counts[event] {
                 let detail = "\(count) emails have the Message-ID of event \(event)"
-                report.add(.repeated, "notification", order, detail, isAllowed: allowsRepeats)
+                report.add(.repeated, Self.service, order, detail, isAllowed: allowsRepeats)
             } else {
-                report.add(.missing, "notification", order, "event \(event) has a receipt, but no email")
+                report.add(.missing, Self.service, order, "event \(event) has a receipt, but no email")
             }
         }
+        // A confirmation has the id of the event that caused it, which depends on `notification.confirm`.
+        var next: String?
+        repeat {
+            let query = EventQuery(type: Order.Reserved.eventType)
+            let page = try await client.events(query, after: next, limit: LoggedEvent.pageSize)
+            for event in page.events {
+                let ids = [event.id, event.data.object?["created_event_id"]?.string ?? ""]
+                guard ids.allSatisfy({ UUIDv7($0).flatMap { counts[$0] } != nil }) else { continue }
+                let detail = "both order.created and order.reserved have caused a confirmation"
+                report.add(.repeated, Self.service, event.subject, detail, isAllowed: allowsRepeats)
+            }
+            next = page.next
+        } while next != nil
     }
 
     private func eventsWithMessage() async throws -> [UUIDv7] {
         var (events, next): ([UUIDv7], String?) = ([], nil)
         repeat {
-            let page = try await client.receipts(of: "notification", after: next)
+            let page = try await client.receipts(of: Self.service, after: next)
             for receipt in page.receipts {
                 let isSent = !["No message", "Not sent"].contains(where: (receipt.detail ?? "").hasPrefix)
                 if isSent, let id = UUIDv7(receipt.eventId) { events.append(id) }

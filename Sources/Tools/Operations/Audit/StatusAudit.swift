@@ -16,7 +16,9 @@ struct StatusAudit {
         var unknown = 0
         try await forEachOrder(from: orders.oldestID) { id, status in
             // An order can be canceled at any time, also during the audit.
-            guard let expected = orders.expectedStatus(of: id), status != expected, status != .canceled else { return }
+            guard let expected = orders.expectedStatus(of: id), status.decision != expected, status != .canceled else {
+                return
+            }
             switch (status, expected) {
             case (_, .canceled): add(id, "the status is \(status), but the order was canceled", to: &report)
             case (.accepted, _): undecided.insert(id)

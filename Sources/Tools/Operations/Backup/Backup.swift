@@ -1,4 +1,5 @@
 import Glibc
+import OrderEvents
 import RabbitMQ
 import ServiceKit
 package import SystemPackage
@@ -43,11 +44,11 @@ package enum Backup {
 
     /// Everything that has a database or queues, in the order of the snapshots.
     private static func parts(of system: SystemData) async throws -> [Part] {
-        let workers = try await system.possibleServices().subtracting(["inventory"]).sorted()
+        let workers = try await system.possibleServices().subtracting([StandardService.inventory.name]).sorted()
         let built = ProgramFolder.own.builtServices()
         return try await BrokerSession.withAdmin(system.location.broker) { broker in
             var parts: [Part] = []
-            for name in workers + ["inventory", SystemData.dashboard, Topology.orderServiceName] {
+            for name in workers + [StandardService.inventory.name, SystemData.dashboard, Topology.orderServiceName] {
                 let database = try system.snapshot(of: name)
                 let hasData = try database.hasData()
                 let hasQueues = try await DeadLetterQueue(service: name, broker: broker).count() != nil

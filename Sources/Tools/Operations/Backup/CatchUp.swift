@@ -5,7 +5,7 @@ import ServiceKit
 /// Computes from restored databases what the queues must contain. A backup has no messages except the dead letters.
 ///
 /// A service gets each event of the log for which it has no receipt, unless the event is a dead letter, was discarded or
-/// edited, or was skipped by its filter. Inventory's decisions are reconciled in both directions:
+/// edited, was skipped by its filter, or is not among its ``RestoredWorker/expectedEvents(in:)``. Inventory's decisions are reconciled in both directions:
 ///
 /// * If only the order service has a decision, the event carries it, and inventory follows it.
 /// * If only inventory has it, the order service gets it as an outcome.
@@ -13,12 +13,19 @@ import ServiceKit
 package struct CatchUp: Sendable {
     package typealias Send = ([OutgoingMessage]) async throws -> Void
 
+    struct Summary: Sendable {
+        /// The number of messages by queue.
+        var messages: [String: Int] = [:]
+        var overdueTimers: Int = 0
+        /// The number of events that are not sent because they are older than the service's handler, by service.
+        var earlierEvents: [String: Int] = [:]
+    }
+
     let folder: BackupFolder
     let manifest: BackupFolder.Manifest
     let snapshots: [DatabaseSnapshot]
 
-    /// - Returns: The number of messages by queue.
-    func run(_ send: Send) async throws -> [String: Int] {
+    func run(_ send: Send) async throws -> Summary {
         var databases: [String: Database] = [:]
         defer { for database in databases.values { database.close() } }
         for snapshot in snapshots { databases[snapshot.service] = try Database.open(snapshot.location, migrations: []) }
@@ -26,10 +33,10 @@ package struct CatchUp: Sendable {
             throw CommandError.negativeResult("The backup has no database of the order service.")
         }
         defer { orders.close() }
-        var counts: [String: Int] = [:]
+        var summary = Summary()
         func count(_ messages: [OutgoingMessage]) async throws {
             try Task.checkCancellation()
-            for message in messages { counts[message.routingKey, default: 0] += 1 }
+            for message in messages { summary.messages[message.routingKey, default: 0] += 1 }
             if !messages.isEmpty { try await send(messages) }
         }
 
@@ -43,26 +50,37 @@ package struct CatchUp: Sendable {
             try await count(log.addingDecisions(to: letters))
         }
         // The instances that held these claims no longer exist, so their messages need not wait.
-        _ = try await databases["notification"]?
+        _ = try await databases[StandardService.notification.name]?
             .write { try $0.execute("UPDATE notification_claims SET expires_at = 0") }
         let withQueues = manifest.services.filter { $0.deadLetters != nil }.map(\.name)
         let workers = databases.filter { withQueues.contains($0.key) }
-        try await Reconciliation(log: log, workers: workers, repairs: repairs).run(count)
-        return counts
+        var expected: [String: HandledTypes] = [:]
+        for (service, database) in workers {
+            let worker = RestoredWorker(service: service, database: database)
+            summary.overdueTimers += try await worker.resetTimers(repairs)
+            expected[service] = try await worker.expectedEvents(in: log)
+        }
+        let earlier = try await Reconciliation(log: log, workers: workers, expected: expected, repairs: repairs)
+            .run(count)
+        summary.earlierEvents = earlier
+        return summary
     }
 }
 
 /// Compares the event log with the receipts, page by page.
 private struct Reconciliation {
-    private static let inventory: String = "inventory"
+    private static let inventory: String = StandardService.inventory.name
     /// An order can have a megabyte.
     private static let batchSize: Int = 100
 
     let log: RestoredLog
     let workers: [String: Database]
+    let expected: [String: HandledTypes]
     let repairs: RepairHistory
 
-    func run(_ send: CatchUp.Send) async throws {
+    /// - Returns: The value of ``CatchUp/Summary/earlierEvents``.
+    func run(_ send: CatchUp.Send) async throws -> [String: Int] {
+        var earlier: [String: Int] = [:]
         // Inventory gets cancellations first and undecided orders last, so that sold orders find their stock.
         var (decided, undecided): ([RestoredLog.Entry], [RestoredLog.Entry]) = ([], [])
         var progress = Progress("events compared")
@@ -70,9 +88,9 @@ private struct Reconciliation {
         while case let all = try await log.page(after: last), let end = all.last {
             for service in workers.keys.sorted() {
                 let horizon = try await horizon(of: service)
-                let page = all.filter { !horizon.covers($0.id) }
+                let page = all.filter { !horizon.covers($0.id) && expected[service]?.start(of: $0.type) != nil }
                 let receipts = try await receipts(for: page.map(\.id), of: service)
-                var missing = try await missing(page.filter { receipts[$0.id] == nil }, of: service, send)
+                var missing = try await missing(page.filter { receipts[$0.id] == nil }, of: service, &earlier, send)
                 if service == Self.inventory {
                     let orders = page.filter { $0.type == Order.Created.eventType }
                     try await sendDecisions(about: orders, receipts, send)
@@ -88,6 +106,7 @@ private struct Reconciliation {
         }
         progress.finish()
         try await sendEvents(decided + undecided, to: Self.inventory, send)
+        return earlier
     }
 
     /// Retention has deleted the receipts of earlier events. A worker of an earlier release has no horizon.
@@ -109,6 +128,7 @@ private struct Reconciliation {
     private func missing(
         _ entries: [RestoredLog.Entry],
         of service: String,
+        _ earlier: inout [String: Int],
         _ send: CatchUp.Send
     ) async throws -> [RestoredLog.Entry] {
         let open = entries.filter { !repairs.isSetAside($0.id, for: service) }
@@ -123,6 +143,8 @@ private struct Reconciliation {
             {
                 // An event that left the dead letters before the dashboard's record begins was discarded or edited.
                 continue
+            } else if report == nil, !entry.isInOutbox, expected[service]?.includes(entry.type, at: entry.at) != true {
+                earlier[service, default: 0] += 1
             } else if !entry.isInOutbox || (service == Self.inventory && entry.isDecided) {
                 missing.append(entry)
             }
@@ -205,6 +227,7 @@ private struct Reconciliation {
             let event = try Self.event(Order.Rejected(order, shortages: shortages, rejectedAt: .now), id: id)
             var services = [Topology.orderServiceName]
             for service in workers.keys where service != Self.inventory && !repairs.isSetAside(event.id, for: service) {
+                guard expected[service]?.includes(event.type, at: entry.at) == true else { continue }
                 if try await self.receipts(for: [event.id], of: service).isEmpty { services.append(service) }
             }
             try await send(services.map { event.message(exchange: "", routingKey: $0) })

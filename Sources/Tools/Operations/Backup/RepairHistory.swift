@@ -42,6 +42,9 @@ struct RepairHistory {
         versions(of: event, for: service).contains { setAside.contains(Key(service: service, event: $0)) }
     }
 
+    /// The ids of the dead letters and of the discarded events.
+    func eventsSetAside(for service: String) -> [String] { setAside.filter { $0.service == service }.map(\.event) }
+
     /// The id of the last edited copy, or that of the event if it was not edited.
     func lastCopy(of event: String, for service: String) -> String {
         versions(of: event, for: service).last ?? event

@@ -12,6 +12,8 @@ package enum Restore {
         package var messages: [String: Int]
         /// The orders that were newer than the backup; nil if the replaced database was unreadable.
         package var deletedOrders: Int?
+        /// The timers that fire when the services start.
+        package var overdueTimers: Int
         package var notes: [String]
     }
 
@@ -34,19 +36,19 @@ package enum Restore {
         try await check(databases, queues, of: system, from: folder, newerOrders: newer, force: force)
 
         let repeatIt = "The restore is incomplete. Repeat it with --force before you start any program."
-        let messages = try await untilInterrupted(repeatIt) {
+        let summary = try await untilInterrupted(repeatIt) {
             do {
                 try directory?.begin()
                 for database in databases { try await database.restore(from: folder) }
                 let catchUp = CatchUp(folder: folder, manifest: manifest, snapshots: databases)
-                let messages =
+                let summary =
                     if let directory, !system.hasBrokerSetting {
                         try await directory.store(catchUp, for: manifest.services)
                     } else {
                         try await queues.replace(with: catchUp, at: system.location.broker)
                     }
                 try directory?.finish()
-                return messages
+                return summary
             } catch let error as CommandError {
                 throw error.adding(repeatIt)
             } catch {
@@ -54,12 +56,18 @@ package enum Restore {
             }
         }
         _ = consume lock
+        let earlier = summary.earlierEvents.sorted { $0.key < $1.key }
+            .map { service, count in
+                "\(service) does not get \(counted(count, "event")) from before it had a handler for the type. "
+                    + "If it needs them, run: orderctl events replay --to \(service) --type <type>"
+            }
         let report = Report(
             startedAt: manifest.startedAt,
             databases: databases.map(\.service),
-            messages: messages,
+            messages: summary.messages,
             deletedOrders: newer,
-            notes: manifest.notes
+            overdueTimers: summary.overdueTimers,
+            notes: manifest.notes + earlier
         )
         return (report, system)
     }

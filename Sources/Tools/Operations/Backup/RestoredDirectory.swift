@@ -38,16 +38,15 @@ package struct RestoredDirectory: Sendable {
         try removeMessages()
     }
 
-    /// - Returns: The number of messages by queue.
-    func store(_ catchUp: CatchUp, for list: [BackupFolder.Manifest.Service]) async throws -> [String: Int] {
+    func store(_ catchUp: CatchUp, for list: [BackupFolder.Manifest.Service]) async throws -> CatchUp.Summary {
         // Programs that outlived a killed `up` would keep writing to its broker.
         _ = await OrphanedProcesses.end(in: path)
         try broker.removeIfPresent()
         try messages.create()
-        let counts = try await catchUp.run { try messages.append($0) }
+        let summary = try await catchUp.run { try messages.append($0) }
         try PrivateFile.write(list.snakeCaseJSON().utf8, to: services)
         for written in [messages.path, services, path] { try written.synchronize() }
-        return counts
+        return summary
     }
 
     func finish() throws {

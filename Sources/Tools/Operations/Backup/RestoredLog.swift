@@ -9,12 +9,13 @@ struct RestoredLog: Sendable {
         let id: String
         let type: String
         let subject: String
+        let at: Timestamp
         /// The order service publishes such an event to all services when it starts.
         let isInOutbox: Bool
         let status: OrderStatus?
         let statusReason: String?
 
-        var isDecided: Bool { [.reserved, .rejected, .canceled].contains(status) }
+        var isDecided: Bool { [.reserved, .rejected, .canceled].contains(status?.decision) }
     }
 
     let database: Database
@@ -28,6 +29,7 @@ struct RestoredLog: Sendable {
                         id: try row.text("id"),
                         type: try row.text("type"),
                         subject: try row.text("subject"),
+                        at: try row.value("at_ms", as: Timestamp.self),
                         isInOutbox: try row.textIfPresent("unpublished") != nil,
                         status: try row.textIfPresent("status").flatMap(OrderStatus.init),
                         statusReason: try row.textIfPresent("status_reason")
@@ -40,6 +42,10 @@ struct RestoredLog: Sendable {
         try await database.read { tx in
             try tx.query(sql: "SELECT * FROM events WHERE id \(in: ids)").keyed(by: "id") { try StoredEvent(row: $0) }
         }
+    }
+
+    func containsAny(of ids: [String]) async throws -> Bool {
+        try await database.read { try !$0.query(sql: "SELECT id FROM events WHERE id \(in: ids) LIMIT 1").isEmpty }
     }
 
     func ordersWithRejection(among orders: [String]) async throws -> Set<String> {
@@ -68,7 +74,7 @@ struct RestoredLog: Sendable {
     /// An operator may have replayed a dead letter of inventory between the snapshots. The decision from that replay
     /// also applies to the next one.
     func addingDecisions(to letters: [OutgoingMessage]) async throws -> [OutgoingMessage] {
-        let queue = ServiceTopology("inventory").deadLetters
+        let queue = ServiceTopology(StandardService.inventory.name).deadLetters
         let orders = letters.map { $0.routingKey == queue ? $0.properties.subject : nil }
         let statuses = try await database.read { tx in
             try tx.query(sql: "SELECT id, status FROM orders WHERE id \(in: orders.compactMap(\.self))")
@@ -84,7 +90,7 @@ struct RestoredLog: Sendable {
 
     private enum SQL {
         static let page: String = """
-            SELECT events.id AS id, type, subject, outbox.event_id AS unpublished, status, status_reason
+            SELECT events.id AS id, type, subject, events.at_ms AS at_ms, outbox.event_id AS unpublished, status, status_reason
             FROM events LEFT JOIN outbox ON outbox.event_id = events.id LEFT JOIN orders ON orders.id = subject
             WHERE events.id > $1 ORDER BY events.id LIMIT 1000
             """

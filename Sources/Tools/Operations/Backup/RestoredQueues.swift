@@ -35,9 +35,7 @@ struct RestoredQueues: Sendable {
     }
 
     /// Deletes all messages first, because they may concern orders that the backup does not contain.
-    ///
-    /// - Returns: The number of new messages by queue.
-    func replace(with catchUp: CatchUp, at settings: BrokerSettings) async throws -> [String: Int] {
+    func replace(with catchUp: CatchUp, at settings: BrokerSettings) async throws -> CatchUp.Summary {
         let names = try await withMessages(at: settings)
         try await BrokerSession.withAdmin(settings) { broker in
             for name in names { try await broker.deleteQueue(name, within: Self.timeout) }

@@ -34,7 +34,7 @@ package struct LoggedEvent: Encodable {
             type = try object.string("type")
             version = Int(clamping: try object.integer("version"))
             source = try object.string("source")
-            subject = try object.string("subject")
+            subject = try object.optionalString("subject") ?? ""
             time = try object.string("time")
             state = try object.string("state")
             traceparent = try object.optionalString("traceparent")

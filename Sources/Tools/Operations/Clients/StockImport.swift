@@ -48,8 +48,13 @@ package struct StockImport: Codable {
                     + "Split the file."
             )
         }
-        try await client.checkLiveness(of: "inventory")
-        let response = try await client.post(body, "/stock", to: "inventory", timeout: ServiceClient.catalogTimeout)
-        return try ServiceClient.decode(StockImport.self, response, to: "/stock", from: "inventory")
+        try await client.checkLiveness(of: StandardService.inventory.name)
+        let response = try await client.post(
+            body,
+            "/stock",
+            to: StandardService.inventory.name,
+            timeout: ServiceClient.catalogTimeout
+        )
+        return try ServiceClient.decode(StockImport.self, response, to: "/stock", from: StandardService.inventory.name)
     }
 }

@@ -20,7 +20,7 @@ extension ServiceClient {
     package func stock(of sku: String? = nil) async throws(CommandError) -> [StockedProduct] {
         let path = sku.map { "/stock?sku=\($0.percentEncoded)" } ?? "/stock"
         let timeout = sku == nil ? Self.catalogTimeout : Self.timeout
-        return try await get([StockedProduct].self, path, from: "inventory", timeout: timeout)
+        return try await get([StockedProduct].self, path, from: StandardService.inventory.name, timeout: timeout)
     }
 
     /// Changes or creates a product; returns nil if it does not exist and has no name.
@@ -37,8 +37,8 @@ extension ServiceClient {
         }
         // libcurl would remove the segments `.` and `..`.
         let path = "/stock/\(sku.percentEncoded.replacing(".", with: "%2E"))"
-        let response = try await post(body, path, to: "inventory")
+        let response = try await post(body, path, to: StandardService.inventory.name)
         guard response.status != 404 else { return nil }
-        return try Self.decode(StockedProduct.self, response, to: path, from: "inventory")
+        return try Self.decode(StockedProduct.self, response, to: path, from: StandardService.inventory.name)
     }
 }

@@ -6,10 +6,10 @@ struct AuditCommand: AsyncParsableCommand {
         commandName: "audit",
         abstract: "Reports lost and duplicated orders; exit code 1 if there are any.",
         discussion: """
-            Compares the events of all orders with the receipts of each service. Receipts do not show whether an \
+            Compares the events of the log with the receipts of each service. Receipts do not show whether an \
             effect was applied twice, so the stock, the statistics and the statuses are compared, too. Orders in a \
-            queue and dead letters do not count as lost. If a service was added later, earlier orders are missing \
-            until they are replayed. Receipts without an order are reported, unless retention has deleted it. \
+            queue and dead letters do not count as lost. Events from before a service was added give only a \
+            hint. Receipts without an order are reported, unless retention has deleted it. \
             The last line is CLEAN or NOT CLEAN.
             """
     )

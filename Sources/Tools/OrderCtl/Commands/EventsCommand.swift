@@ -42,7 +42,8 @@ struct EventsCommand: AsyncParsableCommand {
             guard !events.isEmpty else { return Console.line("No events.") }
             var table = Table("TIME", "ID", "TYPE", "VERSION", "SUBJECT", "STATE")
             for event in events {
-                table.add(event.time, event.id, event.type, "\(event.version)", event.subject, event.state)
+                let subject = event.subject.isEmpty ? "-" : event.subject
+                table.add(event.time, event.id, event.type, "\(event.version)", subject, event.state)
             }
             Console.line(table.text)
         }

@@ -21,6 +21,9 @@ struct RestoreCommand: AsyncParsableCommand {
         let (report, system) = try await Restore.run(from: FilePath(folder), directory: options.directory, force: force)
         guard !options.json else { return try Console.json(report) }
         var lines = ["Restored from \(report.startedAt): \(report.databases.joined(separator: ", "))."]
+        if report.overdueTimers > 0 {
+            lines.insert("\(counted(report.overdueTimers, "overdue timer")) will fire when the services start.", at: 0)
+        }
         if let orders = Restore.describe(newerOrders: report.deletedOrders) { lines.append("Deleted \(orders).") }
         var table = Table("QUEUE", "MESSAGES")
         for (queue, count) in report.messages.sorted(by: { $0.key < $1.key }) { table.add(queue, "\(count)") }

@@ -31,7 +31,7 @@ struct StatsCommand: AsyncParsableCommand {
     func run() async throws {
         let client = ServiceClient(try await location.locate(analyticsURL: analyticsURL))
         let start = since.flatMap { Timestamp($0, before: .now) }.map { "&since=\($0.text)" } ?? ""
-        guard let json = try await client.json("/stats?top=\(top)\(start)", from: "analytics") else {
+        guard let json = try await client.json("/stats?top=\(top)\(start)", from: StandardService.analytics.name) else {
             throw StatsReport.unreadable
         }
         guard !location.json else { return Console.line(LogText.escapedJSON(json.bytes)) }

@@ -70,7 +70,7 @@ struct StockCommand: AsyncParsableCommand {
             if products.isEmpty { throw .negativeResult("Product \(sku) does not exist.") }
             return products
         }
-        try await client.checkLiveness(of: "inventory")
+        try await client.checkLiveness(of: StandardService.inventory.name)
         guard let changed = try await client.changeStock(of: sku, add: add, set: set, name: name) else {
             throw .negativeResult("Product \(sku) does not exist. To create it, add --name.")
         }

@@ -8,7 +8,7 @@ struct EventOptions: ParsableArguments {
     var since: String?
     @Option(help: "Only events at or before this time.") var until: String?
     @Option(help: "Only events of this type, for example order.created.") var type: String?
-    @Option(help: "Only events of this order.") var order: String?
+    @Option(help: "Only events of this order, or with this subject.") var order: String?
     @OptionGroup var location: LocationOptions
 
     func validate() throws {

@@ -1,0 +1,37 @@
+import OrderEvents
+import ServiceKit
+
+/// The types of events that a service handles, each with the time since which it does.
+struct HandledTypes: Sendable {
+    static let beginning: Timestamp = Timestamp(milliseconds: 0)
+    /// Stands for all types.
+    static let wildcard: String = "*"
+
+    var since: [String: Timestamp]
+
+    /// Nil if the service ignores the type.
+    func start(of type: String) -> Timestamp? { since[type] ?? since[Self.wildcard] }
+
+    /// Whether the service handled this type at this time.
+    func includes(_ type: String, at time: Timestamp) -> Bool { start(of: type).map { $0 <= time } ?? false }
+}
+
+extension HandledTypes {
+    init(_ types: [String], since time: Timestamp = beginning) {
+        since = Dictionary(types.map { ($0, time) }) { $1 }
+    }
+
+    /// Asks a running worker. A standard service must handle every order, also those from before its first start.
+    static func read(of service: String, _ client: ServiceClient) async throws(CommandError) -> HandledTypes {
+        let required = OrderEvents.builtInTypes.filter { Audit.needsReceipt($0, from: service) }
+        // Workers of release 1.0.0 do not have the route.
+        guard let times = try await client.json("/event-types", from: service)?.object?["since"]?.object else {
+            return HandledTypes(required)
+        }
+        var types = HandledTypes(StandardService.names.contains(service) ? required : [])
+        for (type, time) in times.members where types.since[type] == nil {
+            types.since[type] = time.string.flatMap { Timestamp($0) }
+        }
+        return types
+    }
+}
