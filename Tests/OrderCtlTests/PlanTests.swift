@@ -101,6 +101,49 @@ struct PlanTests {
         #expect(folder.services(configuredIn: directory.path).isEmpty)
     }
 
+    @Test("webhooks-worker runs and has a queue only if it has an endpoint")
+    func webhooks() throws {
+        create("webhooks-worker")
+        func runs(_ environment: [String: String]) throws -> Bool {
+            let plan = try plan(environment.merging(["CONFIG_DIRECTORY": directory.text]) { $1 })
+            let runs = plan.programs.contains { $0.name == "webhooks-worker-1" }
+            #expect(plan.topology.queues.contains { $0.name == "webhooks" } == runs)
+            return runs
+        }
+        #expect(try !runs([:]) && !runs(["ENDPOINT_URL": "none"]))
+        #expect(try runs(["ENDPOINT_URL": "http://127.0.0.1:1/"]) && runs(["ENDPOINT_URL_FILE": "missing"]))
+        let file = URL(filePath: directory.text(of: "webhooks-worker.yaml"))
+        try Data("log.level: debug".utf8).write(to: file)
+        #expect(try !runs([:]))
+        try Data("endpoint: {url: 'http://127.0.0.1:1/'}".utf8).write(to: file)
+        #expect(try runs([:]))
+    }
+
+    @Test("a worker that calls the order service gets its address and a key for orders, unless its file has others")
+    func clients() throws {
+        create("client-worker", "own-worker", "other-worker")
+        try Data("order.service.url: http://127.0.0.1:1".utf8)
+            .write(to: URL(filePath: directory.text(of: "own-worker.yaml")))
+        var plan = try plan([
+            "CONFIG_DIRECTORY": directory.text, "HTTP_KEYS": APIKeys.entry(name: "shop", scopes: "admin", key: "k"),
+            "CARRIER_URL_FILE": "carrier", "UNRELATED": "secret", "ADMIN_PORT": "9",
+        ])
+        let read: Set = ["ORDER_SERVICE_URL", "ORDER_SERVICE_KEY", "CARRIER_URL", "ADMIN_PORT"]
+        plan.connectClients(reading: ["client": read, "own": read, "other": []])
+
+        let shared = try #require(plan.sharedEnvironments["client"])
+        #expect(shared["ORDER_SERVICE_URL"] == plan.location.orderService && shared["CARRIER_URL_FILE"] == "carrier")
+        #expect(shared["UNRELATED"] == nil && shared["ADMIN_PORT"] == nil)
+        let key = try #require(shared["ORDER_SERVICE_KEY"])
+        #expect(try plan.worker(of: "client", named: "client-worker-1").environment["ORDER_SERVICE_KEY"] == key)
+        let keys = try APIKeys(try #require(environment(of: "order-service", in: plan)["HTTP_KEYS"]))
+        #expect(!keys.isOpen && keys.key(key)?.scopes == [.writeOrders] && keys.key("k") != nil)
+        for service in ["own", "other", "inventory"] {
+            let variables = try plan.worker(of: service, named: "a").environment
+            #expect(variables["ORDER_SERVICE_URL"] == nil && variables["ORDER_SERVICE_KEY"] == nil)
+        }
+    }
+
     @Test("the usual ports are used, or a note names another port")
     func ports() throws {
         let plan = try plan()

@@ -1,6 +1,6 @@
 import Curl
 import FoundationEssentials
-import Operations
+package import Operations
 import ServiceKit
 package import SystemPackage
 
@@ -32,6 +32,11 @@ package struct Scaling {
                 "unknown service \(request.service); the system in \(directory) has \(services.joined(separator: ", "))"
             )
         }
+        if requests.contains(where: { $0.service == ProgramFolder.webhooks && $0.count > 0 }), !before.hasEndpoint {
+            throw CommandError.settings(
+                "webhooks-worker needs endpoint.url. Set it in webhooks-worker.yaml, or restart `up` with ENDPOINT_URL."
+            )
+        }
         // These workers need not be ready, so that scaling down works during an outage.
         let staying = before.processes.filter { process in
             guard let service = process.service, let count = ScaleRequests(in: directory).count(of: service) else {
@@ -54,6 +59,13 @@ package struct Scaling {
                     startedByHand: others.count { $0 == service }
                 )
             }
+    }
+
+    /// Names the requested services that wait for a type of event that the order service does not list.
+    package func warnings() async -> [Finding] {
+        let services = requests.filter { $0.count > 0 }.map(\.service)
+        guard !services.isEmpty, let location = try? SystemLocation.find(directory: directory.string) else { return [] }
+        return await AwaitedTypes(at: location).findings(for: services)
     }
 
     private func runningSystem() throws(CommandError) -> UpFile {

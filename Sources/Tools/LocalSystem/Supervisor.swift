@@ -36,6 +36,8 @@ package actor Supervisor {
 
     /// How long the broker may take to accept declarations, and then the programs to become ready.
     private static let startTimeout = Duration.seconds(120)
+    /// How long the order service waits for the workers to report their types of events.
+    private static let typesTimeout: Duration = .seconds(30)
     /// How long programs may take to end: workers finish events for up to 25 s and then close their connections.
     private static let stopTimeout = Duration.seconds(35)
 
@@ -68,6 +70,7 @@ package actor Supervisor {
         if !orphans.isEmpty {
             printer.print("Stopped the processes of an earlier `up`: \(orphans.joined(separator: ", ")).")
         }
+        plan.connectClients(reading: await plan.variablesOfFurtherWorkers())
         try await plan.checkSettings(environment: environment)
         try await plan.createDatabaseLogins()
         for note in plan.notes { printer.print(note) }
@@ -155,9 +158,10 @@ package actor Supervisor {
                     log: printer.print
                 )
             group.addTask { await setup.monitorLogins() }
-            for program in plan.programs {
-                group.addTask { try await self.supervise(program) }
+            for worker in plan.programs where worker.isWorker {
+                group.addTask { try await self.supervise(worker) }
             }
+            group.addTask { try await self.superviseOrderServiceAndDashboard() }
             group.addTask {
                 try await self.announceWhenReady()
                 await self.followScaleRequests()
@@ -166,6 +170,46 @@ package actor Supervisor {
             // Throws the first error of a task.
             for try await _ in group {}
         }
+    }
+
+    /// Starts them after the workers have reported their types of events. An order that is reserved before
+    /// `order.reserved` is listed never gets that event.
+    private func superviseOrderServiceAndDashboard() async throws {
+        var orderService = plan.programs[0]
+        let listed = AwaitedTypes.configured(environment: orderService.environment)
+        let added = try await awaitedTypes().subtracting(listed).sorted()
+        if !added.isEmpty {
+            let types = (listed + added).joined(separator: ",")
+            orderService.environment["EVENT_TYPES"] = types
+            printer.print("The workers wait for \(added.joined(separator: ", ")), so event.types is \(types).")
+        }
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            for program in [orderService] + plan.programs.dropFirst().filter({ !$0.isWorker }) {
+                group.addTask { try await self.supervise(program) }
+            }
+            for try await _ in group {}
+        }
+    }
+
+    /// Asks one worker of each service. Its admin server does not depend on the broker or the order service.
+    private func awaitedTypes() async throws -> Set<String> {
+        let (awaited, limit) = (AwaitedTypes(at: plan.location), ContinuousClock.now + Self.typesTimeout)
+        var missing = Set(plan.programs.filter(\.isWorker).map(\.service))
+        var types: Set<String> = []
+        while !missing.isEmpty, .now < limit {
+            try await Task.sleep(for: .milliseconds(25))
+            for worker in programs.values where missing.contains(worker.program.service) {
+                guard let reported = await awaited.ofWorker(at: "http://127.0.0.1:\(worker.port)") else { continue }
+                types.formUnion(reported)
+                missing.remove(worker.program.service)
+            }
+        }
+        for service in missing.sorted() {
+            printer.print(
+                "\(service)-worker does not respond, so event.types may lack its types; run `orderctl doctor`."
+            )
+        }
+        return types
     }
 
     private func supervise(_ program: UpPlan.Program) async throws {

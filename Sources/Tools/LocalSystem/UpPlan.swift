@@ -31,6 +31,7 @@ package struct UpPlan: Sendable {
     package let location: SystemLocation
     /// With the token.
     package let dashboard: String
+    /// The order service is the first.
     private(set) var programs: [Program] = []
     /// All exchanges, queues and bindings that the programs need.
     private(set) var topology = Topology.sharedExchanges
@@ -41,8 +42,10 @@ package struct UpPlan: Sendable {
     private let configuration: FilePath
     /// The environment of the workers of each service that is built, even if none of them starts with the system.
     private var workerEnvironments: [String: [String: String]] = [:]
+    /// The variables that the further workers read, by service.
+    private var workerVariables: [String: Set<String>] = [:]
     /// The environment of `up` itself.
-    private let inherited: [String: String]
+    let inherited: [String: String]
 
     /// `counts` contains the number of workers by service; the default is one for each service with a settings file.
     init(
@@ -68,7 +71,7 @@ package struct UpPlan: Sendable {
         }
         inherited = environment
         let services = folder.builtServices()
-        let configured = folder.services(configuredIn: configuration)
+        let configured = folder.services(configuredIn: configuration, environment: environment)
         let workers = try Self.workers(counts, configured: configured, built: services)
 
         let brokerFiles = environment["RABBITMQ_URL"] == nil ? configuration.appending("rabbitmq") : nil
@@ -213,9 +216,35 @@ package struct UpPlan: Sendable {
     /// The services whose workers `up` can start, sorted.
     var services: [String] { workerEnvironments.keys.sorted() }
 
+    func executable(of service: String) -> FilePath { folder.path.appending("\(service)-worker") }
+
+    /// Gives each worker that reads `order.service.url` that address, and a key of its own with the scope
+    /// `orders:write`. Its settings file has priority. The environment has not, because its values are for `orderctl`.
+    ///
+    /// - Parameter variables: Those that the workers read, by service.
+    mutating func connectClients(reading variables: [String: Set<String>]) {
+        workerVariables = variables
+        for service in services where variables[service]?.contains("ORDER_SERVICE_URL") == true {
+            let file = SettingsReader(of: "\(service)-worker", environment: ["CONFIG_DIRECTORY": configuration.string])
+            guard !file.isSet("order.service.url") else { continue }
+            var added = ["ORDER_SERVICE_URL": location.orderService]
+            if !file.isSet("order.service.key") {
+                // Derived, so that a worker that was started by hand can keep it while `up` restarts.
+                let key = Hex.text(Digest.hmacSHA256(Array(service.utf8), key: Array(logins.operatorKey.utf8)))
+                let entry = APIKeys.entry(name: String("up-\(service)".prefix(64)), scopes: "orders:write", key: key)
+                programs[0].environment["HTTP_KEYS"]? += ",\(entry)"
+                added["ORDER_SERVICE_KEY"] = key
+            }
+            workerEnvironments[service]?.merge(added) { $1 }
+            for index in programs.indices where programs[index].service == service {
+                programs[index].environment.merge(added) { $1 }
+            }
+        }
+    }
+
     /// Describes a worker, and reserves its admin port.
     func worker(of service: String, named name: String) throws -> Program {
-        let executable = folder.path.appending("\(service)-worker")
+        let executable = executable(of: service)
         let port = try FreePort.reserve()
         var variables = workerEnvironments[service] ?? [:]
         variables["ADMIN_PORT"] = "\(port)"
@@ -249,9 +278,15 @@ package struct UpPlan: Sendable {
             "RETRY_", "BREAKER_",
             "CATALOG_", "CUSTOMERS_", "SMTP_", "WEBHOOK_",
         ]
+        // These concern one process, or ``workerSettings`` has them.
+        let others = ["ADMIN_", "HTTP_KEYS", "LOG_", "OTEL_", "RABBITMQ_"]
         return workerEnvironments.reduce(into: [:]) { shared, entry in
             let own = entry.key.uppercased().replacing("-", with: "_") + "_"
-            shared[entry.key] = entry.value.filter { name, _ in (prefixes + [own]).contains(where: name.hasPrefix) }
+            let read = workerVariables[entry.key, default: []].filter { !others.contains(where: $0.hasPrefix) }
+            shared[entry.key] = entry.value.filter { name, _ in
+                (prefixes + [own]).contains(where: name.hasPrefix)
+                    || read.contains { [$0, "\($0)_FILE"].contains(name) }
+            }
         }
     }
 

@@ -143,9 +143,13 @@ package struct ServiceClient: Sendable {
 
     /// The metrics of one instance; nil if it does not respond, or refuses the request.
     package func metrics(at address: String, timeout: Duration) async -> MetricSamples? {
-        let request = HTTPRequest("GET", "\(address)/metrics", headers: authorization, timeout: timeout)
-        guard let response = try? await http.send(request), response.status == 200 else { return nil }
-        return MetricSamples(response.text)
+        let response = await response(to: "/metrics", at: address, timeout: timeout)
+        return response.flatMap { $0.status == 200 ? MetricSamples($0.text) : nil }
+    }
+
+    /// Sends a GET request to one instance; nil if it does not respond.
+    func response(to path: String, at address: String, timeout: Duration) async -> HTTPResponse? {
+        try? await http.send(HTTPRequest("GET", address + path, headers: authorization, timeout: timeout))
     }
 
     /// The base URLs of all instances.

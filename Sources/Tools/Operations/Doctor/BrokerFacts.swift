@@ -60,6 +60,7 @@ package struct BrokerFacts: Sendable {
         /// The database of a worker, and its id.
         var database: String?
         var databaseID: String?
+        var awaitedTypes: [String] = []
     }
 
     /// Facts that the API reports only to a login with a certain tag (RabbitMQ guide *Management Plugin*).
@@ -159,7 +160,8 @@ package struct BrokerFacts: Sendable {
                 address: connection.name.split(separator: " ").first.map(String.init) ?? connection.name,
                 product: product,
                 database: properties["database"]?.text,
-                databaseID: properties[BrokerSettings.databaseIDProperty]?.text
+                databaseID: properties[BrokerSettings.databaseIDProperty]?.text,
+                awaitedTypes: AwaitedTypes.list(properties[BrokerSettings.awaitedTypesProperty]?.text ?? "")
             )
         }
         return facts

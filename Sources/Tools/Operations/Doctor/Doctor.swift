@@ -29,7 +29,10 @@ package struct Doctor {
     }
 
     package func findings() async -> [Finding] {
-        var findings = await services() + broker()
+        var findings = await services()
+        let (ofBroker, consumers) = await broker()
+        findings += await AwaitedTypes(at: location).findings(for: location.servicesWithWorkers, consumers: consumers)
+        findings += ofBroker
         for index in findings.indices { findings[index].remedy = findings[index].remedy.map(adapted) }
         return findings
     }
@@ -75,14 +78,16 @@ package struct Doctor {
             + Finding.oversizedEvents(in: metrics, of: instance, check: check)
     }
 
-    private func broker() async -> [Finding] {
+    private func broker() async -> ([Finding], [BrokerFacts.Consumer]) {
         let endpoint = location.broker.endpoints[0]
         let refusal = await LoginChecks.refusal(of: location.broker)
         var findings: [Finding] = []
         var queues: [String] = []
+        var consumers: [BrokerFacts.Consumer] = []
         do {
             let facts = try await BrokerFacts.read(location)
             queues = facts.objects?.queues.map(\.name) ?? []
+            consumers = facts.consumers
             findings =
                 BrokerChecks(
                     facts: facts,
@@ -105,7 +110,7 @@ package struct Doctor {
         }
         if let refusal {
             let remedy = LoginChecks.remedy(for: refusal, at: endpoint)
-            return [.problem("broker", "\(endpoint): \(refusal)", remedy)] + findings
+            return ([.problem("broker", "\(endpoint): \(refusal)", remedy)] + findings, consumers)
         }
         if let logins = logins() {
             findings += await LoginChecks.findings(
@@ -114,7 +119,7 @@ package struct Doctor {
                 with: logins
             )
         }
-        return await depths(of: queues) + findings
+        return (await depths(of: queues) + findings, consumers)
     }
 
     /// Counts the messages and consumers of each queue over AMQP, because the management API's numbers are a few seconds old.

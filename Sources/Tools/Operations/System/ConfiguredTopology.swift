@@ -12,7 +12,8 @@ package struct ConfiguredTopology {
     package init(of service: String, environment: [String: String], flags: [String] = []) {
         var reader = SettingsReader(of: Topology.program(of: service), flags: flags, environment: environment)
         retry = RetrySchedule(reading: &reader)
-        topology = .service(service, retry: retry)
+        let types = service == Topology.orderServiceName ? AwaitedTypes.configured(environment: environment) : []
+        topology = .service(service, retry: retry, types: types)
     }
 }
 
@@ -27,7 +28,7 @@ extension Topology {
         var services = services
         if services.isEmpty {
             let folder = try ProgramFolder.own.configuration(environment: environment)
-            let configured = ProgramFolder.own.services(configuredIn: folder)
+            let configured = ProgramFolder.own.services(configuredIn: folder, environment: environment)
             // The order service is also a consumer: of outcomes, and of events from other services.
             services = Set(configured + location.services).sorted() + [Topology.orderServiceName]
         }
@@ -46,8 +47,8 @@ extension Topology {
     static func program(of service: String) -> String { service == orderServiceName ? service : "\(service)-worker" }
 
     /// Everything that a worker's service, or the order service, needs.
-    fileprivate static func service(_ name: String, retry: RetrySchedule) -> Topology {
+    fileprivate static func service(_ name: String, retry: RetrySchedule, types: [String] = []) -> Topology {
         name == Topology.orderServiceName
-            ? .orderService(retry: retry) : ServiceTopology(name).topology(retry: retry)
+            ? .orderService(retry: retry, types: types) : ServiceTopology(name).topology(retry: retry)
     }
 }

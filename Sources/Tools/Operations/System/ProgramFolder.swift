@@ -1,5 +1,6 @@
 import DefaultFiles
 import FoundationEssentials
+import ServiceKit
 package import SystemPackage
 
 /// The directory with the programs that were built together.
@@ -22,12 +23,23 @@ package struct ProgramFolder {
             .sorted()
     }
 
+    /// The service that runs only if it has an endpoint, with or without a settings file.
+    package static let webhooks: String = "webhooks"
+
+    /// Whether a `webhooks-worker` with this environment has the setting `endpoint.url`, valid or not.
+    package static func hasEndpoint(environment: [String: String]) -> Bool {
+        var reader = SettingsReader(of: "\(webhooks)-worker", environment: environment)
+        return reader.isSet("endpoint.url") && reader.text("endpoint.url", default: "", isSecret: true, "") != "none"
+    }
+
     /// The services whose worker has a settings file, `Config/<service>-worker.yaml`, or a built-in one.
     ///
     /// A worker without this file is an example, or belongs to a service that was deleted.
-    package func services(configuredIn configuration: FilePath) -> [String] {
-        builtServices()
+    package func services(configuredIn configuration: FilePath, environment: [String: String] = [:]) -> [String] {
+        let environment = environment.merging(["CONFIG_DIRECTORY": configuration.string]) { $1 }
+        return builtServices()
             .filter { service in
+                if service == Self.webhooks { return Self.hasEndpoint(environment: environment) }
                 let file: String = "\(service)-worker.yaml"
                 return configuration.appending(file).exists
                     || (DefaultFiles.all[file] != nil && !Self.isFullCopy(configuration))

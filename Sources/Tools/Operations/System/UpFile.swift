@@ -65,6 +65,11 @@ package struct UpFile: Codable, Equatable, Sendable {
     /// The services whose workers `up` can start, sorted; nil if its version does not support `orderctl scale`.
     package var scalableServices: [String]? { environments?.keys.sorted() }
 
+    /// Whether `up` can start a `webhooks-worker`.
+    package var hasEndpoint: Bool {
+        environments?[ProgramFolder.webhooks].map(ProgramFolder.hasEndpoint) ?? false
+    }
+
     /// A copy without secrets.
     package var withoutLogins: UpFile {
         var file = self

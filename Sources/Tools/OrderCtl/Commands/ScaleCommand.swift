@@ -41,7 +41,11 @@ struct ScaleCommand: AsyncParsableCommand {
 
     func run() async throws {
         let directory = UpDirectory.choose(directory, environment: ProcessInfo.processInfo.environment)
-        let rows = try await Scaling(requests, in: directory, timeout: timeout).run()
+        let scaling = Scaling(requests, in: directory, timeout: timeout)
+        let rows = try await scaling.run()
+        for warning in await scaling.warnings() {
+            Console.error("Warning: \(warning.check) \(warning.detail).\n  → \(warning.remedy ?? "")")
+        }
         guard !json else { return try Console.json(rows) }
         var table = Table("SERVICE", "WORKERS", "STARTED BY HAND")
         for row in rows { table.add(row.service, "\(row.workers)", "\(row.startedByHand)") }
