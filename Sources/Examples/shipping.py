@@ -1,5 +1,5 @@
 """A service in another language: it declares a queue, binds it to `orders.events`, and stores the id of each event together
-with its effect.
+with its effect. It packs the orders that are reserved, so the order service's `event.types` must list `order.reserved`.
 
     RABBITMQ_URL=$(orderctl broker url) python3 Sources/Examples/shipping.py
 
@@ -22,30 +22,28 @@ channel.queue_declare("shipping", durable=True, arguments={"x-queue-type": "quor
 channel.queue_bind("shipping", "orders.events")
 channel.basic_qos(prefetch_count=64)  # maximum number of unacknowledged messages
 
-def pack(event_id: str, order: dict, version: int) -> str | None:
-    items = order["items"] if version == 2 else [{"sku": order["product_id"], "quantity": order["quantity"]}]
-    # A cancellation or rejection can arrive before the order.
+def pack(event_id: str, order: dict) -> str | None:
+    # A cancellation can arrive before the reservation.
     if store.execute("SELECT 1 FROM stopped WHERE order_id = ?", (order["id"],)).fetchone():
         return None
     if store.execute("INSERT OR IGNORE INTO parcels VALUES (?, ?)", (event_id, order["id"])).rowcount:
-        return "Packing " + ", ".join(f"{item['quantity']} of product {item['sku']}" for item in items)
+        return "Packing " + ", ".join(f"{item['quantity']} of product {item['sku']}" for item in order["items"])
 
 def stop(order_id: str) -> str | None:
     store.execute("INSERT OR IGNORE INTO stopped VALUES (?)", (order_id,))
     if store.execute("DELETE FROM parcels WHERE order_id = ?", (order_id,)).rowcount:
         return f"Unpacking order {order_id}"
 
-NEWEST_VERSIONS = {"order.created": 2, "inventory.rejected": 2, "order.canceled": 1}
-
 def handle(channel, method, properties, body):
+    headers = properties.headers or {}
+    event_type = headers.get("cloudEvents_type", properties.type)
     try:
-        if properties.type in NEWEST_VERSIONS:
-            version = int((properties.headers or {}).get("event-version", 1))
-            if version > NEWEST_VERSIONS[properties.type]:
+        if event_type in ("order.reserved", "order.canceled"):
+            if int(headers.get("event-version", 1)) > 1:
                 raise ValueError("unknown version")
             with store:  # one transaction; a repeated event changes nothing
-                if properties.type == "order.created":
-                    change = pack(properties.message_id, json.loads(body), version)
+                if event_type == "order.reserved":
+                    change = pack(headers.get("cloudEvents_id", properties.message_id), json.loads(body))
                 else:
                     change = stop(json.loads(body)["order_id"])
             if change:  # only after the commit

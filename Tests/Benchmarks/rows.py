@@ -107,6 +107,12 @@ ROWS = [
         for name, what, unit in (("cpu", "processor time per order", "ms"), ("peak", "maximum resident", "MB"))
         for program in ("order-service", "inventory", "notification", "analytics")
     ),
+    Row("timers.idle.cpu", "with 1,000,000 waiting timers, of one core", "%", NONE, 1, more_is_better=False),
+    Row("timers.idle.memory", "with 1,000,000 waiting timers, resident", "MB", NONE, 100, more_is_better=False),
+    Row("timers.orders", "drain orders with 1,000,000 waiting timers", "/s", "no waiting timers", 0.9),
+    Row("timers.due", "drain 100,000 due timers", "/s", NONE, None),
+    Row("timers.limit", "calls of four instances with a limit of 20", "/s", NONE, 19),
+    Row("timers.limit.second", "calls in the busiest second", "", NONE, None),
     Row("customers.time", "1,000,000 customers: exec to ready", "ms", "100,000 customers", 10, more_is_better=False),
     Row("customers.peak", "1,000,000 customers: maximum resident", "MB", "100,000 customers", 10, more_is_better=False),
 ]

@@ -14,6 +14,7 @@ extension DocumentationTests {
     private static let programs = [
         "order-service", "notification-worker", "inventory-worker", "analytics-worker", "loyalty-worker",
         "webhooks-worker",
+        "fulfillment-worker",
     ]
 
     @Test(

@@ -40,6 +40,17 @@ struct DocumentationTests {
         }
     }
 
+    @Test("the guide from the checkout to the parcel ends as described", .brokerInstalled)
+    func fulfillment() async throws {
+        let page = try Self.page("Guides/Fulfillment")
+        let start = try #require(page.blocks.first { $0.language == "sh" }).text
+        let settings = start.matches(of: /([A-Z_]+)=(\S+)/).map { (String($0.1), String($0.2)) }
+        let arguments = try #require(start.firstMatch(of: /Config\/run (.+)/)).1.split(separator: " ").map(String.init)
+        try await OrderSystem.run(arguments, environment: Dictionary(uniqueKeysWithValues: settings)) { system in
+            try await PageWalk.run(page, on: system)
+        }
+    }
+
     @Test("the service in the README is the one that is built, and Package.swift contains the lines that are shown")
     func example() throws {
         let code = try #require(DocumentationPage().blocks.first { $0.language == "swift" }).text

@@ -16,13 +16,15 @@ import Testing
 )
 struct PythonConsumerTests {
     @Test(
-        "the documented Python program receives every event, and handles each one once although it is killed"
+        "the documented Python program packs each reserved order once although it is killed"
     )
     func everyEventOnce() async throws {
         let folder = try TemporaryDirectory("python-consumer")
-        try await OrderSystem.run(["--notification-workers", "0", "--analytics-workers", "0"]) { system in
+        let workers = ["--notification-workers", "0", "--analytics-workers", "0"]
+        try await OrderSystem.run(workers, environment: ["EVENT_TYPES": "order.reserved"]) { system in
             let first = try await start(in: folder, system)
             _ = try await first.line(containing: "Waiting for orders")
+            let rejected = try await system.place(orderBody(user: 1, product: 1, quantity: 999)).accepted()
             for number in 1...300 {
                 try await system.place(orderBody(user: number, product: 2)).accepted()
                 // The events that the program has not acknowledged are redelivered.
@@ -32,20 +34,20 @@ struct PythonConsumerTests {
             try await eventually("each order has a parcel; \(second.transcript)") {
                 try await parcels(in: folder).count == 300
             }
-            let recorded = try await system.recordedOrders()
-            #expect(try await parcels(in: folder) == Set(recorded.map(\.eventID)))
-            for order in recorded.prefix(20) { try await system.publishAgain(order) }
+            for order in try await system.recordedOrders().suffix(20) {
+                let event = Order.Reserved(Order(order.facts), createdEventID: order.eventID, reservedAt: .now)
+                let sql = "SELECT id AS x FROM events WHERE type = 'order.reserved' AND subject = '\(order.facts.id)'"
+                try await system.publish(event: event, id: #require(await system.rows(sql, of: "order-service").first))
+            }
             try await poison(system)
             try await repair(system)
-            try await system.settled()
-            #expect(try await parcels(in: folder) == Set(system.recordedOrders().map(\.eventID)))
+            let wanted = try await Set(system.recordedOrders().map(\.facts.id)).subtracting([rejected])
+            try await eventually("only the reserved orders have a parcel") { try await parcels(in: folder) == wanted }
             #expect((first.lines + second.lines).filter { $0.hasPrefix("Packing") }.count <= 301)
-            let before = try await parcels(in: folder)
-            try await system.publishCancellationsInAnyOrder()
-            try await eventually("only the basket that is still wanted has a parcel") {
-                try await parcels(in: folder).subtracting(before) == ["kept"]
-            }
-            _ = try await second.line(containing: "Packing 1 of product PAN, 1 of product LID")
+            try await cancel(system)
+            _ = try await second.line(containing: "Unpacking order late")
+            #expect(try await parcels(in: folder).subtracting(wanted) == ["kept"])
+            #expect(second.lines.contains("Packing 1 of product PAN, 1 of product LID"))
             await second.stop()
         }
     }
@@ -59,10 +61,25 @@ struct PythonConsumerTests {
         )
     }
 
+    /// One order is canceled before its reservation arrives, and one after it.
+    private func cancel(_ system: OrderSystem) async throws {
+        func canceled(_ id: String) -> Order.Canceled {
+            Order.Canceled(.panAndLid(id), createdEventID: id, canceledAt: .now)
+        }
+        try await system.publish(event: canceled("early"), id: "c1")
+        for id in ["early", "late", "kept"] {
+            try await system.publish(
+                event: Order.Reserved(.panAndLid(id), createdEventID: id, reservedAt: .now),
+                id: id
+            )
+        }
+        try await system.publish(event: canceled("late"), id: "c2")
+    }
+
     /// An invalid event is dead-lettered, and the next one is handled.
     private func poison(_ system: OrderSystem) async throws {
         let order = try #require(try await system.recordedOrders().first).facts.id
-        let properties = ["type": "order.created", "message_id": "poison", "correlation_id": order]
+        let properties = ["type": "order.reserved", "message_id": "poison", "correlation_id": order]
         try await system.host.publish("no order", properties: properties)
         try await system.place(orderBody(user: 301, product: 2)).accepted()
         try await eventually("the invalid event is a dead letter") {
@@ -85,7 +102,7 @@ struct PythonConsumerTests {
         let database = try Database.open(.sqlite(path: folder.text(of: "shipping.db")), migrations: [])
         defer { database.close() }
         return try await database.read { transaction in
-            Set(try transaction.query("SELECT event_id FROM parcels").map { try $0.text("event_id") })
+            Set(try transaction.query("SELECT order_id FROM parcels").map { try $0.text("order_id") })
         }
     }
 }

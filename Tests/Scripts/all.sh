@@ -85,10 +85,10 @@ on_rabbitmq_4() {
 
 # The fault scripts run two instances of each service here.
 suites_on_postgresql() {
-  local filter='^BrokerTests.(Outbox|Worker)Tests|^CompatibilityTests.UpgradeTests|^FaultTests.FaultScriptTests'
+  local filter='^BrokerTests.(Outbox|TimerRelay|Worker)Tests|^CompatibilityTests.UpgradeTests|^FaultTests.FaultScriptTests'
   filter+='|^EndToEndTests.(Backup|Basket|Crash|DatabaseCopy|DatabaseLogin|Erasure|FirstOrder|OrderCommand)Tests'
   filter+='|^EndToEndTests.MessageSizeTests'
-  filter+='|^EndToEndTests.(PostgreSQLProgram|PostgreSQLSystem|Restore|Retention|SharedDatabase|TwoInstances)Tests'
+  filter+='|^EndToEndTests.(PostgreSQLProgram|PostgreSQLSystem|Restore|Retention|SharedDatabase|Shop|TwoInstances)Tests'
   filter+='|^EndToEndTests.MailPushbackTests.(fewPerWorker|oneRepeat)'
   SERVERS=Config/postgresql tests --filter "$filter"
 }

@@ -1,0 +1,172 @@
+"""Runs a shop's day from the checkout to the parcel, with faults, and checks the results from the outside.
+
+usage: .build/test-python/bin/python Tests/Shop/shop.py [--orders FILE] [--restore] [--programs DIRECTORY]
+
+FILE has the columns of the data set Online Retail; without it, the orders are generated. Each service has two instances.
+Some products are short. A fifth of the orders is never paid; some payments come twice, before the reservation, or after
+the deadline. Each program and the broker are killed once, and the webhook receiver is down at first. With --restore, the
+second half of the day runs in an empty system that was restored from a backup. For PostgreSQL, set DATABASE_URL and
+RESTORED_DATABASE_URL to two empty databases.
+"""
+
+import argparse
+import csv
+import json
+import os
+import random
+import tempfile
+import time
+from collections import Counter
+from contextlib import ExitStack
+from dataclasses import dataclass, field
+from datetime import datetime
+from pathlib import Path
+
+from cloudevents.core.bindings.http import to_structured_event
+from cloudevents.core.v1.event import CloudEvent
+from results import check
+from servers import Servers
+from system import DEADLINE, System, wait_for
+
+
+@dataclass
+class Order:
+    reference: str
+    items: list = field(default_factory=list)
+    # never, late, twice, once
+    payment: str = "once"
+    id: str = ""
+    created: float = 0
+    payments: list = field(default_factory=list)
+    is_paid_in_time: bool = False
+
+
+def read_orders(path):
+    orders = {}
+    with open(path, encoding="utf-8") as file:
+        for row in csv.DictReader(file):
+            if not row["InvoiceNo"].startswith("C") and int(row["Quantity"]) > 0:
+                line = {"sku": row["StockCode"], "quantity": int(row["Quantity"]), "price": float(row["UnitPrice"])}
+                orders.setdefault(row["InvoiceNo"], Order(row["InvoiceNo"])).items.append(line)
+    return list(orders.values())
+
+
+def generate_orders():
+    numbers = random.Random(1)
+    return [
+        Order(f"W-{number}", [{"sku": f"P{sku}", "quantity": numbers.randint(1, 9), "price": 2.5} for sku in skus])
+        for number, skus in enumerate(numbers.sample(range(150), 3) for _ in range(50))
+    ]
+
+
+def plan(orders):
+    """Chooses the payments, and returns the stock. A product of every eleventh order is sold out."""
+    stock = Counter()
+    for number, order in enumerate(orders):
+        order.payment = "never" if number % 5 == 4 else {3: "late", 6: "twice", 7: "twice"}.get(number % 10, "once")
+        for line in order.items:
+            stock[line["sku"]] += line["quantity"]
+    demand = Counter(line["sku"] for order in orders for line in order.items)
+    for order in orders[::11]:
+        stock[min((line["sku"] for line in order.items), key=demand.get)] = 0
+    return stock
+
+
+def place(system, order):
+    body = {"reference": order.reference, "currency": "GBP", "email": f"{order.reference}@customers.example"}
+    placed = system.post("/orders", json.dumps({**body, "items": order.items}), {"Idempotency-Key": order.reference})
+    order.id, order.created = placed["order"]["id"], datetime.fromisoformat(placed["order"]["created_at"]).timestamp()
+
+
+def pay(system, order):
+    attributes = {"type": "payment.completed", "source": "/bank", "id": order.reference, "subject": order.id}
+    message = to_structured_event(CloudEvent({**attributes, "specversion": "1.0"}, {"currency": "GBP"}))
+    headers, body = message.headers, message.body
+    order.payments.append(system.post("/events", body.decode(), headers)["event"]["id"])
+    order.is_paid_in_time = time.time() < order.created + DEADLINE
+    if order.payment == "twice":
+        # The provider repeats its call, and the customer pays again.
+        assert system.post("/events", body.decode(), headers)["event"]["id"] == order.payments[0]
+        again = json.dumps({"type": "payment.completed", "subject": order.id.upper(), "data": {}})
+        order.payments.append(system.post("/events", again, {"Idempotency-Key": order.id})["event"]["id"])
+
+
+def sell(system, orders, faults=()):
+    """Places and pays the orders, and kills the named programs in between."""
+    steps = {(number + 1) * len(orders) // (len(faults) + 1): name for number, name in enumerate(faults)}
+    for number, order in enumerate(orders):
+        place(system, order)
+        if order.payment in ("once", "twice"):
+            pay(system, order)
+        if number in steps:
+            system.kill(steps[number])
+
+
+def back_up(system, orders, folder):
+    """Makes a backup with deadlines whose payments are still in the queue."""
+    for order in orders:
+        place(system, order)
+    wait_for("the deadlines are set", lambda: all(system.has_handled(order.id, "order.created") for order in orders))
+    system.orderctl("scale", "fulfillment=0")
+    for order in orders:
+        if order.payment in ("once", "twice"):
+            pay(system, order)
+    system.orderctl("backup", folder)
+    wait_for("the deadlines have passed", lambda: time.time() > orders[-1].created + DEADLINE)
+
+
+def pay_late(system, orders):
+    for order in orders:
+        if order.payment == "late":
+            ends = ("order.canceled", "inventory.rejected")
+            wait_for("an unpaid order ends", lambda o=order, ends=ends: any(system.has_handled(o.id, t) for t in ends))
+            pay(system, order)
+
+
+def run(options, work, stack):
+    orders = read_orders(options.orders) if options.orders else generate_orders()
+    stock = plan(orders)
+    (work / "catalog.csv").write_text("sku,name,stock\n" + "".join(f"{s},Item {s},{n}\n" for s, n in stock.items()))
+    servers = Servers(work, stack)
+    settings = {**servers.settings, "CATALOG_FILE": str(work / "catalog.csv")}
+    middle = len(orders) // 2
+
+    servers.set_receiver_status(503)
+    system = System(options.programs, work / "first", settings, os.environ.get("DATABASE_URL"), stack)
+    system.orderctl("scale", "inventory=0")
+    sell(system, orders[:8])
+    system.orderctl("scale", "inventory=2")
+    wait_for("the receiver was down for longer than all retry delays", lambda: servers.receiver_outage() > 3)
+    servers.set_receiver_status(200)
+    services = ("inventory", "fulfillment", "notification", "webhooks", "analytics")
+    sell(system, orders[8 : middle - 6], [f"{service}-worker" for service in services])
+    if options.restore:
+        back_up(system, orders[middle - 6 : middle], work / "backup")
+        system.stop()
+        database = os.environ.get("RESTORED_DATABASE_URL")
+        system = System(options.programs, work / "second", settings, database, stack, backup=work / "backup")
+    else:
+        sell(system, orders[middle - 6 : middle])
+    sell(system, orders[middle:], ["order-service", "rabbitmq"])
+    pay_late(system, orders)
+    print(wait_for("the results are right", lambda: check(orders, stock, system, servers), seconds=240, pause=1))
+
+
+def main():
+    parser = argparse.ArgumentParser()
+    parser.add_argument("--orders")
+    parser.add_argument("--restore", action="store_true")
+    parser.add_argument("--programs", type=Path, default=Path(".build/debug"))
+    options = parser.parse_args()
+    with tempfile.TemporaryDirectory(prefix="shop-") as work, ExitStack() as stack:
+        try:
+            run(options, Path(work), stack)
+        except BaseException:
+            for log in sorted(Path(work).glob("*.log")):
+                lines = [line for line in log.read_text().splitlines() if '"level":"info"' not in line]
+                print(f"== {log.name}", *(line[:400] for line in lines[-40:]), sep="\n")
+            raise
+
+
+if __name__ == "__main__":
+    main()
