@@ -60,7 +60,8 @@ struct DataLifeCycleTests {
     func otherEvents() async throws {
         let (rig, key) = try await rig()
         let id = try await rig.post(Self.basket).orderID
-        try await rig.decide(.done, [#require(await rig.store.order(#require(UUIDv7(id))))])
+        let orderID = try #require(UUIDv7(id))
+        try await rig.decide(.done, [#require(await rig.store.order(orderID))])
         _ = try await rig.post(
             #"{"tracking_number":"secret","tracking_url":"http://a.example/secret"}"#,
             path: "/orders/\(id)/ship"
