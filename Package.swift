@@ -264,8 +264,8 @@ let package = Package(
             "OrderCtl",
             path: "Sources/Tools/OrderCtl",
             [
-                "BrokerNode", "Curl", "Dashboard", "DefaultFiles", "LocalSystem", "Operations", "OrderEvents",
-                "ProductCatalog", "RabbitMQ", "ServiceKit", arguments, signals, system,
+                "BrokerNode", "Curl", "Dashboard", "DataFiles", "DefaultFiles", "LocalSystem", "Operations",
+                "OrderEvents", "ProductCatalog", "RabbitMQ", "ServiceKit", arguments, signals, system,
             ]
         ),
 

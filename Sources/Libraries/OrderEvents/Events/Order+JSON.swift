@@ -51,6 +51,7 @@ extension Order {
         reference = try fields.optionalString("reference")
         if fields["shipping"] != nil { shipping = try fields.money("shipping") }
         if fields["tax"] != nil { tax = try fields.money("tax") }
+        isTaxIncluded = fields["tax_included"] == .bool(true)
         if fields["discount"] != nil { discount = try fields.money("discount") }
         name = try fields.optionalString("name")
         email = try fields.optionalString("email")
@@ -81,6 +82,7 @@ extension Order {
             writer.member("reference", reference)
             writer.member("shipping", shipping)
             writer.member("tax", tax)
+            if isTaxIncluded { writer.member("tax_included", true) }
             writer.member("discount", discount)
             writer.member("total", total)
             writer.member("currency", currency)

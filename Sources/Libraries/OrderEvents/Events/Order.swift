@@ -33,11 +33,13 @@ public struct Order: Equatable, Sendable {
     public var items: [Item]
     /// The shipping charge.
     public var shipping: Money = Money(minorUnits: 0)
-    /// The tax that the prices do not include.
+    /// The tax. The prices do not include it, unless ``isTaxIncluded`` is true.
     public var tax: Money = Money(minorUnits: 0)
+    /// Whether the prices and the shipping charge include ``tax``, so that ``total`` does not add it.
+    public var isTaxIncluded: Bool = false
     /// The discount on the whole order, as a positive amount.
     public var discount: Money = Money(minorUnits: 0)
-    /// The lines plus shipping and tax, minus the discount.
+    /// The lines plus shipping and any tax that they do not include, minus the discount.
     public var total: Money
     /// ISO 4217, in upper case.
     public var currency: String

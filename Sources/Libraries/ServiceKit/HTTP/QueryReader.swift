@@ -5,6 +5,7 @@ public import OrderEvents
 /// Reads the query parameters of a request and collects all errors, so that one response reports them together.
 public struct QueryReader {
     private let parameters: FlatDictionary<Substring, Substring>
+    private var knownNames: [String] = []
     private var errors: [HTTPProblem.InvalidField] = []
 
     /// Begins to read the query of a request.
@@ -29,6 +30,7 @@ public struct QueryReader {
         _ rule: String,
         parse: (String) -> Value?
     ) -> Value? {
+        knownNames.append(name)
         guard let text = parameters[values: name[...]].first(where: { !$0.isEmpty }) else { return nil }
         if let value = parse(String(text)) { return value }
         errors.append(HTTPProblem.InvalidField(name, rule))
@@ -47,9 +49,32 @@ public struct QueryReader {
         } ?? defaultValue
     }
 
-    /// Reads a time in RFC 3339 format, or a duration before now such as `1h`.
+    /// Reads a time in RFC 3339 format, the start of a local date, or a duration before now such as `1h`.
     public mutating func time(_ name: String) -> Timestamp? {
-        value(name, Timestamp.argumentRule) { Timestamp($0, before: .now) }
+        time(name, isEnd: false)
+    }
+
+    /// - Parameter isEnd: Whether a date means the end of that day.
+    package mutating func time(_ name: String, isEnd: Bool) -> Timestamp? {
+        // A space can only be the plus sign of an offset.
+        value(name, Timestamp.argumentRule) { Timestamp($0.replacing(" ", with: "+"), before: .now, isEnd: isEnd) }
+    }
+
+    /// Adds an error for each parameter that was not read and resembles one that was, and returns the first other ones.
+    ///
+    /// - Parameter synonyms: Suggestions for names that are common elsewhere but not spelled similarly.
+    package mutating func rejectMisspelledParameters(synonyms: [String: String] = [:]) -> [String] {
+        var (seen, ignored): (Set<String>, [String]) = (Set(knownNames), [])
+        for (key, _) in parameters where seen.count < 100 {
+            let name = String(key).singleLine(limit: 100)
+            guard !name.isEmpty, seen.insert(name).inserted else { continue }
+            if let known = synonyms[name] ?? nearestName(to: name, among: knownNames) {
+                errors.append(HTTPProblem.InvalidField(name, "is not a known parameter; did you mean \(known)?"))
+            } else {
+                ignored.append(name)
+            }
+        }
+        return ignored
     }
 
     /// Throws 422 if there are errors.

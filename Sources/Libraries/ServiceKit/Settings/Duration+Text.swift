@@ -1,5 +1,3 @@
-package import OrderEvents
-
 extension Duration {
     private static let units: [(name: String, milliseconds: Int64)] = [
         ("h", 3_600_000), ("m", 60_000), ("s", 1_000), ("ms", 1), ("d", 86_400_000),
@@ -41,19 +39,5 @@ extension [Duration] {
         let parts = text.split(separator: /\s*,\s*/, omittingEmptySubsequences: false)
         self = parts.compactMap { Duration(text: String($0)) }
         if count != parts.count { return nil }
-    }
-}
-
-extension Timestamp {
-    package static let argumentRule =
-        "must be a time such as 2026-01-02T03:04:05Z, or a duration before now such as 1h or 7d"
-
-    /// Reads a time, or a duration before `now`.
-    package init?(_ argument: String, before now: Timestamp) {
-        guard let duration = Duration(text: argument) else {
-            self.init(argument)
-            return
-        }
-        self.init(milliseconds: now.milliseconds - duration.milliseconds)
     }
 }

@@ -9,17 +9,21 @@ package func nearestName(to text: String, among candidates: some Sequence<String
         .name
 }
 
-/// The number of letters to insert, delete or replace (Levenshtein distance).
+/// The number of letters to insert, delete, replace, or swap with the next one (optimal string alignment).
 private func editDistance(_ first: String, _ second: String) -> Int {
-    let target = Array(second)
+    let (source, target) = (Array(first), Array(second))
     var row = Array(0...target.count)
-    for (index, letter) in first.enumerated() {
-        var diagonal = row[0]
+    var previous = row
+    for (index, letter) in source.enumerated() {
+        let older = previous
+        previous = row
         row[0] = index + 1
         for column in target.indices {
-            let replaced = diagonal + (letter == target[column] ? 0 : 1)
-            diagonal = row[column + 1]
-            row[column + 1] = min(replaced, row[column] + 1, diagonal + 1)
+            let replaced = previous[column] + (letter == target[column] ? 0 : 1)
+            row[column + 1] = min(replaced, row[column] + 1, previous[column + 1] + 1)
+            if index > 0, column > 0, letter == target[column - 1], source[index - 1] == target[column] {
+                row[column + 1] = min(row[column + 1], older[column - 1] + 1)
+            }
         }
     }
     return row[target.count]

@@ -1,0 +1,48 @@
+import Glibc
+package import OrderEvents
+
+extension Timestamp {
+    package static let argumentRule: String =
+        "must be a time such as 2026-01-02T03:04:05Z, a date, or a duration before now such as 1h or 7d"
+
+    /// Reads a time, a date in the local time zone, or a duration before `now`.
+    ///
+    /// - Parameter isEnd: Whether it ends a period. A date then means the end of that day, which is the start of the next.
+    package init?(_ argument: String, before now: Timestamp, isEnd: Bool = false) {
+        if let duration = Duration(text: argument) {
+            self.init(milliseconds: now.milliseconds - duration.milliseconds)
+        } else if argument.utf8.count == 10, let midnight = Timestamp(argument + "T00:00:00Z") {
+            self.init(startOfLocalDay: midnight.milliseconds / 86_400_000 + (isEnd ? 1 : 0))
+        } else {
+            self.init(argument)
+        }
+    }
+
+    /// The first moment of a day, counted from 1970-01-01, in the local time zone.
+    package init(startOfLocalDay day: Int64) {
+        // `mktime` is not used, because midnight is missing or occurs twice where daylight saving time changes then.
+        var (early, late) = ((day - 1) * 86_400, (day + 1) * 86_400)
+        while late - early > 1 {
+            let middle = (early + late) / 2
+            if Timestamp(milliseconds: middle * 1_000).localDay >= day { late = middle } else { early = middle }
+        }
+        self.init(milliseconds: late * 1_000)
+    }
+
+    /// The day in the local time zone, counted from 1970-01-01.
+    package var localDay: Int64 {
+        let time = onLocalClock.milliseconds
+        return (time < 0 ? time - 86_399_999 : time) / 86_400_000
+    }
+
+    /// The local date and time, such as `2026-01-02 04:04:05`. The first ten characters are the date.
+    package var localText: String { String(onLocalClock.text.prefix(19)).replacing("T", with: " ") }
+
+    private var onLocalClock: Timestamp {
+        var seconds = time_t(milliseconds / 1_000)
+        var parts = unsafe tm()
+        unsafe localtime_r(&seconds, &parts)
+        let offset = unsafe parts.tm_gmtoff
+        return Timestamp(milliseconds: milliseconds + Int64(offset) * 1_000)
+    }
+}

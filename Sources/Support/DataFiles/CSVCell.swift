@@ -1,0 +1,35 @@
+/// A cell of a CSV file that people open in a spreadsheet.
+package enum CSVCell: Sendable {
+    /// Text of users. It gets a leading apostrophe if a spreadsheet would run it as a formula, or change its digits.
+    case text(String?)
+    /// A number, a time or a fixed word, which is written as it is.
+    case value(String)
+
+    /// One record as in RFC 4180, without the line break.
+    package static func record(_ cells: [CSVCell]) -> String {
+        cells.map(\.written).joined(separator: ",")
+    }
+
+    private var written: String {
+        switch self {
+        case .value(let value): return value
+        case .text(nil): return ""
+        case .text(let text?):
+            var bytes: [UInt8] = Self.needsApostrophe(text) ? [UInt8(ascii: "'")] : []
+            for byte in text.utf8 { bytes += byte == UInt8(ascii: "\"") ? [byte, byte] : [byte] }
+            let cell = String(decoding: bytes, as: UTF8.self)
+            // Spreadsheets in some languages split at semicolons or tabs.
+            return bytes.contains(where: "\",;\t\r\n".utf8.contains) ? "\"\(cell)\"" : cell
+        }
+    }
+
+    private static func needsApostrophe(_ text: String) -> Bool {
+        guard let first = text.utf8.first(where: { $0 != UInt8(ascii: " ") }) else { return false }
+        if "=+-@'\t\r\n".utf8.contains(first) { return true }
+        guard text.utf8.allSatisfy("0123456789.eE+-".utf8.contains), "0123456789.".utf8.contains(first) else {
+            return false
+        }
+        let isShortInteger = text.utf8.count <= 11 && Int(text).map { String($0) } == text
+        return !isShortInteger
+    }
+}
