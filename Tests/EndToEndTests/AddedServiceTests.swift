@@ -1,5 +1,7 @@
+import BrokerNode
 import Curl
 import FoundationEssentials
+import SystemPackage
 import TestSupport
 import Testing
 

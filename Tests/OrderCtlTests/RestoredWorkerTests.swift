@@ -70,7 +70,7 @@ struct RestoredWorkerTests {
     @Test("a type keeps its time when the service handles further types")
     func subscriptions() async throws {
         try await withDatabase([Subscriptions.migration]) { database in
-            try await database.write { tx in
+            _ = try await database.write { tx in
                 try tx.execute(sql: "INSERT INTO event_subscriptions VALUES ('a', \(Self.start)), ('b', \(Self.start))")
             }
             let before = Timestamp.now
