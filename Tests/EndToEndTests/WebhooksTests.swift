@@ -17,7 +17,7 @@ struct WebhooksTests {
         try await system.host.publish(
             body,
             properties: ["message_id": id, "type": type],
-            headers: #"{"cloudEvents_subject":"order-1"}"#
+            headers: #"{"cloudEvents_subject":"order-1","cloudEvents_time":"2026-01-02T03:04:05.000Z"}"#
         )
     }
 

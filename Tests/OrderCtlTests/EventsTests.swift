@@ -1,6 +1,7 @@
 import ArgumentParser
 import OrderEvents
 import RabbitMQ
+import ServiceKit
 import Testing
 
 @testable import Operations
@@ -20,7 +21,10 @@ struct EventsTests {
         #expect(query.subject == "o" && query.type == "t")
         let longAgo = try EventOptions.parse(["--since", "999999999h"]).query(now: now)
         #expect(longAgo.since == "1970-01-01T00:00:00.000Z")
-        for wrong in ["soon", "-1d", "1w", "2026-01-02", ""] {
+        let day = try EventOptions.parse(["--since", "2026-01-02", "--until", "2026-01-02"]).query(now: now)
+        let ends = [day.since, day.until].map { $0.flatMap { Timestamp($0)?.localText } }
+        #expect(ends == ["2026-01-02 00:00:00", "2026-01-02 23:59:59"])
+        for wrong in ["soon", "-1d", "1w", "2026-02-30", ""] {
             #expect(throws: (any Error).self) { _ = try EventOptions.parse(["--since=\(wrong)"]) }
         }
     }

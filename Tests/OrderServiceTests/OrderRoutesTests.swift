@@ -314,7 +314,7 @@ struct OrderRoutesTests {
             ("/orders/x", "GET, HEAD, OPTIONS", ["POST", "DELETE"]),
             ("/orders/x/events", "GET, HEAD, OPTIONS", ["POST"]),
             ("/openapi.yaml", "GET, HEAD, OPTIONS", ["POST"]),
-            ("/asyncapi.yaml", "GET, HEAD, OPTIONS", ["PUT"]), ("/events", "GET, HEAD, OPTIONS", ["POST"]),
+            ("/asyncapi.yaml", "GET, HEAD, OPTIONS", ["PUT"]), ("/events", "GET, HEAD, OPTIONS, POST", ["PUT"]),
             ("/replays/x", "DELETE, GET, HEAD, OPTIONS, PUT", ["POST"]),
             ("/health/live", "GET, HEAD, OPTIONS", ["POST"]), ("/metrics", "GET, HEAD, OPTIONS", ["POST"]),
         ] as [(String, String, [String])]

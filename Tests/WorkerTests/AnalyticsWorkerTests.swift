@@ -169,7 +169,7 @@ struct AnalyticsWorkerTests {
         #expect(Timestamp("1h", before: now)?.text == "2026-01-02T03:00:00.000Z")
         #expect(Timestamp("2d", before: now)?.text == "2025-12-31T04:00:00.000Z")
         #expect(Timestamp("2026-01-02T04:04:59.999+01:00", before: now)?.text == "2026-01-02T03:04:59.999Z")
-        for text in ["1", "h", "-1h", "yesterday", "2026-01-02", "2026-02-30T00:00:00Z"] {
+        for text in ["1", "h", "-1h", "yesterday", "2026-02-30", "2026-02-30T00:00:00Z"] {
             #expect(Timestamp(text, before: now) == nil, "\(text)")
         }
     }

@@ -30,7 +30,8 @@ struct TimerErasureTests {
                     fired.withLock { $0.append(reminder) }
                     return .done
                 }
-            }
+            },
+            repeatsWrites: false
         )
         let id = UUIDv7.next().description
         var order = Order(

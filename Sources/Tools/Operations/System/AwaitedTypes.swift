@@ -73,7 +73,7 @@ package struct AwaitedTypes: Sendable {
     }
 
     private static func member(_ name: String, of response: HTTPResponse) -> [String] {
-        (try? [String: [String]](snakeCaseJSON: response.body))?[name] ?? []
+        (try? JSONValue(response.body))?.object?[name]?.array?.compactMap(\.string) ?? []
     }
 
     /// Workers can exchange events with other names, but an order service with such a setting does not start.
