@@ -251,8 +251,8 @@ let package = Package(
         worker(
             "NotificationWorker",
             [
-                "CrashPoints", "Curl", "DataFiles", "DefaultFiles", "SMTP", logging, lifecycle, metrics, mustache,
-                system, tracing,
+                "CrashPoints", "Curl", "DataFiles", "DefaultFiles", "SMTP", hummingbird, logging, lifecycle, metrics,
+                mustache, system, tracing,
             ]
         ),
         worker("InventoryWorker", ["CrashPoints", "ProductCatalog", "RabbitMQ", hummingbird, logging, metrics]),

@@ -55,6 +55,13 @@ notification:
   sms:
     # transport: log                  # for customers with the channel sms: log, webhook
 
+shop:                                 # shown in all messages
+  # name: none                        # also the sender's name, unless notification.from has one
+  # logo: none                        # https://shop.example.com/logo.png
+  # For several lines, write | after the colon, and indent the lines below it.
+  # contact: none                     # address, email address, telephone number
+  # footer: none                      # legal text at the end of each email
+
 customers:
   # file: Config/customers.csv        # user_id,name,email,phone,channel,language; an order's own address has priority
 

@@ -10,7 +10,7 @@ enum CustomerEvent: Sendable {
     case shipped(Order.Shipped)
 
     /// The raw value is the first part of the names of the templates.
-    enum Kind: String, Sendable {
+    enum Kind: String, CaseIterable, Sendable {
         case confirmation = "order-created"
         case rejection = "inventory-rejected"
         case cancellation = "order-canceled"

@@ -7,7 +7,7 @@ struct MessageComposer: Sendable {
     /// The log shows only the beginning of a longer message.
     private static let loggedLines: Int = 40
 
-    let templates: Templates
+    var templates: Templates
     let customers: CustomerDirectory
     /// For customers whose language is unknown or has no templates.
     let defaultLanguage: String
@@ -15,22 +15,30 @@ struct MessageComposer: Sendable {
     let onlySMS: Bool
     /// Whether customers without a channel receive a text message if they have only a telephone number.
     let usesSMS: Bool
-    let needsHTML: Bool
+    var needsHTML: Bool
+    var shop: Shop = Shop()
 
-    func message(about event: CustomerEvent, eventID: String) -> Message {
+    /// What an operator has chosen, instead of what the order and the customer directory contain.
+    struct Choices: Sendable {
+        var channel: Message.Channel?
+        var language: String?
+        var email: String?
+    }
+
+    func message(about event: CustomerEvent, eventID: String, choices: Choices = Choices()) -> Message {
         let order = event.order
         let customer = order.customerID.flatMap { customers[$0] }
         func given(_ text: String?) -> String? { text == "" ? nil : text }
         let name = given(order.name) ?? customer?.name
-        let email = given(order.email) ?? customer?.email
+        let email = choices.email ?? given(order.email) ?? customer?.email
         let phone = given(order.phone) ?? customer?.phone
-        let language = given(order.language) ?? customer?.language ?? defaultLanguage
+        let language = choices.language ?? given(order.language) ?? customer?.language ?? defaultLanguage
         let prefersSMS = email == nil && phone != nil && (usesSMS || order.customerID == nil)
-        let channel = onlySMS ? .sms : customer?.channel ?? (prefersSMS ? .sms : .email)
+        let channel = choices.channel ?? (onlySMS ? .sms : customer?.channel ?? (prefersSMS ? .sms : .email))
 
         let template = templates.template(event.kind, channel, languages: [language, defaultLanguage])
         func values(for destination: TemplateValues.Destination) -> TemplateValues {
-            TemplateValues(event: event, name: name, language: template.language, destination: destination)
+            TemplateValues(event: event, name: name, language: template.language, shop: shop, destination: destination)
         }
         return Message(
             eventID: eventID,
@@ -87,11 +95,12 @@ struct MessageComposer: Sendable {
 extension MessageComposer {
     /// Reads the templates and the customer directory.
     init(_ settings: NotificationSettings, logger: Logger) throws {
-        let templates = try Templates(directory: settings.templates)
+        let templates = try Templates(directory: settings.templates, hasShop: !settings.shop.values.isEmpty)
         guard templates.supports(settings.language) else {
             let known = templates.languages.sorted().joined(separator: ", ")
             throw SettingsError(problems: ["notification.language: has no templates; available: \(known)"])
         }
+        templates.warnings.forEach(logger.configurationWarning)
         let customers = try CustomerDirectory(file: settings.customers, languages: templates.languages)
         customers.warnings.forEach(logger.configurationWarning)
         if settings.transport == .smtp, !settings.usesWebhook, customers.contains(.sms) {
@@ -103,7 +112,8 @@ extension MessageComposer {
             defaultLanguage: settings.language,
             onlySMS: settings.onlySMS,
             usesSMS: settings.usesWebhook,
-            needsHTML: settings.transport != .log
+            needsHTML: settings.transport != .log,
+            shop: settings.shop
         )
     }
 }

@@ -74,5 +74,9 @@ extension NotificationClaims {
             sql: "CREATE TABLE notification_skips (event_id TEXT PRIMARY KEY, skipped TEXT NOT NULL) WITHOUT ROWID"
         ),
         .comparingBytes("notification-retention-2", in: ["notification_skips"]),
+        Migration(
+            "notification-7",
+            sql: "CREATE TABLE notification_resends (id TEXT PRIMARY KEY, is_sent BIGINT NOT NULL) WITHOUT ROWID"
+        ),
     ]
 }

@@ -18,6 +18,7 @@ struct NotificationSettings: Sendable {
     var smsTransport: SMSTransport
     var directory: String
     var sender: Mailbox?
+    var shop: Shop
     var templates: String
     var language: String
     /// Messages per second through each transport; nil if unlimited.
@@ -48,7 +49,8 @@ struct NotificationSettings: Sendable {
         transport = reader.choice("notification.transport", default: .log, "transport for emails")
         smsTransport = reader.choice("notification.sms.transport", default: .log, "transport for text messages")
         directory = reader.text("notification.directory", default: ".run/mail", "maildir for the file transport")
-        sender = Self.readSender(&reader)
+        shop = Shop(reading: &reader)
+        sender = Self.readSender(&reader, shopName: shop.values["name"])
         templates = reader.configurationPath(
             "notification.templates",
             default: Templates.defaultDirectory,
@@ -100,12 +102,14 @@ struct NotificationSettings: Sendable {
         }
     }
 
-    private static func readSender(_ reader: inout SettingsReader) -> Mailbox? {
+    private static func readSender(_ reader: inout SettingsReader, shopName: String?) -> Mailbox? {
         let standard = "Orders <orders@localhost>"
-        return reader.value("notification.from", default: Mailbox(standard), shownAs: standard, "sender of the emails")
-        {
+        var unset: Mailbox? = Mailbox(standard)
+        if let shopName { unset?.name = shopName }
+        return reader.value("notification.from", default: unset, shownAs: standard, "sender of the emails") {
             text throws(InvalidValue) in
-            guard let sender = Mailbox(text) else { throw InvalidValue("must be an address, or Name <address>") }
+            guard var sender = Mailbox(text) else { throw InvalidValue("must be an address, or Name <address>") }
+            if sender.name.isEmpty { sender.name = shopName ?? "" }
             return sender
         }
     }

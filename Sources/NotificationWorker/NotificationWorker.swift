@@ -1,3 +1,4 @@
+import FoundationEssentials
 import OrderEvents
 import ServiceKit
 
@@ -5,8 +6,11 @@ import ServiceKit
 enum NotificationWorker {
     static func main() async {
         await program.main(checkingFiles: { settings, logger in
-            _ = try MessageComposer(settings, logger: logger)
+            let composer: MessageComposer = try MessageComposer(settings, logger: logger)
             if settings.usesWebhook { _ = try WebhookBody(directory: settings.templates) }
+            if let file = ProcessInfo.processInfo.environment["ORDER_EVENTS_RENDER"] {
+                try MessageRequest.render(file: file, with: composer)
+            }
         })
     }
 
@@ -29,6 +33,15 @@ enum NotificationWorker {
             logger: worker.logger,
             metrics: worker.metrics
         )
+        let resend = ResendRoute(
+            composer: composer,
+            templates: settings.templates,
+            confirms: settings.confirm,
+            outlets: outlets,
+            database: worker.database,
+            logger: worker.logger
+        )
+        resend.add(to: worker.routes)
         worker.expireOrders(in: "notification_claims", id: "event_id")
         worker.expireOrders(in: "notification_closings", id: "order_id")
         worker.expireOrders(in: "notification_skips", id: "event_id")

@@ -1,3 +1,4 @@
+import DataFiles
 import Mustache
 import OrderEvents
 import ServiceKit
@@ -8,6 +9,8 @@ struct TemplateValues: MustacheParent, Sendable {
         case text, html
         /// Personal data is replaced with placeholders.
         case log
+
+        func escaped(_ text: String) -> String { self == .html ? HTMLText.escaped(text) : text }
     }
 
     /// The limits of a summary keep a text message short, whatever the size of the order.
@@ -17,11 +20,46 @@ struct TemplateValues: MustacheParent, Sendable {
     let event: CustomerEvent
     let name: String?
     let language: String
+    let shop: Shop
     let destination: Destination
+
+    /// The names that the templates of a message can use.
+    static func variables(of kind: CustomerEvent.Kind) -> [String] {
+        let own: [String] =
+            switch kind {
+            case .confirmation: []
+            case .rejection:
+                ["shortages", "shortages_summary", "product_name", "remaining", "rejected_at", "rejected_on"]
+            case .cancellation: ["reason", "canceled_at", "canceled_on"]
+            case .shipment: ["carrier", "tracking_number", "tracking_url", "shipped_at", "shipped_on"]
+            }
+        let common: [String] = [
+            "order_id", "reference", "customer_id", "user_id", "name", "language", "currency", "created_at",
+            "created_on",
+            "basket", "items", "items_summary", "quantity", "product_id", "tax_included", "metadata", "shop",
+        ]
+        let amounts: [String] = ["total", "price", "shipping", "tax", "discount"].flatMap { [$0, "\($0)_local"] }
+        return own + common + amounts + Shop.keys.map { "shop.\($0)" }
+    }
+
+    static let allVariables: [String] = CustomerEvent.Kind.allCases.flatMap(variables)
+
+    /// The further names inside a section.
+    static func members(of section: String) -> [String] {
+        switch section {
+        case "items": ["sku", "product_name", "has_name"]
+        case "shortages": ["sku"]
+        case "shop": Shop.keys
+        default: []
+        }
+    }
 
     func child(named variable: String) -> Any? {
         switch (variable, event) {
         case ("basket", _): !event.order.isShort
+        case ("tax_included", _): event.order.isTaxIncluded
+        case ("metadata", _): event.order.metadata.map { JSONVariable(json: .object($0), destination: destination) }
+        case ("shop", _): shop.values.isEmpty ? nil : shopValues
         case ("items", _): event.order.items.map(values(of:))
         case ("shortages", .rejected(let rejection)): rejection.shortages.map(values(of:))
         default: (eventText(variable) ?? orderText(variable)).map(escaped)
@@ -33,6 +71,15 @@ struct TemplateValues: MustacheParent, Sendable {
         event.order.customerID.map { destination == .log && $0.contains("@") ? "[customer]" : $0 }
     }
 
+    /// No key is missing, because Mustache would then insert the name of the customer for that of the shop.
+    private var shopValues: [String: Any] {
+        Shop.keys.reduce(into: [:]) { values, key in
+            let text: String? = shop.values[key]
+                .map { escaped($0).replacing("\n", with: destination == .html ? "<br>" : "\n") }
+            values[key] = text.map { $0 as Any } ?? JSONVariable(json: .null, destination: destination)
+        }
+    }
+
     private func eventText(_ variable: String) -> String? {
         switch (variable, event) {
         // Templates for one product use these four in one sentence, so they all describe the first shortage.
@@ -42,8 +89,10 @@ struct TemplateValues: MustacheParent, Sendable {
         case ("remaining", .rejected(let rejection)): rejection.shortages.first?.remaining.description
         case ("shortages_summary", .rejected(let rejection)): summary(rejection.shortages) { shortened($0.name) }
         case ("rejected_at", .rejected(let rejection)): rejection.rejectedAt
+        case ("rejected_on", .rejected(let rejection)): date(rejection.rejectedAt)
         case ("reason", .canceled(let cancellation)): cancellation.reason.map { destination == .log ? "[reason]" : $0 }
         case ("canceled_at", .canceled(let cancellation)): cancellation.canceledAt
+        case ("canceled_on", .canceled(let cancellation)): date(cancellation.canceledAt)
         case ("carrier", .shipped(let shipment)): line(shipment.carrier)
         case ("tracking_number", .shipped(let shipment)): line(shipment.trackingNumber, logged: "[tracking number]")
         // Other publishers can send any link, including one that runs a script.
@@ -51,6 +100,7 @@ struct TemplateValues: MustacheParent, Sendable {
         where ["http://", "https://"].contains(where: (shipment.trackingURL ?? "").lowercased().hasPrefix):
             line(shipment.trackingURL, logged: "[tracking link]")
         case ("shipped_at", .shipped(let shipment)): shipment.shippedAt
+        case ("shipped_on", .shipped(let shipment)): date(shipment.shippedAt)
         default: nil
         }
     }
@@ -62,8 +112,9 @@ struct TemplateValues: MustacheParent, Sendable {
 
     private func orderText(_ variable: String) -> String? {
         let order = event.order
+        let isLocal: Bool = variable.hasSuffix("_local")
         return switch variable {
-        case "total": amount(order.total)
+        case "total", "total_local": amount(order.total, isLocal: isLocal)
         case "order_id": order.id
         case "reference": order.reference
         case "customer_id", "user_id": customerID
@@ -71,13 +122,14 @@ struct TemplateValues: MustacheParent, Sendable {
         case "language": language
         case "currency": order.currency
         case "created_at": order.createdAt
-        case "shipping": amountUnlessZero(order.shipping)
-        case "tax": amountUnlessZero(order.tax)
-        case "discount": amountUnlessZero(order.discount)
+        case "created_on": date(order.createdAt)
+        case "shipping", "shipping_local": amountUnlessZero(order.shipping, isLocal: isLocal)
+        case "tax", "tax_local": amountUnlessZero(order.tax, isLocal: isLocal)
+        case "discount", "discount_local": amountUnlessZero(order.discount, isLocal: isLocal)
         case "items_summary": summary(order.items) { "\($0.quantity) × \(shortened($0.name ?? $0.sku))" }
         case "quantity": String(order.units)
         case "product_id": summary(order.items) { $0.sku }
-        case "price": summary(order.items) { amount($0.price) }
+        case "price", "price_local": summary(order.items) { amount($0.price, isLocal: isLocal) }
         default: nil
         }
     }
@@ -88,6 +140,7 @@ struct TemplateValues: MustacheParent, Sendable {
         return [
             "sku": sku, "product_id": sku, "name": name, "product_name": name, "has_name": item.name != nil,
             "quantity": String(item.quantity), "price": amount(item.price), "total": amount(item.total),
+            "price_local": amount(item.price, isLocal: true), "total_local": amount(item.total, isLocal: true),
         ]
     }
 
@@ -110,17 +163,57 @@ struct TemplateValues: MustacheParent, Sendable {
         name.singleLine(limit: Self.summaryNameBytes) + (name.utf8.count > Self.summaryNameBytes ? "…" : "")
     }
 
-    /// `$1999.98` for US dollars; `EUR 12.00` and `JPY 1200` for other currencies.
-    private func amount(_ money: Money) -> String {
-        let currency = event.order.currency
-        return currency == "USD" ? "$\(money.decimalText)" : "\(currency) \(money.decimalText(in: currency))"
+    private var isGerman: Bool { language.prefix(while: \.isLetter).lowercased() == "de" }
+
+    /// `$1999.98` for US dollars; `EUR 12.00` and `JPY 1200` for other currencies. The German form is `1.999,98 €`.
+    private func amount(_ money: Money, isLocal: Bool = false) -> String {
+        let currency: String = event.order.currency
+        let number: String = money.decimalText(in: currency)
+        guard isLocal, isGerman else { return currency == "USD" ? "$\(number)" : "\(currency) \(number)" }
+        var digits: [Character] = Array(number.replacing(".", with: ","))
+        let end: Int = digits.firstIndex(of: ",") ?? digits.count
+        for index in stride(from: end - 3, to: money.minorUnits < 0 ? 1 : 0, by: -3) { digits.insert(".", at: index) }
+        return "\(String(digits)) \(["EUR": "€", "USD": "$", "GBP": "£"][currency] ?? currency)"
     }
 
-    private func amountUnlessZero(_ money: Money) -> String? {
-        money.minorUnits == 0 ? nil : amount(money)
+    private func amountUnlessZero(_ money: Money, isLocal: Bool) -> String? {
+        money.minorUnits == 0 ? nil : amount(money, isLocal: isLocal)
     }
 
-    private func escaped(_ text: String) -> String {
-        destination == .html ? HTMLText.escaped(text) : text
+    /// The day in the local time zone: `2026-01-02`, or in German `02.01.2026`.
+    private func date(_ time: String) -> String {
+        guard let date = Timestamp(time)?.localDate else { return time }
+        return isGerman ? date.split(separator: "-").reversed().joined(separator: ".") : date
+    }
+
+    private func escaped(_ text: String) -> String { destination.escaped(text) }
+}
+
+/// A part of an order's metadata. Mustache would otherwise insert objects and lists with unescaped names and quotes.
+private struct JSONVariable: MustacheParent, MustacheCustomRenderable, CustomStringConvertible {
+    let json: JSONValue
+    let destination: TemplateValues.Destination
+
+    var isNull: Bool { json == .null || json == .string("") }
+    var description: String { renderText }
+
+    var renderText: String {
+        switch json {
+        case .string(let text), .number(let text): destination == .log ? "[metadata]" : destination.escaped(text)
+        case .bool(let flag): "\(flag)"
+        case .null, .array, .object: ""
+        }
+    }
+
+    func child(named name: String) -> Any? {
+        guard case .object(let object) = json, let value = object[name] else { return nil }
+        let member = JSONVariable(json: value, destination: destination)
+        switch value {
+        case .bool(let flag): return flag
+        case .array(let elements): return elements.map { JSONVariable(json: $0, destination: destination) }
+        // Transforms such as `uppercased` need a string.
+        case .string(let text) where !text.isEmpty: return member.renderText
+        default: return member
+        }
     }
 }

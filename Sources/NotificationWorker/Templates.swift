@@ -1,6 +1,4 @@
-import DataFiles
 import DefaultFiles
-import FoundationEssentials
 import Mustache
 import ServiceKit
 
@@ -8,10 +6,10 @@ import ServiceKit
 ///
 /// For each event and language there are three files: `<event>.<language>.text.mustache` with a line `Subject: …`, an
 /// empty line and the email's text; `….html.mustache` with the email's HTML; `….sms.mustache` with the text message.
-/// A file that the directory does not have comes from `DefaultFiles`.
 struct Templates: Sendable {
     /// The default of `notification.templates`, and the only directory that may be missing.
     static let defaultDirectory: String = "Config/templates"
+    static let formats: [String] = ["text", "html", "sms"]
 
     /// The parts of one message in one language. A text message has only `text`.
     struct Template: Sendable {
@@ -35,22 +33,19 @@ struct Templates: Sendable {
     }
 
     private var templates: [Key: Template] = [:]
+    /// Mistakes that do not prevent the start, each with its file.
+    private(set) var warnings: [String] = []
 
     var languages: Set<String> { Set(templates.values.map(\.language)) }
 
-    init(directory: String) throws(StartError) {
-        let files = try? FileManager.default.contentsOfDirectory(atPath: directory)
-        let isOptional = directory == Self.defaultDirectory && !FileManager.default.fileExists(atPath: directory)
-        guard files != nil || isOptional else {
-            throw StartError(
-                .settings,
-                "notification.templates: \(directory) contains no templates; expected a readable directory"
-            )
+    init(directory: String, hasShop: Bool = false) throws(StartError) {
+        var folder: TemplateFolder = try TemplateFolder(directory)
+        for file in DefaultFiles.names(in: "templates").filter({ !folder.ownFiles.contains($0) }) + folder.ownFiles {
+            try add(file, in: &folder)
         }
-        let own = Set(files ?? [])
-        for file in DefaultFiles.names(in: "templates").filter({ !own.contains($0) }) + own.sorted() {
-            try add(file, in: directory)
-        }
+        // Only for its warnings: an invalid body is an error only if the webhook is in use.
+        _ = try? WebhookBody.template(in: &folder)
+        warnings = folder.warnings + folder.fileWarnings() + (hasShop ? folder.shopWarnings() : [])
         templates = templates.filter { $0.value.text != nil }
     }
 
@@ -76,53 +71,37 @@ struct Templates: Sendable {
         language.lowercased().split(maxSplits: 8) { $0 == "-" || $0 == "_" }
     }
 
-    /// Ignores a file whose name is not that of a message's template.
-    private mutating func add(_ file: String, in directory: String) throws(StartError) {
-        let name = file.split(separator: ".", omittingEmptySubsequences: false).map(String.init)
-        guard name.count == 4, let kind = CustomerEvent.Kind(rawValue: name[0]),
-            ["text", "html", "sms"].contains(name[2]), name[3] == "mustache"
-        else { return }
-        let (language, part, path) = (name[1], name[2], "\(directory)/\(file)")
-        let source = try Self.read(file, in: directory)
-        let key = Key(kind: kind, channel: part == "sms" ? .sms : .email, subtags: Self.subtags(language))
+    /// The parts of a file name such as `order-created.en.text.mustache`; nil if it is not that of a message.
+    static func parts(of file: String) -> (kind: CustomerEvent.Kind, language: String, format: String)? {
+        let name: [String] = file.split(separator: ".", omittingEmptySubsequences: false).map(String.init)
+        guard name.count == 4, let kind = CustomerEvent.Kind(rawValue: name[0]), formats.contains(name[2]),
+            name[3] == "mustache"
+        else { return nil }
+        return (kind, name[1], name[2])
+    }
+
+    private mutating func add(_ file: String, in folder: inout TemplateFolder) throws(StartError) {
+        guard let (kind, language, format) = Self.parts(of: file) else { return }
+        let source: String = try folder.read(file)
+        let key = Key(kind: kind, channel: format == "sms" ? .sms : .email, subtags: Self.subtags(language))
+        let languages: [String] = [".\(language)", ".\(language.prefix(while: \.isLetter))", ""]
+        let scope = TemplateFolder.Scope(
+            variables: TemplateValues.variables(of: kind),
+            partialSuffixes: languages.map { "\($0).\(format)" } + languages
+        )
         var template = templates[key] ?? Template(language: language)
-        switch part {
-        case "sms": template.text = try Self.compile(source, path)
-        case "html": template.html = try Self.compile(source, path)
+        switch format {
+        case "sms": template.text = try folder.compile(source[...], of: file, in: scope)
+        case "html": template.html = try folder.compile(source[...], of: file, in: scope)
         default:
             let lines = source.split(separator: "\n", maxSplits: 2, omittingEmptySubsequences: false)
             guard lines.count == 3, lines[0].hasPrefix("Subject: "), lines[1].isEmpty else {
-                throw StartError(.settings, "template \(path): must begin with `Subject: …` and an empty line")
+                let rule: String = "must begin with `Subject: …` and an empty line"
+                throw StartError(.settings, "template \(folder.path(file)): \(rule)")
             }
-            template.subject = try Self.compile(lines[0].dropFirst("Subject: ".count), path)
-            template.text = try Self.compile(lines[2], path, firstLine: 3)
+            template.subject = try folder.compile(lines[0].dropFirst("Subject: ".count), of: file, in: scope)
+            template.text = try folder.compile(lines[2], of: file, firstLine: 3, in: scope)
         }
         templates[key] = template
-    }
-
-    /// The text of a file or, if it does not exist, of the shipped template with its name.
-    static func read(_ file: String, in directory: String) throws(StartError) -> String {
-        let path = "\(directory)/\(file)"
-        if !FileManager.default.fileExists(atPath: path), let shipped = DefaultFiles.all["templates/\(file)"] {
-            return String(decoding: shipped, as: UTF8.self).replacing("\r\n", with: "\n")
-        }
-        return try String(path: path, setting: "notification.templates").replacing("\r\n", with: "\n")
-    }
-
-    /// Compiles a template that inserts values as they are; the caller escapes them.
-    static func compile(
-        _ source: some StringProtocol,
-        _ path: String,
-        firstLine: Int = 1
-    ) throws(StartError) -> MustacheTemplate {
-        do {
-            return try MustacheTemplate(string: "{{% CONTENT_TYPE:TEXT}}\n" + source)
-        } catch let error as MustacheTemplate.ParserError {
-            // The line with the content type is not in the file.
-            let line = firstLine + error.context.lineNumber - 2
-            throw StartError(.settings, "template \(path) line \(line): \(error.error)")
-        } catch {
-            throw StartError(.settings, "template \(path): \(error)")
-        }
     }
 }

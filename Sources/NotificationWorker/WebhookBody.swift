@@ -8,21 +8,32 @@ import ServiceKit
 /// number, a text or no id. So these variables first become control characters, which no escaped value contains, and
 /// then the JSON that is valid at their position.
 struct WebhookBody: Sendable {
+    static let file: String = "webhook.json.mustache"
     private static let userMarker: Unicode.Scalar = "\u{1}"
     private static let customerMarker: Unicode.Scalar = "\u{2}"
 
     private let template: MustacheTemplate
 
     init(directory: String) throws(StartError) {
-        let file = "webhook.json.mustache"
-        let path = "\(directory)/\(file)"
-        template = try Templates.compile(Templates.read(file, in: directory), path)
+        var folder: TemplateFolder = try TemplateFolder(directory)
+        let path: String = folder.path(Self.file)
+        template = try Self.template(in: &folder)
         let sample = [
             "event_id": "\"\\\n", "to": "+1 23", "text": "\"\\\n{}[]", "language": "en", "order_id": "\"", "name": "",
         ]
         guard (try? JSONValue(json(sample, customerID: "\""))) != nil else {
             throw StartError(.settings, "template \(path): the result is not valid JSON")
         }
+    }
+
+    static func template(in folder: inout TemplateFolder) throws(StartError) -> MustacheTemplate {
+        let variables: [String] = ["event_id", "order_id", "to", "text", "language", "name", "user_id", "customer_id"]
+        let source: String = try folder.read(file)
+        return try folder.compile(
+            source[...],
+            of: file,
+            in: .init(variables: variables, partialSuffixes: [".json", ""])
+        )
     }
 
     func json(_ message: Message, to phone: String) -> [UInt8] {

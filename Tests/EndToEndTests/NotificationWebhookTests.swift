@@ -38,7 +38,7 @@ struct NotificationWebhookTests {
                     #expect(request.key == "event-1")
                     #expect(request.type == "application/json")
                     #expect(request.body?.to == "+49 30 23125004")
-                    #expect(request.body?.text == "Ihre Bestellung über $1999.98 ist bestätigt!")
+                    #expect(request.body?.text == "Ihre Bestellung über 1.999,98 $ ist bestätigt!")
                     #expect(request.body?.id == "event-1")
                     #expect(try python.events("request").count == 1)
                     #expect(!worker.transcript.contains("23125004"))

@@ -96,7 +96,7 @@ struct NotificationWorkerTests {
         #expect(mail.headers["Message-ID"] == "<event-1@x.example>")
         #expect(mail.headers["Date"]?.hasSuffix("+0000") == true)
         #expect(mail.parts.map { $0[0] } == ["text/plain", "text/html"])
-        #expect(mail.parts[0][1].contains("Ihre Bestellung über $1999.98 ist bestätigt!"))
+        #expect(mail.parts[0][1].contains("Ihre Bestellung über 1.999,98 $ ist bestätigt!"))
         #expect(mail.parts[1][1].contains("Guten Tag Käthe &quot;K.&quot; Größe,"))
     }
 

@@ -57,18 +57,19 @@ struct BasketMessageTests {
     func contents(language: String) throws {
         var order = Order.lamps()
         (order.language, order.currency) = (language, "JPY")
+        func yen(_ amount: Int) -> String { language == "de" ? "\(amount) JPY" : "JPY \(amount)" }
         for email in try messages(order) {
             let html = try #require(email.html)
             #expect(email.language == language && email.subject.hasSuffix("(R-77)"))
             #expect(html.contains("Lamp &lt;b&gt;") && html.ranges(of: "Mira").count == 1)
             for text in [email.text, html] {
-                for part in ["R-77", "L-1", "007", "JPY 24", "JPY 30"] { #expect(text.contains(part)) }
+                for part in ["R-77", "L-1", "007", yen(24), yen(30)] { #expect(text.contains(part)) }
                 for part in ["$", ".00", "{{", "Moved house"] { #expect(!text.contains(part)) }
             }
         }
         let lines = "2 × Lamp <b>, 3 × 007"
         for (sms, products) in zip(try messages(order, sms: true), [lines, "Bulb", lines]) {
-            for part in ["R-77", "JPY 30 ", products] { #expect(sms.text.contains(part)) }
+            for part in ["R-77", "\(yen(30)) ", products] { #expect(sms.text.contains(part)) }
         }
     }
 

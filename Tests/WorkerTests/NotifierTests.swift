@@ -7,7 +7,7 @@ import Testing
 @testable import ServiceKit
 
 /// Keeps the messages that were sent; the first attempts fail as given.
-private final class RecordingTransport: Transport {
+final class RecordingTransport: Transport {
     let successNote = "Recorded"
     let needsAddress: Bool
     private let messages = Mutex<[Message]>([])
@@ -115,7 +115,7 @@ struct NotifierTests {
             screen.shown == [
                 """
                 📱 NOTIFICATION: Sending SMS to user 5
-                   Message: Ihre Bestellung über $1999.98 ist bestätigt!
+                   Message: Ihre Bestellung über 1.999,98 $ ist bestätigt!
 
                 """
             ]

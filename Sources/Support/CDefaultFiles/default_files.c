@@ -203,6 +203,15 @@ END
 BEGIN("templates/order-shipped.en.text.mustache")
 #embed "../../../Config/templates/order-shipped.en.text.mustache" suffix(,)
 END
+BEGIN("templates/shop-footer.html.mustache")
+#embed "../../../Config/templates/shop-footer.html.mustache" suffix(,)
+END
+BEGIN("templates/shop-footer.text.mustache")
+#embed "../../../Config/templates/shop-footer.text.mustache" suffix(,)
+END
+BEGIN("templates/shop-header.html.mustache")
+#embed "../../../Config/templates/shop-header.html.mustache" suffix(,)
+END
 BEGIN("templates/webhook.json.mustache")
 #embed "../../../Config/templates/webhook.json.mustache" suffix(,)
 END

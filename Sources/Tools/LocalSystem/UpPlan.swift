@@ -276,7 +276,7 @@ package struct UpPlan: Sendable {
         let prefixes = [
             "CONFIG_DIRECTORY", "RABBITMQ_URL", "RABBITMQ_HEARTBEAT", "DATABASE_", "DATA_RETENTION", "WORKER_",
             "RETRY_", "BREAKER_",
-            "CATALOG_", "CUSTOMERS_", "SMTP_", "WEBHOOK_",
+            "CATALOG_", "CUSTOMERS_", "SHOP_", "SMTP_", "WEBHOOK_",
         ]
         // These concern one process, or ``workerSettings`` has them.
         let others = ["ADMIN_", "HTTP_KEYS", "LOG_", "OTEL_", "RABBITMQ_"]

@@ -24,7 +24,7 @@ struct OrderCtl: AsyncParsableCommand {
             ShipCommand.self,
             StockCommand.self, StatsCommand.self, TopologyCommand.self, DeadLettersCommand.self, EventsCommand.self,
             DoctorCommand.self, AuditCommand.self, DashboardCommand.self, BrokerCommand.self, DatabaseCommand.self,
-            KeyCommand.self, BackupCommand.self, RestoreCommand.self, EraseCommand.self,
+            KeyCommand.self, BackupCommand.self, RestoreCommand.self, EraseCommand.self, MessageCommand.self,
         ]
     )
 
