@@ -17,19 +17,29 @@ struct Booking: EventPayload, Codable {
     var orderID: String
 }
 
+/// `orderctl erase` recognizes the names of the tracking data.
 struct Shipment: EventPayload, Codable {
-    static let eventType: String = "fulfillment.shipment"
-    var orderID: String
-    var parcel: Parcel?
-}
-
-/// The carrier's response.
-struct Parcel: Codable {
     enum CodingKeys: String, CodingKey {
+        case orderID
         case number = "tracking_number"
         case link = "tracking_url"
     }
 
+    static let eventType: String = "fulfillment.shipment"
+    var orderID: String
     var number: String?
     var link: String?
+}
+
+/// The carrier's response. The parcel is booked, so a member that cannot be read counts as missing.
+struct Parcel: Decodable {
+    let number: String?
+    let link: String?
+
+    init(from decoder: any Decoder) throws {
+        let members = try decoder.container(keyedBy: Shipment.CodingKeys.self)
+        let digits = try? members.decode(Int64.self, forKey: .number)
+        number = digits.map { String($0) } ?? (try? members.decode(String.self, forKey: .number))
+        link = try? members.decode(String.self, forKey: .link)
+    }
 }

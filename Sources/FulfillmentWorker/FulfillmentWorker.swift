@@ -100,14 +100,15 @@ enum FulfillmentWorker {
                     accepting: [400, 422]
                 )
                 guard reply.status < 300 else { return .deadLetter("the carrier returned \(reply.status)") }
-                shipment.parcel = try Parcel(eventBody: reply.body)
+                let parcel = try? Parcel(eventBody: reply.body)
+                (shipment.number, shipment.link) = (parcel?.number, parcel?.link)
             }
             context.store { [shipment] in try $0.schedule(shipment, at: .now, key: shipment.orderID) }
-            return .done(shipment.parcel == nil ? "No carrier is configured" : "The carrier is booked")
+            return .done(settings.carrierURL == nil ? "No carrier is configured" : "The carrier is booked")
         }
         worker.onExternal(Shipment.self, timeout: timeout, breaker: orders) { shipment, _ in
-            let (number, link) = (shipment.parcel?.number, shipment.parcel?.link)
-            return try await settings.orders.ship(shipment.orderID, trackingNumber: number, trackingURL: link)
+            let link = shipment.link.flatMap { $0.wholeMatch(of: /https?:\/\/\S+/) == nil ? nil : $0 }
+            return try await settings.orders.ship(shipment.orderID, trackingNumber: shipment.number, trackingURL: link)
         }
         worker.onExternal(Deadline.self, timeout: timeout, breaker: orders) { deadline, _ in
             // The payment may be waiting in the queue, behind this timer.

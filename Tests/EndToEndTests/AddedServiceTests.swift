@@ -65,8 +65,9 @@ struct AddedServiceTests {
         let inventory = try await TestBroker.current().host.manage("POST", "queues/{vhost}/inventory/get", peek)
         #expect(inventory.contains(#""order-status":"reserved""#), "\(inventory)")
 
-        let environment = Self.environment.merging(settings) { $1 }
-        try await OrderSystem.run(["--workers", "fulfillment=1"], environment: environment, in: directory) { system in
+        // As in the manual: the service with the timers starts last, and `up` finds its types in its database.
+        try await OrderSystem.run(environment: settings, in: directory) { system in
+            try await succeed(system.orderctl("scale", "fulfillment=1"))
             try await wait(for: "canceled", of: orders.waiting, system)
             try await eventually(within: .seconds(120), "nothing is missing") {
                 try await audit(system).findings.isEmpty

@@ -50,6 +50,9 @@ struct RestoredWorkerTests {
             let types = try await RestoredWorker(service: "billing", database: database)
                 .expectedEvents(in: RestoredLog(database: database))
             #expect(types.since == ["order.created": Self.time(expected)])
+            let withEmptyQueue = try await RestoredWorker(service: "billing", database: database)
+                .expectedEvents(in: RestoredLog(database: database), mayHaveBacklog: false)
+            #expect(withEmptyQueue.since == ["order.created": Self.start])
         }
     }
 

@@ -68,7 +68,7 @@ struct DataLifeCycleTests {
         )
         let data = #"{"amount":5,"metadata":{"card":"secret"}}"#
         let first = try await rig.pay(id, data: data, key: "secret@home.example")
-        _ = try await rig.pay("Änne@home.example", data: data)
+        _ = try await rig.pay("Änne@home.example", data: data, key: "by-address")
         _ = try await rig.pay("", data: #"{"note":"from Änne@home.example"}"#)
         _ = try await rig.pay("", data: #"{"name":"Otto"}"#)
         try await rig.deliver(id: "pay-1", subject: "invoice", body: #"{"name": "secret", "customer_id": "K"}"#)
@@ -78,6 +78,7 @@ struct DataLifeCycleTests {
         #expect(try await rig.count("event_keys WHERE key LIKE '%secret%'") == 0)
         #expect(try await [rig.count("events"), rig.count("events WHERE body LIKE '%Otto%'")] == [8, 1])
         #expect(try await rig.pay(id, data: data, key: "secret@home.example").body == first.body)
+        #expect(try await rig.pay("Änne@home.example", data: data, key: "by-address").status == 201)
     }
 
     @Test("an order is deleted with its key after its event is published, and the event can still be erased")

@@ -27,6 +27,7 @@ struct FulfillmentTests {
 
         let orders = Mutex<[String: Record]>([:])
         let carrierStatus = Mutex(HTTPResponse.Status.ok)
+        let carrierReply = Mutex<String?>(nil)
 
         subscript(id: String) -> Record { orders.withLock { $0[id] ?? Record() } }
 
@@ -43,7 +44,7 @@ struct FulfillmentTests {
                 let key = request.headers.first { $0.name.canonicalName == "idempotency-key" }?.value ?? ""
                 let text = try await String(buffer: request.body.collect(upTo: 1_000))
                 self.change(key) { $0.bookings.append(text) }
-                let reply = ByteBuffer(string: #"{"tracking_number":"T-\#(key)"}"#)
+                let reply = ByteBuffer(string: self.carrierReply.withLock { $0 } ?? #"{"tracking_number":"T-\#(key)"}"#)
                 return Response(status: self.carrierStatus.withLock { $0 }, body: .init(byteBuffer: reply))
             }
             router.post("/orders/{id}/{action}") { request, context -> HTTPResponse.Status in
@@ -94,6 +95,31 @@ struct FulfillmentTests {
             #expect(shop[order.id].bookings == Array(repeating: #"{"order_id":"\#(order.id)"}"#, count: 2))
             #expect(shop[order.id].shipments == [#"{"tracking_number":"T-\#(order.id)"}"#])
         }
+    }
+
+    @Test(
+        "a booked parcel is shipped with what can be read in the carrier's response",
+        arguments: [
+            ("", "{}"), ("OK", "{}"), (#"{"tracking_number":77,"tracking_url":"/t/77"}"#, #"{"tracking_number":"77"}"#),
+            (#"{"tracking_url":"https://post.example/77"}"#, #"{"tracking_url":"https://post.example/77"}"#),
+        ]
+    )
+    func carrierReply(reply: String, shipment: String) async throws {
+        let (shop, order) = (Shop(), Order.example())
+        shop.carrierReply.withLock { $0 = reply }
+        try await shop.run { worker throws in
+            try await worker.deliver(Paid(subject: order.id))
+            try await worker.deliver(Order.Reserved.example(order))
+            try await worker.advance(by: .zero)
+            #expect(shop[order.id].shipments == [shipment] && shop[order.id].bookings.count == 1)
+        }
+    }
+
+    @Test("a payment for an order that data.retention has deleted is a dead letter")
+    func expiredOrder() async throws {
+        let (worker, old) = (try await TestWorker(FulfillmentWorker.program), UUIDv7(at: .now + .seconds(-86_400)))
+        try await worker.database.write { try RetentionHorizon.advance(.data, past: ["\(old)"], in: $0) }
+        #expect(try await worker.deliver(Paid(subject: "\(old)")) == EventReceipts.expired)
     }
 
     @Test("a payment without an order's id is a dead letter")

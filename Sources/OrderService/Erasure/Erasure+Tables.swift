@@ -24,6 +24,7 @@ extension Erasure {
                 "UPDATE events SET body = $2, subject = $3 WHERE id = $1",
                 [row.value("id"), .json(erased.bytes), .text(erasedSubject.singleLine(limit: 255))]
             )
+            try tx.enqueue("UPDATE event_keys SET is_erased = 1 WHERE event_id = $1", [row.value("id")])
             count += 1
         }
         return count

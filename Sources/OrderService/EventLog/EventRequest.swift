@@ -57,13 +57,11 @@ struct EventRequest: Sendable {
 
     static func isValidData(_ data: JSONValue) -> Bool { data.object != nil && data.depth <= maxDepth }
 
-    /// Whether an earlier request with this content has created the event, which may have been erased since.
-    func isRepeat(of event: StoredEvent) throws -> Bool {
-        let stored = try JSONValue(event.body)
-        let isErased = stored.object?["erased"] == .bool(true)
-        let data = [stored, data]
-            .map { isErased ? Erasure(customerID: nil, email: nil).applied(to: $0, isOwn: true) : $0 }
-        return (event.type, event.version) == (type, version) && ExactText(event.subject) == ExactText(subject)
-            && data[0].normalized.bytes == data[1].normalized.bytes
+    /// Whether an earlier request with this content has created the event. After an erasure, only the type can be compared.
+    func isRepeat(of event: StoredEvent, isErased: Bool) throws -> Bool {
+        guard (event.type, event.version) == (type, version) else { return false }
+        if isErased { return true }
+        return try ExactText(event.subject) == ExactText(subject)
+            && JSONValue(event.body).normalized.bytes == data.normalized.bytes
     }
 }

@@ -50,14 +50,15 @@ struct ExternalEvents: Sendable {
         in tx: Transaction
     ) throws -> [Result] {
         let select: SQLStatement = """
-            SELECT key, events.* FROM event_keys JOIN events ON events.id = event_id
+            SELECT key, is_erased, events.* FROM event_keys JOIN events ON events.id = event_id
             WHERE key \(in: posts.map(\.request.key))
             """
-        var keyed = try tx.query(sql: select).keyed(by: "key") { try StoredEvent(row: $0) }
+        var keyed: [ExactText: (StoredEvent, isErased: Bool)] = try tx.query(sql: select)
+            .keyed(by: "key") { (try StoredEvent(row: $0), try $0.integer("is_erased") != 0) }
         var accepted: [StoredEvent] = []
         let results: [Result] = try posts.map { request, bytes, hasPlace in
-            if let earlier = keyed[request.key] {
-                return try request.isRepeat(of: earlier) ? .replayed(earlier) : .keyTaken
+            if let (earlier, isErased) = keyed[request.key] {
+                return try request.isRepeat(of: earlier, isErased: isErased) ? .replayed(earlier) : .keyTaken
             }
             guard hasPlace else { return .outboxFull }
             let event = StoredEvent(
@@ -75,7 +76,7 @@ struct ExternalEvents: Sendable {
                 "INSERT INTO event_keys (key, event_id) VALUES ($1, $2)",
                 [.text(request.key), .text(event.id)]
             )
-            keyed[request.key] = event
+            keyed[request.key] = (event, false)
             accepted.append(event)
             return .accepted(event)
         }

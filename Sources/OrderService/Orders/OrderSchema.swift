@@ -159,7 +159,11 @@ enum OrderSchema {
             Migration(
                 "event-types-1",
                 sql: """
-                    CREATE TABLE event_keys (key TEXT PRIMARY KEY, event_id TEXT NOT NULL) WITHOUT ROWID;
+                    CREATE TABLE event_keys (
+                        key TEXT PRIMARY KEY,
+                        event_id TEXT NOT NULL,
+                        is_erased BIGINT NOT NULL DEFAULT 0
+                    ) WITHOUT ROWID;
                     CREATE INDEX event_keys_event ON event_keys (event_id);
                     CREATE TABLE expired_events (
                         order_id TEXT NOT NULL,

@@ -59,6 +59,11 @@ package struct Scaling {
                     startedByHand: others.count { $0 == service }
                 )
             }
+            .filter { row in
+                // A system that does not use these two has the same rows as in earlier releases.
+                ![ProgramFolder.webhooks, "fulfillment"].contains(row.service) || row.workers + row.startedByHand > 0
+                    || ScaleRequests(in: directory).count(of: row.service) != nil
+            }
     }
 
     /// Names the requested services that wait for a type of event that the order service does not list.

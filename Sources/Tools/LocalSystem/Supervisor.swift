@@ -3,6 +3,7 @@ import Curl
 import FoundationEssentials
 import Glibc
 package import Operations
+import OrderEvents
 import RabbitMQ
 import ServiceKit
 package import SystemPackage
@@ -196,6 +197,10 @@ package actor Supervisor {
         let (awaited, limit) = (AwaitedTypes(at: plan.location), ContinuousClock.now + Self.typesTimeout)
         var missing = Set(plan.programs.filter(\.isWorker).map(\.service))
         var types: Set<String> = []
+        // The queue of a stopped service still collects its events.
+        for service in Set(plan.services).subtracting(missing).subtracting(StandardService.names) {
+            types.formUnion(await AwaitedTypes.ofStoppedService(service, inDirectory: plan.directory.string))
+        }
         while !missing.isEmpty, .now < limit {
             try await Task.sleep(for: .milliseconds(25))
             for worker in programs.values where missing.contains(worker.program.service) {

@@ -3,7 +3,7 @@ import OrderEvents
 package import RabbitMQ
 
 /// The types of events that a worker handles. `orderctl` reads them from its route, its connection or its database.
-struct Subscriptions: Sendable {
+package struct Subscriptions: Sendable {
     static let migration: Migration = Migration(
         "subscriptions-1",
         sql: "CREATE TABLE event_subscriptions (type TEXT PRIMARY KEY, since_ms BIGINT NOT NULL) WITHOUT ROWID"
@@ -11,10 +11,10 @@ struct Subscriptions: Sendable {
 
     let handled: [String]
     /// Those that the order service's setting `event.types` must list.
-    let awaited: [String]
+    package let awaited: [String]
 
     /// The types that begin with the service's name are its own, such as those of its timers.
-    init(service: String, handled: [String], optional: Set<String>) {
+    package init(service: String, handled: [String], optional: Set<String>) {
         self.handled = handled.sorted()
         awaited = self.handled.filter { type in
             !OrderEvents.builtInTypes.contains(type) && type != EventHandler.anyType && !optional.contains(type)

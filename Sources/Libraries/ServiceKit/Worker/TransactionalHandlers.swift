@@ -111,7 +111,12 @@ struct TransactionalHandlers: Sendable {
         of items: [Item<Event>],
         in transaction: Transaction
     ) throws -> [ExactText: HandlerResult] {
-        let events = items.map { (id: $0.context.eventID, order: hasRowsPerOrder ? $0.event.subject : nil) }
+        let events: [(id: String, order: String?)] = items.map { event, context in
+            guard hasRowsPerOrder else { return (context.eventID, nil) }
+            // The body of an event such as a payment may not name its order. A timer outlives the retention.
+            let isOnlyInEnvelope = event.subject.isEmpty && !context.envelope.isTimer
+            return (context.eventID, isOnlyInEnvelope ? context.envelope.subject : event.subject)
+        }
         return try EventReceipts.settledResults(of: events, in: transaction)
     }
 

@@ -40,6 +40,7 @@ package enum Backup {
         let name: String
         let database: DatabaseSnapshot?
         let hasQueues: Bool
+        let queued: Int
     }
 
     /// Everything that has a database or queues, in the order of the snapshots.
@@ -52,7 +53,8 @@ package enum Backup {
                 let database = try system.snapshot(of: name)
                 let hasData = try database.hasData()
                 let hasQueues = try await DeadLetterQueue(service: name, broker: broker).count() != nil
-                let consumers = try await broker.queue(name, within: .seconds(10))?.consumers ?? 0
+                let status = try await broker.queue(name, within: .seconds(10))
+                let (consumers, queued) = (status?.consumers ?? 0, status?.messages ?? 0)
                 let isRequired =
                     name == Topology.orderServiceName || system.location.services.contains(name)
                     || (consumers > 0 && built.contains(name))
@@ -67,7 +69,7 @@ package enum Backup {
                     )
                 }
                 guard hasData || hasQueues else { continue }
-                parts.append(Part(name: name, database: hasData ? database : nil, hasQueues: hasQueues))
+                parts.append(Part(name: name, database: hasData ? database : nil, hasQueues: hasQueues, queued: queued))
             }
             guard parts.last?.hasQueues == true else {
                 throw CommandError.settings(
@@ -94,7 +96,9 @@ package enum Backup {
         of system: SystemData,
         in folder: BackupFolder
     ) async throws -> BackupFolder.Manifest {
-        var manifest = BackupFolder.Manifest(services: parts.map { .init(name: $0.name, file: $0.database?.file) })
+        var manifest = BackupFolder.Manifest(
+            services: parts.map { .init(name: $0.name, file: $0.database?.file, queued: $0.queued) }
+        )
         let databases = parts.compactMap(\.database)
         let workers = databases.prefix { ![SystemData.dashboard, Topology.orderServiceName].contains($0.service) }
         for database in workers { try await database.save(in: folder) }

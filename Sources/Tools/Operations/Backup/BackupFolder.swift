@@ -16,6 +16,8 @@ package struct BackupFolder: Sendable {
             package var file: String?
             /// Nil if it has no queues.
             package var deadLetters: Int?
+            /// The number of messages that were ready in its queue before the snapshots; nil in backups of release 1.0.0.
+            var queued: Int?
         }
 
         var format: Int = currentFormat

@@ -58,7 +58,8 @@ package struct CatchUp: Sendable {
         for (service, database) in workers {
             let worker = RestoredWorker(service: service, database: database)
             summary.overdueTimers += try await worker.resetTimers(repairs)
-            expected[service] = try await worker.expectedEvents(in: log)
+            let queued = manifest.services.first { $0.name == service }?.queued
+            expected[service] = try await worker.expectedEvents(in: log, mayHaveBacklog: queued != 0)
         }
         let earlier = try await Reconciliation(log: log, workers: workers, expected: expected, repairs: repairs)
             .run(count)

@@ -24,10 +24,12 @@ struct RestoredWorker: Sendable {
     }
 
     /// The events that the service would have handled without the restore. A standard service needs all orders.
-    func expectedEvents(in log: RestoredLog) async throws -> HandledTypes {
+    ///
+    /// - Parameter mayHaveBacklog: False if its queue was empty. Its older receipts may then be those of a replay.
+    func expectedEvents(in log: RestoredLog, mayHaveBacklog: Bool = true) async throws -> HandledTypes {
         if let standard = StandardService(rawValue: service) { return HandledTypes(standard.eventTypes) }
         var types = try await database.read(Self.subscriptions)
-        for time in Set(types.since.values) {
+        for time in Set(types.since.values) where mayHaveBacklog {
             guard let start = try await startOfBacklog(at: time, in: log) else { continue }
             types.since = types.since.mapValues { $0 == time ? start : $0 }
         }

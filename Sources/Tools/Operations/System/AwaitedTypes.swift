@@ -28,6 +28,18 @@ package struct AwaitedTypes: Sendable {
         return Self.member("awaited", of: response).filter(Self.isListable)
     }
 
+    /// The types that a service without workers had at its last start. Empty if it has no database that can be read.
+    package static func ofStoppedService(_ service: String, inDirectory directory: String) async -> [String] {
+        guard let snapshot = try? SystemData(directory: directory).snapshot(of: service),
+            (try? snapshot.hasData()) == true, let database = try? Database.open(snapshot.location, migrations: [])
+        else { return [] }
+        defer { database.close() }
+        let handled = try? await database.read(timeout: .seconds(10)) {
+            try $0.query(sql: "SELECT type FROM event_subscriptions", as: String.self)
+        }
+        return Subscriptions(service: service, handled: handled ?? [], optional: []).awaited.filter(isListable)
+    }
+
     /// Names each of these services whose workers wait for a type that the order service does not list.
     package func findings(for services: [String]) async -> [Finding] {
         await findings(for: services, consumers: [])
