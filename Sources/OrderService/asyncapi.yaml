@@ -407,8 +407,9 @@ components:
         items: { type: array, minItems: 1, maxItems: 2000, items: { $ref: '#/components/schemas/item' } }
         shipping: { type: number, minimum: 0 }
         tax: { type: number, minimum: 0 }
+        tax_included: { type: boolean, description: Only present if the prices and shipping include the tax. }
         discount: { type: number, minimum: 0 }
-        total: { type: number, description: 'The lines plus shipping and tax, minus the discount.' }
+        total: { type: number, description: 'The lines, shipping and any tax not included, minus the discount.' }
         currency: { type: string, description: ISO 4217. }
         created_at: { type: string, format: date-time, description: The time at which the order was accepted. }
         name: { type: string, description: The name of the customer. }
@@ -429,8 +430,9 @@ components:
         items: { type: array, minItems: 1, maxItems: 2000, items: { $ref: '#/components/schemas/item' } }
         shipping: { type: number, minimum: 0 }
         tax: { type: number, minimum: 0 }
+        tax_included: { type: boolean, description: Only present if the prices and shipping include the tax. }
         discount: { type: number, minimum: 0 }
-        total: { type: number, description: 'The lines plus shipping and tax, minus the discount.' }
+        total: { type: number, description: 'The lines, shipping and any tax not included, minus the discount.' }
         currency: { type: string, description: ISO 4217. }
         created_at: { type: string, format: date-time, description: The time at which the order was accepted. }
         name: { type: string, description: The name of the customer. }
@@ -453,8 +455,9 @@ components:
         items: { type: array, minItems: 1, maxItems: 2000, items: { $ref: '#/components/schemas/item' } }
         shipping: { type: number, minimum: 0 }
         tax: { type: number, minimum: 0 }
+        tax_included: { type: boolean, description: Only present if the prices and shipping include the tax. }
         discount: { type: number, minimum: 0 }
-        total: { type: number, description: 'The lines plus shipping and tax, minus the discount.' }
+        total: { type: number, description: 'The lines, shipping and any tax not included, minus the discount.' }
         currency: { type: string, description: ISO 4217. }
         created_at: { type: string, format: date-time, description: The time at which the order was accepted. }
         name: { type: string, description: The name of the customer. }
@@ -482,8 +485,9 @@ components:
         items: { type: array, minItems: 1, maxItems: 2000, items: { $ref: '#/components/schemas/item' } }
         shipping: { type: number, minimum: 0 }
         tax: { type: number, minimum: 0 }
+        tax_included: { type: boolean, description: Only present if the prices and shipping include the tax. }
         discount: { type: number, minimum: 0 }
-        total: { type: number, description: 'The lines plus shipping and tax, minus the discount.' }
+        total: { type: number, description: 'The lines, shipping and any tax not included, minus the discount.' }
         currency: { type: string, description: ISO 4217. }
         created_at: { type: string, format: date-time, description: The time at which the order was accepted. }
         name: { type: string, description: The name of the customer. }
@@ -510,8 +514,9 @@ components:
         items: { type: array, minItems: 1, maxItems: 2000, items: { $ref: '#/components/schemas/item' } }
         shipping: { type: number, minimum: 0 }
         tax: { type: number, minimum: 0 }
+        tax_included: { type: boolean, description: Only present if the prices and shipping include the tax. }
         discount: { type: number, minimum: 0 }
-        total: { type: number, description: 'The lines plus shipping and tax, minus the discount.' }
+        total: { type: number, description: 'The lines, shipping and any tax not included, minus the discount.' }
         currency: { type: string, description: ISO 4217. }
         created_at: { type: string, format: date-time, description: The time at which the order was accepted. }
         name: { type: string, description: The name of the customer. }

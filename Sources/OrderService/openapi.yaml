@@ -55,7 +55,9 @@ paths:
                   status: { const: success }
                   order: { $ref: '#/components/schemas/Order' }
                   ignored:
-                    description: The members of a short order that had no effect, if there are any.
+                    description: >-
+                      The members that had no effect, if there are any: unknown ones of a short order, or the invalid
+                      `phone` of a basket with an `email`.
                     type: array
                     items: { type: string }
         '400': { $ref: '#/components/responses/Problem' }
@@ -70,7 +72,9 @@ paths:
     get:
       operationId: listOrders
       summary: Lists orders, newest first.
-      description: Filters match exactly and find orders of any age. In their values, `+` is a space.
+      description: >-
+        Filters match exactly and find orders of any age. In their values, `+` is a space. An unknown parameter that
+        resembles a known one gets 422.
       parameters:
         - name: limit
           in: query
@@ -91,6 +95,16 @@ paths:
           in: query
           description: With `failing`, only orders with an event that failed and has not been handled since.
           schema: { enum: [accepted, reserved, rejected, canceled, unknown, shipped, failing] }
+        - name: since
+          in: query
+          description: >-
+            Only orders whose `created_at` is at or after this RFC 3339 time, this duration before now, or the start
+            of this date in the service's time zone.
+          schema: { type: string, examples: ['2026-01-02T03:04:05Z', '2026-01-02', 7d] }
+        - name: until
+          in: query
+          description: Only orders before this time. A date means the end of that day.
+          schema: { type: string, examples: ['2026-01-02T03:04:05Z', '2026-01-02', 1h] }
         - name: journey
           in: query
           description: Whether each order contains its journey.
@@ -106,6 +120,7 @@ paths:
                 properties:
                   orders: { type: array, items: { $ref: '#/components/schemas/ListedOrder' } }
                   next: { $ref: '#/components/schemas/Next' }
+                  ignored: { type: array, items: { type: string }, description: 'Unknown parameters, if there are any.' }
         '401': { $ref: '#/components/responses/Unauthorized' }
         '403': { $ref: '#/components/responses/Problem' }
         '422': { $ref: '#/components/responses/Invalid' }
@@ -185,7 +200,9 @@ paths:
                 carrier: { $ref: '#/components/schemas/Identifier' }
                 tracking_number: { $ref: '#/components/schemas/Identifier' }
                 tracking_url: { type: [string, 'null'], maxLength: 2000, description: An http or https URL. }
-                notify: { enum: [true, false, null, ''], default: true, description: Whether to send a message. }
+                notify:
+                  description: Whether to send a message; true by default.
+                  anyOf: [{ type: boolean }, { enum: [null, ''] }]
       responses:
         '200':
           description: The shipped order.
@@ -222,16 +239,8 @@ paths:
           schema: { type: string }
       responses:
         '200':
-          description: The stream.
-          content:
-            text/event-stream:
-              schema:
-                type: object
-                properties:
-                  data:
-                    type: string
-                    contentMediaType: application/json
-                    contentSchema: { $ref: '#/components/schemas/JourneyEntry' }
+          description: The stream. It does not end, so a client must read it line by line.
+          content: { text/event-stream: { schema: { type: string } } }
         '401': { $ref: '#/components/responses/Unauthorized' }
         '403': { $ref: '#/components/responses/Problem' }
         '404': { $ref: '#/components/responses/Problem' }
@@ -259,15 +268,7 @@ paths:
           application/json:
             schema: { $ref: '#/components/schemas/NewEvent', unevaluatedProperties: false }
           application/cloudevents+json:
-            schema:
-              description: The event gets a new id, source and time. Other attributes are ignored.
-              allOf: [{ $ref: '#/components/schemas/NewEvent' }]
-              required: [specversion, source, id]
-              properties:
-                specversion: { const: '1.0' }
-                source: { type: string, minLength: 1 }
-                id: { type: string, minLength: 1 }
-                eventversion: { type: [integer, 'null'], minimum: 1, maximum: 1000000, default: 1 }
+            schema: { $ref: '#/components/schemas/CloudEvent' }
       responses:
         '201':
           description: The event is on disk.
@@ -588,18 +589,15 @@ paths:
       security: []
       summary: Returns this description.
       responses:
-        '200':
-          description: OpenAPI 3.1.
-          content: { application/yaml: { schema: { type: object } } }
+        # No `content`, because client generators do not support this media type.
+        '200': { description: OpenAPI 3.1 as application/yaml. }
   /asyncapi.yaml:
     get:
       operationId: describeMessages
       security: []
       summary: Describes the exchanges, queues, messages and headers.
       responses:
-        '200':
-          description: AsyncAPI 3.0.
-          content: { application/yaml: { schema: { type: object } } }
+        '200': { description: AsyncAPI 3.0 as application/yaml. }
 components:
   securitySchemes:
     key:
@@ -663,14 +661,20 @@ components:
           $ref: '#/components/schemas/Identifier'
         user_id:
           description: Another name for a numeric `customer_id`. If both are given, they must be equal.
-          anyOf: [{ type: integer, minimum: 1, maximum: 9223372036854775807 }, { enum: [null, ''] }]
+          anyOf:
+            - { type: integer, minimum: 1, maximum: 9223372036854775807 }
+            - $ref: '#/components/schemas/IntegerString'
+            - { enum: [null, ''] }
         shipping: { $ref: '#/components/schemas/OptionalAmount' }
         tax: { $ref: '#/components/schemas/OptionalAmount' }
+        tax_included:
+          description: Whether the prices and shipping include `tax`, so that the total does not add it.
+          anyOf: [{ type: boolean }, { enum: [null, ''] }]
         discount: { $ref: '#/components/schemas/OptionalAmount' }
         total:
           description: >-
-            If given, it must equal the lines plus shipping and tax, minus the discount. That sum must be from
-            0 to 10000000000 in any case.
+            If given, it must equal the lines plus shipping and any tax that they do not include, minus the
+            discount. That sum must be from 0 to 10000000000 in any case.
           anyOf:
             - { type: number, minimum: 0, maximum: 10000000000 }
             - $ref: '#/components/schemas/DecimalString'
@@ -683,14 +687,15 @@ components:
         metadata:
           description: >-
             The shop's own data, at most 16 KiB and 24 levels deep. It is in the events, but not in the
-            responses under `/orders`.
-          anyOf: [{ type: object }, { enum: [null, ''] }]
+            responses under `/orders`. An empty array counts as missing.
+          anyOf: [{ type: object }, { type: array, maxItems: 0, items: {} }, { enum: [null, ''] }]
         currency:
           description: An ISO 4217 code in upper or lower case. The default is the setting `order.currency`.
           type: [string, 'null']
           pattern: '^([A-Za-z]{3})?$'
         email: { anyOf: [{ type: string, format: idn-email, maxLength: 254 }, { enum: [null, ''] }] }
-        phone: { type: [string, 'null'], pattern: '^((\(?\+)?([ ()./-]*[0-9]){5}[ ()./0-9-]*)?$', maxLength: 32 }
+        phone:
+          description: As in a short order. With an `email`, an invalid value is listed in `ignored` instead of refused.
     NewItem:
       type: object
       required: [sku, quantity, price]
@@ -702,31 +707,40 @@ components:
           minLength: 1
           maxLength: 64
         name: { type: [string, 'null'], maxLength: 1000 }
-        quantity: { type: integer, minimum: 1, maximum: 1000000 }
+        quantity:
+          type: [integer, string]
+          minimum: 1
+          maximum: 1000000
+          pattern: '^[1-9][0-9]*(\.(00?|0{4,}))?$'
         price: { $ref: '#/components/schemas/Amount' }
     Identifier:
       description: One line. Outer spaces are removed; the rest is compared exactly. 1 is the same as "1".
       type: [string, integer, 'null']
       maxLength: 255
     Amount:
-      description: From 0 to 1000000000, with at most two decimals; a whole number in currencies such as JPY.
+      description: >-
+        From 0 to 1000000000, with at most two decimals, also in currencies such as KWD that have three; a whole number
+        in currencies such as JPY.
       anyOf:
         - { type: number, minimum: 0, maximum: 1000000000 }
         - $ref: '#/components/schemas/DecimalString'
     OptionalAmount:
       anyOf: [{ $ref: '#/components/schemas/Amount' }, { enum: [null, ''] }]
+    IntegerString:
+      description: An integer in quotes.
+      type: string
+      pattern: '^[1-9][0-9]*(\.(00?|0{4,}))?$'
     DecimalString:
       description: A JSON number in quotes.
       type: string
       pattern: '^-?(0|[1-9][0-9]*)(\.[0-9]+)?([eE][+-]?[0-9]+)?$'
       examples: ['7.50']
     Order:
-      description: Without the customer's name, addresses and language, and without the metadata.
+      description: >-
+        Without the customer's name, addresses and language, and without the metadata. A short order has `user_id`,
+        `product_id`, `quantity` and `price`; a basket has `shipping`, `tax` and `discount`.
       type: object
       required: [id, customer_id, items, total, currency, created_at, status]
-      oneOf:
-        - { title: Short order, required: [user_id, product_id, quantity, price] }
-        - { title: Basket, required: [shipping, tax, discount] }
       properties:
         id: { $ref: '#/components/schemas/ID' }
         reference: { type: string }
@@ -738,6 +752,7 @@ components:
         price: { $ref: '#/components/schemas/Price' }
         shipping: { $ref: '#/components/schemas/Price' }
         tax: { $ref: '#/components/schemas/Price' }
+        tax_included: { type: boolean, description: Only present if the prices and shipping include the tax. }
         discount: { $ref: '#/components/schemas/Price' }
         total: { $ref: '#/components/schemas/Price' }
         currency: { type: string, pattern: '^[A-Z]{3}$' }
@@ -809,6 +824,17 @@ components:
         data:
           description: The body, nested at most 28 levels deep; `{}` by default. Personal data belongs under `metadata`.
           anyOf: [{ type: object }, { enum: [null, ''] }]
+    CloudEvent:
+      description: The event gets a new id, source and time. Other attributes are ignored.
+      allOf:
+        - $ref: '#/components/schemas/NewEvent'
+        - type: object
+          required: [specversion, source, id]
+          properties:
+            specversion: { const: '1.0' }
+            source: { type: string, minLength: 1 }
+            id: { type: string, minLength: 1 }
+            eventversion: { type: [integer, 'null'], minimum: 1, maximum: 1000000, default: 1 }
     Event:
       type: object
       required: [id, type, version, source, subject, time, state, data]

@@ -107,8 +107,8 @@ struct OrderRoutesTests {
     }
 
     @Test(
-        "unknown and empty parameters are ignored",
-        arguments: ["limit=500", "limit=1&x=y", "after=&limit="]
+        "empty parameters are ignored",
+        arguments: ["limit=500", "limit=1&since=", "after=&limit="]
     )
     func validParameters(query: String) async throws {
         let response = try await OrderRig().send(.get, "/orders?\(query)")

@@ -11,7 +11,7 @@ import Yams
 struct OrderSchemaDescriptionTests {
     private static let basket = """
         {"items":[{"sku":"7","name":"Lid","quantity":2,"price":1.5}],"reference":"W-9","customer_id":"4","user_id":4,\
-        "shipping":2,"tax":1,"discount":1,"total":5,"currency":"EUR","name":"Bo","email":"bo@shop.example",\
+        "shipping":2,"tax":1,"tax_included":true,"discount":1,"total":4,"currency":"EUR","name":"Bo","email":"bo@shop.example",\
         "phone":"030/1234567","language":"de","metadata":{"gift":true}}
         """
 

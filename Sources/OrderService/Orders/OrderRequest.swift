@@ -7,7 +7,7 @@ struct OrderDraft: Sendable {
     var order: Order
     /// Nil if the order has the default currency because the request names none.
     var requestedCurrency: String?
-    /// The members of a short order that have no effect.
+    /// The members that have no effect: unknown ones of a short order, or a basket's invalid telephone number.
     var ignored: [String] = []
 }
 
@@ -18,6 +18,7 @@ extension OrderDraft {
     private static let zero: Money = Money(minorUnits: 0)
     private static let orderSynonyms: [String: String] = [
         "lines": "items", "line_items": "items", "customer": "customer_id", "locale": "language",
+        "prices_include_tax": "tax_included",
     ]
     private static let itemSynonyms: [String: String] = [
         "product_id": "sku", "qty": "quantity", "unit_price": "price", "title": "name", "description": "name",
@@ -36,7 +37,7 @@ extension OrderDraft {
         order.isShort = Self.isShort(object)
         if order.isShort { readShortForm(&reader) } else { readBasket(&reader) }
         order.email = reader.text("email", Contact.emailRule, Contact.isEmail)
-        order.phone = reader.text("phone", Contact.phoneRule, Contact.isPhone)
+        readPhone(&reader)
         if order.isShort {
             ignored = reader.unknownNames
         } else {
@@ -51,6 +52,15 @@ extension OrderDraft {
     private static func isShort(_ object: JSONObject) -> Bool {
         if object["product_id"] != nil || object.members.isEmpty { return true }
         return object["items"] == nil && ["user_id", "quantity", "price"].contains { object[$0] != nil }
+    }
+
+    /// A mistake in an optional field of the checkout must not lose a basket whose customer gets an email anyway.
+    private mutating func readPhone(_ reader: inout FieldReader) {
+        let isDispensable = !order.isShort && order.email != nil
+        let phone = reader.value("phone", Contact.phoneRule) { value -> String? in
+            value.string.flatMap { Contact.isPhone($0) ? $0 : nil } ?? (isDispensable ? "" : nil)
+        }
+        if phone == "" { ignored = ["phone"] } else { order.phone = phone }
     }
 
     private mutating func readShortForm(_ reader: inout FieldReader) {
@@ -71,15 +81,20 @@ extension OrderDraft {
     private mutating func readBasket(_ reader: inout FieldReader) {
         readAmounts(&reader)
         order.reference = reader.identifier("reference", limit: String.maxIdentifierLength)
-        let userID = reader.integer("user_id", in: 1...Int64.max).map { String($0) }
+        let userID = reader.positiveInteger("user_id", upTo: .max).map { String($0) }
         order.customerID = reader.identifier("customer_id", limit: String.maxIdentifierLength) ?? userID
         if let userID, userID != order.customerID { reader.reject("user_id", "must equal customer_id, or be left out") }
         order.name = reader.text("name", "must be one line of at most 200 characters") { $0.isOneLine(limit: 200) }
         order.language = reader.text("language", "must be a language tag, such as en or en-GB", Self.isLanguageTag)
-        order.metadata = reader.value(
+        let metadata = reader.value(
             "metadata",
             "must be a JSON object of at most 16 KiB, nested at most \(Self.maxMetadataDepth) levels deep"
-        ) { $0.depth <= Self.maxMetadataDepth && $0.bytes.count <= Self.maxMetadataBytes ? $0.object : nil }
+        ) { value -> JSONValue? in
+            let fits = value.depth <= Self.maxMetadataDepth && value.bytes.count <= Self.maxMetadataBytes
+            // PHP writes an empty object as an empty array.
+            return (value.object != nil && fits) || value == .array([]) ? value : nil
+        }
+        order.metadata = metadata?.object
     }
 
     private mutating func readAmounts(_ reader: inout FieldReader) {
@@ -87,7 +102,7 @@ extension OrderDraft {
         order.items = reader.objects("items", count: 1...Order.maxLines) { line in
             let sku = line.identifier("sku", isRequired: true, limit: 64)
             let name = line.text("name", limit: 1_000)
-            let quantity = line.integer("quantity", isRequired: true, in: 1...Int64(Order.maxUnits))
+            let quantity = line.positiveInteger("quantity", isRequired: true, upTo: Int64(Order.maxUnits))
             let price = line.amount("price", isRequired: true, currency)
             line.rejectUnknownMembers(synonyms: Self.itemSynonyms)
             guard let sku, let quantity, let price else { return nil }
@@ -98,19 +113,27 @@ extension OrderDraft {
         }
         order.shipping = reader.amount("shipping", currency) ?? Self.zero
         order.tax = reader.amount("tax", currency) ?? Self.zero
+        let isTaxIncluded = reader.value("tax_included", "must be true or false") { value -> Bool? in
+            if case .bool(let flag) = value { flag } else { nil }
+        }
+        order.isTaxIncluded = isTaxIncluded ?? false
         order.discount = reader.amount("discount", currency) ?? Self.zero
         let statedTotal = reader.amount("total", currency, upTo: Order.maxTotal)
         // Only the sum of valid amounts is meaningful, and certain to fit 64 bits.
         guard reader.errors.count == errorCount else { return }
-        let lines = order.items.reduce(0) { $0 + $1.total.minorUnits }
-        let extras = order.shipping.minorUnits + order.tax.minorUnits - order.discount.minorUnits
-        let total = Money(minorUnits: lines + extras)
+        let charges = order.items.reduce(order.shipping.minorUnits) { $0 + $1.total.minorUnits }
+        let beforeTax = Money(minorUnits: charges - order.discount.minorUnits)
+        let total = order.isTaxIncluded ? beforeTax : Money(minorUnits: beforeTax.minorUnits + order.tax.minorUnits)
         order.total = total
-        var sum: String { "lines + shipping + tax - discount is \(total.decimalText(in: currency))" }
+        let formula = order.isTaxIncluded ? "lines + shipping - discount" : "lines + shipping + tax - discount"
+        var sum: String { "\(formula) is \(total.decimalText(in: currency))" }
         if !(Self.zero...Order.maxTotal).contains(total) {
             reader.reject("total", "must be from 0 to \(Order.maxTotal.jsonText), but \(sum)")
         } else if let statedTotal, statedTotal != total {
-            reader.reject("total", "is \(statedTotal.decimalText(in: currency)), but \(sum)")
+            let hint = statedTotal == beforeTax ? #"; if the prices include the tax, send "tax_included": true"# : ""
+            reader.reject("total", "is \(statedTotal.decimalText(in: currency)), but \(sum)\(hint)")
+        } else if order.isTaxIncluded, order.tax.minorUnits > charges {
+            reader.reject("tax", "must not exceed lines + shipping, which include it")
         }
     }
 
@@ -122,6 +145,21 @@ extension OrderDraft {
 }
 
 extension FieldReader {
+    /// Reads an integer, which may be in quotes as a form or a decimal column gives it: `"3"` or `"3.00"`.
+    fileprivate mutating func positiveInteger(_ name: String, isRequired: Bool = false, upTo limit: Int64) -> Int64? {
+        value(name, isRequired: isRequired, "must be an integer from 1 to \(limit)") { value -> Int64? in
+            var number = value.integer
+            if let text = value.string {
+                let digits = text.prefix { $0 != "." }
+                let zeros = text[digits.endIndex...].dropFirst()
+                // In many languages, "3.000" is three thousand.
+                guard zeros.allSatisfy({ $0 == "0" }), zeros.count != 3, text.last != "." else { return nil }
+                number = Int64(digits).flatMap { String($0) == digits ? $0 : nil }
+            }
+            return number.flatMap { (1...limit).contains($0) ? $0 : nil }
+        }
+    }
+
     fileprivate mutating func amount(
         _ name: String,
         isRequired: Bool = false,

@@ -73,7 +73,7 @@ struct OrderRoutes: Sendable {
                     writer.member("status", OrderStatus.accepted.rawValue)
                 }
             )
-            if !ignored.isEmpty { writer.member("ignored", JSONValue.array(ignored.map { .string($0) })) }
+            writer.member(ignored: ignored)
         }
         var response = Response.json(writer.bytes)
         response.status = .created
@@ -161,6 +161,10 @@ struct OrderRoutes: Sendable {
 
     // MARK: - Read orders
 
+    private static let parameterSynonyms: [String: String] = [
+        "customer": "customer_id", "user": "user_id", "ref": "reference", "state": "status",
+    ]
+
     private func list(_ request: Request) async throws -> Response {
         var query = QueryReader(request, plusIsSpace: true)
         let limit = query.integer("limit", in: 1...500, default: 50)
@@ -172,13 +176,16 @@ struct OrderRoutes: Sendable {
         let status = query.value("status", "must be one of \(statuses.joined(separator: ", "))") { text in
             statuses.contains(text) ? text : nil
         }
-        let filter = OrderStore.Filter(
+        let filter = OrderFilter(
             status: status.flatMap { OrderStatus(rawValue: $0) },
             isFailing: status == "failing",
             customerID: query.text("customer_id")?.withoutOuterSpaces ?? userID,
-            reference: query.text("reference")?.withoutOuterSpaces
+            reference: query.text("reference")?.withoutOuterSpaces,
+            since: query.time("since"),
+            until: query.time("until", isEnd: true)
         )
         let hasJourneys = query.value("journey", "must be true or false") { Bool($0) } ?? false
+        let ignored = query.rejectMisspelledParameters(synonyms: Self.parameterSynonyms)
         try query.finish()
         let page = try await store.page(limit: limit, after: after, filter: filter)
         let entries = hasJourneys ? try await journeys.entries(of: page.elements.map(\.id)) : [:]
@@ -188,6 +195,7 @@ struct OrderRoutes: Sendable {
                 if hasJourneys { writer.member(journey: entries[order.id] ?? []) }
             }
             writer.member(next: page.next)
+            writer.member(ignored: ignored)
         }
     }
 
@@ -224,6 +232,10 @@ struct OrderRoutes: Sendable {
 }
 
 extension JSONWriter {
+    fileprivate mutating func member(ignored names: [String]) {
+        if !names.isEmpty { member("ignored", JSONValue.array(names.map { .string($0) })) }
+    }
+
     fileprivate mutating func member(journey: [JourneyEntry]) {
         member(
             "journey",

@@ -174,6 +174,14 @@ enum OrderSchema {
                     WHERE id NOT LIKE '________-____-7___-____-____________';
                     """
             ),
+            // The time in an id cannot replace the index: ids never decrease, so they stay ahead after a wrong clock.
+            Migration(
+                "orders-reports-1",
+                sql: """
+                    ALTER TABLE orders ADD COLUMN is_tax_included BIGINT;
+                    CREATE INDEX orders_accepted ON orders (accepted_ms, id);
+                    """
+            ),
         ]
 
     /// What `data.retention` deletes. An order stays until its event is published.

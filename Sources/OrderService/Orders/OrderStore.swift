@@ -30,15 +30,6 @@ struct OrderStore: Sendable {
         case outboxFull
     }
 
-    /// Selects the orders that meet all conditions.
-    struct Filter: Sendable {
-        var status: OrderStatus?
-        /// Only orders with an event that failed and has not been handled since.
-        var isFailing: Bool = false
-        var customerID: String?
-        var reference: String?
-    }
-
     private typealias Request = (draft: OrderDraft, key: IdempotencyKey?, traceParent: String?)
     private typealias ChangeRequest = (id: String, action: Action, traceParent: String?, hasPlace: Bool)
 
@@ -166,23 +157,11 @@ struct OrderStore: Sendable {
     }
 
     /// Orders, newest first; with `after`, only older ones.
-    func page(limit: Int, after: UUIDv7?, filter: Filter = Filter()) async throws -> Page<StoredOrder> {
-        var sql = "\(StoredOrder.select) WHERE orders.id < $1"
-        var arguments: [SQLValue] = []
-        let conditions = [
-            ("reference", filter.reference), ("customer_id", filter.customerID), ("status", filter.status?.rawValue),
-        ]
-        for case (let column, let value?) in conditions {
-            // SQLite has no statistics. `|| ''` hides all indexes but the most selective one, which comes first.
-            sql += " AND \(column)\(arguments.isEmpty ? "" : " || ''") = $\(arguments.count + 3)"
-            arguments.append(.text(value))
-        }
-        if filter.isFailing { sql += " AND orders.id IN (\(JourneyStore.failingOrders))" }
-        sql += " ORDER BY orders.id DESC LIMIT $2"
-        return try await database.read(timeout: Self.timeout) { [sql, arguments] tx in
+    func page(limit: Int, after: UUIDv7?, filter: OrderFilter = OrderFilter()) async throws -> Page<StoredOrder> {
+        try await database.read(timeout: Self.timeout) { tx in
             try Page(limit: limit, after: after?.description, element: StoredOrder.init(row:)) { after, count in
-                // "z" sorts after every id.
-                try tx.query(sql, [.text(after ?? "z"), .integer(Int64(count))] + arguments)
+                let (sql, arguments) = try filter.query(after: after, count: count, in: tx)
+                return try tx.query(sql, arguments)
             }
         }
     }

@@ -18,7 +18,7 @@ extension StoredOrder {
     static let select: String = """
         SELECT orders.id AS id, status, status_reason, orders.event_id AS event_id, event_version, accepted_ms,
             customer_id, reference, currency, shipping_minor, tax_minor, discount_minor, total_minor, name, email,
-            phone, language, metadata, items, is_erased, outbox.event_id AS unpublished
+            phone, language, metadata, items, is_erased, is_tax_included, outbox.event_id AS unpublished
         FROM orders LEFT JOIN outbox ON outbox.event_id = orders.event_id
         """
 
@@ -37,8 +37,8 @@ extension StoredOrder {
             """
             INSERT INTO orders (id, status, event_id, event_version, accepted_ms, traceparent, customer_id, reference,
                 currency, shipping_minor, tax_minor, discount_minor, total_minor, name, email, phone, language,
-                metadata, items)
-            VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19)
+                metadata, items, is_tax_included)
+            VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20)
             """,
             [
                 .text(order.id), .text(OrderStatus.accepted.rawValue), .text(event.id), .integer(Int64(event.version)),
@@ -48,6 +48,7 @@ extension StoredOrder {
                 .integer(order.discount.minorUnits), .integer(order.total.minorUnits), .text(ifPresent: order.name),
                 .text(ifPresent: order.email), .text(ifPresent: order.phone), .text(ifPresent: order.language),
                 order.metadata.map { .json(JSONValue.object($0).bytes) } ?? .null, .json(Order.Item.json(order.items)),
+                .integer(order.isTaxIncluded ? 1 : 0),
             ]
         )
         return StoredOrder(order: order, eventID: event.id)
@@ -67,6 +68,7 @@ extension StoredOrder {
         order.reference = try row.textIfPresent("reference")
         order.shipping = Money(minorUnits: try row.integer("shipping_minor"))
         order.tax = Money(minorUnits: try row.integer("tax_minor"))
+        order.isTaxIncluded = try row.integerIfPresent("is_tax_included") == 1
         order.discount = Money(minorUnits: try row.integer("discount_minor"))
         order.name = try row.textIfPresent("name")
         order.email = try row.textIfPresent("email")

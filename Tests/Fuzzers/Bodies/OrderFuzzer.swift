@@ -17,7 +17,8 @@ enum OrderFuzzer {
     private static func check(_ order: Order) throws {
         try require((1...Order.maxUnits).contains(order.units), "quantity \(order.units)")
         let lines = order.items.reduce(0) { $0 + $1.price.minorUnits * Int64($1.quantity) }
-        let total = lines + order.shipping.minorUnits + order.tax.minorUnits - order.discount.minorUnits
+        let tax = order.isTaxIncluded ? 0 : order.tax.minorUnits
+        let total = lines + order.shipping.minorUnits + tax - order.discount.minorUnits
         try require(order.total.minorUnits == total && total >= 0, "total \(order.total)")
         for text in [order.email, order.phone].compactMap({ $0 }) { try requireOneLine(text, "an address") }
         let event = Order.Created(order)

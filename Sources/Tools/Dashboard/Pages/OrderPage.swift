@@ -61,7 +61,8 @@ struct OrderLines {
                 )
             }
         var amounts: [(name: String, cents: Int64)] = [
-            ("Shipping", order.shipping.minorUnits), ("Tax", order.tax.minorUnits),
+            ("Shipping", order.shipping.minorUnits),
+            (order.isTaxIncluded ? "Included tax" : "Tax", order.tax.minorUnits),
             ("Discount", -order.discount.minorUnits),
         ]
         amounts.removeAll { $0.cents == 0 }

@@ -20,7 +20,7 @@ struct FileSubmission {
     private var repeated: Int = 0
     private var failed: Int = 0
     private var errors: [(line: Int, message: String)] = []
-    /// The members of short orders that had no effect and were reported.
+    /// The members that had no effect and were reported.
     private var ignored: Set<String> = []
 
     /// - Parameter path: `-` for standard input.
@@ -86,7 +86,11 @@ struct FileSubmission {
         }
         if isRepeated { repeated += 1 } else { placed += 1 }
         for member in (json["ignored"]?.array ?? []).compactMap(\.string) where ignored.insert(member).inserted {
-            report("Warning: \(member) has no effect in orders with a top-level product_id.", line: line)
+            let problem =
+                member == "phone"
+                ? "is not a valid telephone number, so the order has none"
+                : "has no effect in orders with a top-level product_id"
+            report("Warning: \(member) \(problem).", line: line)
         }
     }
 

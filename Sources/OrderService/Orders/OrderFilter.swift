@@ -1,0 +1,58 @@
+import OrderEvents
+import ServiceKit
+
+/// Selects the orders that meet all conditions.
+struct OrderFilter: Sendable {
+    var status: OrderStatus?
+    /// Only orders with an event that failed and has not been handled since.
+    var isFailing: Bool = false
+    var customerID: String?
+    var reference: String?
+    /// Only orders that were accepted at or after this time.
+    var since: Timestamp?
+    /// Only orders that were accepted before this time.
+    var until: Timestamp?
+
+    /// The query for the next rows, newest first.
+    ///
+    /// It reads one index in its order, so no page sorts the rest of the result. SQLite has no statistics, so `|| ''` and
+    /// `+ 0` hide all indexes but the most selective one: that of the reference, the customer, the time, or the status.
+    func query(after id: String?, count: Int, in tx: Transaction) throws -> (sql: String, arguments: [SQLValue]) {
+        var arguments: [SQLValue] = []
+        func bind(_ value: SQLValue) -> String {
+            arguments.append(value)
+            return "$\(arguments.count)"
+        }
+        let isByTime = (since ?? until) != nil && reference == nil && customerID == nil && !isFailing
+        var conditions: [String] = []
+        if isByTime {
+            let end = try position(after: id, in: tx)
+            conditions.append("(accepted_ms, orders.id) < (\(bind(.integer(end.time))), \(bind(.text(end.id))))")
+            if let since { conditions.append("accepted_ms >= \(bind(.integer(since.milliseconds)))") }
+        } else {
+            // "z" sorts after every id.
+            conditions.append("orders.id < \(bind(.text(id ?? "z")))")
+            if let since { conditions.append("accepted_ms + 0 >= \(bind(.integer(since.milliseconds)))") }
+            if let until { conditions.append("accepted_ms + 0 < \(bind(.integer(until.milliseconds)))") }
+        }
+        var hasIndex = isByTime
+        let columns = [("reference", reference), ("customer_id", customerID), ("status", status?.rawValue)]
+        for case (let column, let value?) in columns {
+            conditions.append("\(column)\(hasIndex ? " || ''" : "") = \(bind(.text(value)))")
+            hasIndex = true
+        }
+        if isFailing { conditions.append("orders.id IN (\(JourneyStore.failingOrders))") }
+        let order = "\(isByTime ? "accepted_ms DESC, " : "")orders.id DESC LIMIT \(bind(.integer(Int64(count))))"
+        return ("\(StoredOrder.select) WHERE \(conditions.joined(separator: " AND ")) ORDER BY \(order)", arguments)
+    }
+
+    /// The position in the index of times before which the rows are.
+    private func position(after id: String?, in tx: Transaction) throws -> (time: Int64, id: String) {
+        let end: (time: Int64, id: String) = (until?.milliseconds ?? .max, "")
+        guard let id else { return end }
+        let stored = try tx.queryOne(sql: "SELECT accepted_ms FROM orders WHERE id = \(id)", as: Int64.self)
+        // Retention may have deleted the order since the previous page.
+        guard let time = stored ?? UUIDv7(id)?.timestamp.milliseconds, time < end.time else { return end }
+        return (time, id)
+    }
+}
