@@ -21,7 +21,7 @@ struct OrderCtl: AsyncParsableCommand {
         subcommands: [
             InitCommand.self, BenchCommand.self, SoakCommand.self,
             UpCommand.self, ScaleCommand.self, SubmitCommand.self, ShowCommand.self, CancelCommand.self,
-            ShipCommand.self,
+            ShipCommand.self, OrdersCommand.self,
             StockCommand.self, StatsCommand.self, TopologyCommand.self, DeadLettersCommand.self, EventsCommand.self,
             DoctorCommand.self, AuditCommand.self, DashboardCommand.self, BrokerCommand.self, DatabaseCommand.self,
             KeyCommand.self, BackupCommand.self, RestoreCommand.self, EraseCommand.self, MessageCommand.self,

@@ -1,0 +1,97 @@
+import ArgumentParser
+import Operations
+import OrderEvents
+import ServiceKit
+
+struct OrdersCommand: AsyncParsableCommand {
+    static let configuration: CommandConfiguration = CommandConfiguration(
+        commandName: "orders",
+        abstract: "Lists or exports all orders that match the filters, newest first.",
+        discussion: """
+            A time is 2026-01-02T03:04:05Z, a duration before now such as 7d, or a date in the local time zone. \
+            --since 2026-01-01 --until 2026-01-31 is the whole of January.
+            """
+    )
+
+    @Option(help: "Only orders from this time or date on.") var since: String?
+    @Option(help: "Only orders before this time, or up to the end of this date.") var until: String?
+    @Option(help: "Only orders with this status; `failing` selects those with a failed event.") var status: String?
+    @Option(
+        name: [.long, .customLong("customer-id")],
+        help: "Only orders of the customer with this id.",
+        transform: textArgument
+    )
+    var customer: String?
+    @Option(help: "Only orders with this reference.", transform: textArgument) var reference: String?
+    @Option(help: "Maximum number of orders.") var limit: Int?
+    @Flag(help: "Print CSV with one row per order.") var csv: Bool = false
+    @OptionGroup var location: LocationOptions
+
+    private static let pageSize: Int = 500
+
+    func validate() throws {
+        try check("--limit", limit, in: 1...1_000_000_000)
+        if csv, location.json { throw ValidationError("--csv cannot be combined with --json") }
+        let statuses = OrderStatus.allCases.map(\.rawValue) + ["failing"]
+        if let status, !statuses.contains(status) {
+            throw ValidationError("--status must be one of \(statuses.joined(separator: ", "))")
+        }
+        // An unset shell variable must not select all orders.
+        for (flag, text) in [("--customer", customer), ("--reference", reference)] where text == "" {
+            throw ValidationError("\(flag) must not be empty")
+        }
+        _ = try query(now: .now)
+    }
+
+    /// Dates become times here, because the order service may be in another time zone.
+    private func query(now: Timestamp) throws -> String {
+        func time(_ flag: String, _ text: String?, isEnd: Bool) throws -> Timestamp? {
+            guard let text else { return nil }
+            guard let time = Timestamp(text, before: now, isEnd: isEnd) else {
+                throw ValidationError("\(flag) \(Timestamp.argumentRule)")
+            }
+            return time
+        }
+        let (start, end) = (try time("--since", since, isEnd: false), try time("--until", until, isEnd: true))
+        if let start, let end, start >= end, since != until { throw ValidationError("--since must be before --until") }
+        let filters: [(String, String?)] = [
+            ("since", start?.text), ("until", end?.text), ("status", status), ("customer_id", customer),
+            ("reference", reference),
+        ]
+        return filters.compactMap { name, value in value.map { "&\(name)=\($0.percentEncoded)" } }.joined()
+    }
+
+    func run() async throws {
+        let client = ServiceClient(try await location.locate())
+        let filters = try query(now: .now)
+        var listing = OrderListing(format: csv ? .csv : location.json ? .json : .table)
+        var next: String?
+        repeat {
+            let count = min(Self.pageSize, (limit ?? .max) - listing.count)
+            let page = try await Self.page("limit=\(count)\(filters)", after: next, client)
+            guard try listing.add(page.orders) else { return }
+            next = page.next
+        } while next != nil && listing.count < (limit ?? .max)
+        try listing.finish()
+    }
+
+    /// Repeats the request for a later page, so that a long export survives the rate limit and a restart.
+    private static func page(
+        _ query: String,
+        after id: String?,
+        _ client: ServiceClient
+    ) async throws(CommandError) -> (orders: [ListedOrder], next: String?) {
+        let deadline = ContinuousClock.now.advanced(by: .seconds(30))
+        while true {
+            do {
+                return try await client.orders(query, after: id)
+            } catch {
+                guard id != nil else { throw error }
+                guard error.code == ServiceKit.ExitCode.unavailable.rawValue, ContinuousClock.now < deadline else {
+                    throw error.adding("The output is incomplete.")
+                }
+            }
+            try? await Task.sleep(for: .milliseconds(250))
+        }
+    }
+}

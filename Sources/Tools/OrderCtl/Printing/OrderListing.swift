@@ -1,0 +1,86 @@
+import DataFiles
+import Operations
+import OrderEvents
+import ServiceKit
+import SystemPackage
+
+/// Prints orders page by page, so that its memory does not depend on their number.
+struct OrderListing {
+    enum Format {
+        case table
+        case json
+        case csv
+    }
+
+    private static let csvHeader: String =
+        "id,reference,created_at,local_time,status,customer_id,currency,units,subtotal,shipping,tax,tax_included,"
+        + "discount,total,status_reason\n"
+
+    private let format: Format
+    private(set) var count: Int = 0
+
+    init(format: Format) {
+        self.format = format
+    }
+
+    /// Prints a page. Returns false if the reader, such as `head`, has closed the pipe.
+    mutating func add(_ orders: [ListedOrder]) throws(CommandError) -> Bool {
+        guard !orders.isEmpty else { return true }
+        let isFirst = count == 0
+        count += orders.count
+        switch format {
+        case .table:
+            var table = Table("ID", "LOCAL TIME", "STATUS", "TOTAL", "CURRENCY", "CUSTOMER", "REFERENCE")
+            for listed in orders {
+                let order = listed.order
+                table.add([
+                    order.id, Self.localTime(of: order), listed.status.rawValue, listed.text(of: order.total),
+                    order.currency, order.customerID ?? "-", order.reference ?? "-",
+                ])
+            }
+            // Each page has its own column widths, and therefore its own heading.
+            return try write((isFirst ? "" : "\n") + table.text + "\n")
+        case .json:
+            let elements = orders.map { LogText.escapedJSON($0.json.bytes) }
+            return try write((isFirst ? "[" : ",") + elements.joined(separator: ","))
+        case .csv:
+            return try write((isFirst ? Self.csvHeader : "") + orders.map(Self.record).joined())
+        }
+    }
+
+    func finish() throws(CommandError) {
+        switch format {
+        case .table: _ = try write(count == 0 ? "No orders.\n" : "")
+        case .json: _ = try write(count == 0 ? "[]\n" : "]\n")
+        case .csv: _ = try write(count == 0 ? Self.csvHeader : "")
+        }
+    }
+
+    private static func record(_ listed: ListedOrder) -> String {
+        let order = listed.order
+        func amount(_ money: Money) -> CSVCell { .value(listed.text(of: money)) }
+        let subtotal = Money(minorUnits: order.items.reduce(0) { $0 + $1.total.minorUnits })
+        let cells: [CSVCell] = [
+            .value(order.id), .text(order.reference), .value(order.createdAt), .value(localTime(of: order)),
+            .value(listed.status.rawValue), .text(order.customerID), .value(order.currency),
+            .value(String(order.units)), amount(subtotal), amount(order.shipping), amount(order.tax),
+            .value(String(order.isTaxIncluded)), amount(order.discount), amount(order.total),
+            .text(listed.statusReason),
+        ]
+        return CSVCell.record(cells) + "\n"
+    }
+
+    private static func localTime(of order: Order) -> String { Timestamp(order.createdAt)?.localText ?? "" }
+
+    /// Unlike ``Console``, reports errors, because an export that a full disk cuts short must not look complete.
+    private func write(_ text: String) throws(CommandError) -> Bool {
+        do {
+            try FileDescriptor.standardOutput.writeAll(Array(text.utf8))
+            return true
+        } catch Errno.brokenPipe {
+            return false
+        } catch {
+            throw .failure("Cannot write the orders: \(error). The output is incomplete.")
+        }
+    }
+}
