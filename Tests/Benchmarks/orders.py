@@ -1,4 +1,4 @@
-"""Adds old orders with published events to the database of a running order service: orders.py DATABASE ROWS
+"""Adds old orders with published events to the database of a running order service: orders.py DATABASE ROWS [INTERVAL]
 
 Uses short transactions, so that the service does not wait long. Returns when everything is on disk, so that the next
 measurement is not affected.
@@ -11,8 +11,9 @@ import sys
 STEP = 20_000
 ID = "printf('%08x-%04x-7000-8000-%012x', (ms >> 16), ms & 65535, n)"
 NUMBERS = "WITH RECURSIVE numbers(n) AS (SELECT ?1 UNION ALL SELECT n + 1 FROM numbers WHERE n < ?2), "
-# One per millisecond from 2024 on, so that new orders get higher ids.
-ROWS = NUMBERS + "rows AS (SELECT n, 1704067200000 + n AS ms FROM numbers) "
+# The milliseconds between two orders. They begin in 2024, so that new orders get higher ids.
+INTERVAL = int(sys.argv[3]) if len(sys.argv) > 3 else 1
+ROWS = NUMBERS + f"rows AS (SELECT n, 1704067200000 + n * {INTERVAL} AS ms FROM numbers) "
 ITEMS = '[{"sku":"1","quantity":1,"price":999.99}]'
 ORDERS = f"""INSERT INTO orders (id, status, event_id, event_version, accepted_ms, customer_id, currency, total_minor, items)
 {ROWS} SELECT {ID}, 'reserved', {ID}, 1, ms, n, 'USD', 99999, '{ITEMS}' FROM rows WHERE true ON CONFLICT DO NOTHING"""

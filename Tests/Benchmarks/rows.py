@@ -113,6 +113,12 @@ ROWS = [
     Row("timers.due", "drain 100,000 due timers", "/s", NONE, None),
     Row("timers.limit", "calls of four instances with a limit of 20", "/s", NONE, 19),
     Row("timers.limit.second", "calls in the busiest second", "", NONE, None),
+    Row("export.day.time", "1,000,000 orders: export of one day", "ms", "100,000 orders", 1.25, more_is_better=False),
+    Row("export.all.rate", "1,000,000 orders: full export", "/s", "100,000 orders", None),
+    *(
+        Row(f"export.all.{name}", f"full export: {name}, maximum resident", "MB", "100,000 orders", 1.25, False)
+        for name in ("orderctl", "order-service")
+    ),
     Row("customers.time", "1,000,000 customers: exec to ready", "ms", "100,000 customers", 10, more_is_better=False),
     Row("customers.peak", "1,000,000 customers: maximum resident", "MB", "100,000 customers", 10, more_is_better=False),
 ]
