@@ -318,7 +318,7 @@ let package = Package(
             [
                 "AnalyticsWorker", "Curl", "InventoryWorker", "LoyaltyWorker", "NotificationWorker", "OrderEvents",
                 "OrderService", "ProductCatalog", "RabbitMQ", "ServiceKit", "ServiceKitTesting", "SMTP",
-                "WebhooksWorker",
+                "DataFiles", "WebhooksWorker",
                 lifecycle, logging, system,
             ]
         ),

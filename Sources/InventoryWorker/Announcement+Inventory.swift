@@ -27,7 +27,7 @@ extension Announcement {
                 message,
                 title: "📦 INVENTORY: \(action) \(lines.count) products",
                 lines: lines.prefix(Self.maxListedProducts)
-                    .map { "\($1.sku) \($1.name): \($0) \(verb), \($1.stock) left" }
+                    .map { "\($1.sku) \($1.name): \($0) \(verb), \($1.text) left" }
                     + (lines.count > Self.maxListedProducts ? ["…"] : []),
                 fields: fields
             )
@@ -37,11 +37,11 @@ extension Announcement {
         fields["sku"] = .string(level.sku)
         fields["product_id"] = level.sku.numericID.map { .stringConvertible($0) }
         fields["product"] = .string(level.name)
-        fields["remaining"] = .stringConvertible(level.stock)
+        fields["remaining"] = level.count.map { .stringConvertible($0) }
         self.init(
             message,
             title: "📦 INVENTORY: \(action) product \(level.sku)",
-            lines: ["Product: \(level.name)", "Quantity \(verb): \(units)", "Remaining stock: \(level.stock)"],
+            lines: ["Product: \(level.name)", "Quantity \(verb): \(units)", "Remaining stock: \(level.text)"],
             fields: fields
         )
     }

@@ -58,10 +58,11 @@ struct Inventory: Sendable {
         guard unknown.isEmpty else { return deadLetter(orderID, unknown: unknown) }
         let shortages = lines.filter { $0.quantity > $0.level.stock }
         if decision == .reserved, !shortages.isEmpty { return requestRecount(of: shortages, event.context) }
-        let reservation =
+        var reservation =
             try shortages.isEmpty
             ? Reservation(status: .reserved, detail: sell(batch.add(lines, times: -1), for: event), products: products)
             : Reservation(status: .rejected, detail: reject(event, lacking: shortages))
+        reservation.uncounted = zip(reservation.products, lines).filter { $1.level.count == nil }.map(\.0)
         batch[reservationOf: orderID] = reservation
         return reservation.result
     }
@@ -82,7 +83,7 @@ struct Inventory: Sendable {
             logger.announce(.sold(taken, orderID: id))
         }
         return taken.count == 1
-            ? "Remaining stock: \(taken[0].level.stock)" : "Reserved \(order.units) units of \(taken.count) products"
+            ? "Remaining stock: \(taken[0].level.text)" : "Reserved \(order.units) units of \(taken.count) products"
     }
 
     private func reject(_ event: BatchedEvent<Order.Created>, lacking lines: [Line]) throws -> String {
@@ -127,14 +128,27 @@ struct Inventory: Sendable {
         _ batch: inout StockBatch
     ) -> HandlerResult {
         let orderID = event.payload.id
-        let (lines, unknown) = batch.lines(of: products)
+        let (all, unknown) = batch.lines(of: products)
         guard unknown.isEmpty else { return deadLetter(orderID, unknown: unknown) }
+        let uncounted = Set((batch[reservationOf: orderID]?.uncounted ?? []).map { ExactText($0.sku) })
+        func wasNotTaken(_ line: Line) -> Bool {
+            line.level.count != nil && uncounted.contains(ExactText(line.level.sku))
+        }
+        batch.writeOff(all.filter(wasNotTaken))
+        let lines = all.filter { !wasNotTaken($0) }
         batch[reservationOf: orderID] = Reservation(status: .canceled, detail: "Canceled: no stock taken")
         event.onCommit { canceled.increment() }
         guard !lines.isEmpty else { return .done("No stock to return") }
         let returned = batch.add(lines, times: 1)
         event.onCommit { logger.announce(.returned(returned, orderID: orderID)) }
         return .done("Units returned to the stock: \(lines.reduce(0) { $0 + $1.quantity })")
+    }
+
+    /// The stock does not change, but a count from the shelf no longer includes these orders.
+    func ship(_ events: [BatchedEvent<Order.Shipped>], in tx: Transaction) throws -> [HandlerResult] {
+        let rows: SQLStatement = "\(rows: events.map { [$0.payload.id] })"
+        try tx.enqueue(sql: "INSERT INTO shipments (order_id) \(sql: rows) ON CONFLICT DO NOTHING")
+        return events.map { _ in .done("No longer on hand") }
     }
 
     /// The error of a dead letter has at most 1 KiB, so a longer list is also logged.
@@ -145,7 +159,7 @@ struct Inventory: Sendable {
     }
 
     /// As many SKUs as fit, and the number of the others.
-    private static func list(_ skus: [String], maxBytes: Int) -> String {
+    static func list(_ skus: [String], maxBytes: Int) -> String {
         var text = skus[0]
         for (index, sku) in skus.enumerated().dropFirst() {
             guard text.utf8.count + sku.utf8.count + 2 <= maxBytes else {

@@ -14,7 +14,7 @@ enum InventoryWorker {
             settings: { Catalog.file(reading: &$0) },
             setUp: { catalogFile, worker in
                 let catalog = try Catalog.starting(catalogFile, logger: worker.logger)
-                let added = try await Stock.add(catalog, to: worker.database)
+                let added = try await Stock.add(catalog, to: worker.database, warn: worker.logger.configurationWarning)
                 worker.logger.info("Catalog loaded", metadata: ["new_products": "\(added)"])
                 StockRoutes(database: worker.database).add(to: worker.routes)
                 handleOrders(worker)
@@ -25,9 +25,11 @@ enum InventoryWorker {
 
     static func handleOrders(_ worker: WorkerSetup) {
         worker.expireOrders(in: "reservations", id: "order_id")
+        worker.expireOrders(in: "shipments", id: "order_id")
         let inventory = Inventory(worker)
         // The result sets the status of the order.
         worker.onBatchReportingDurably(Order.Created.self, inventory.reserve)
         worker.onBatch(Order.Canceled.self, inventory.cancel)
+        worker.onBatch(Order.Shipped.self, inventory.ship)
     }
 }

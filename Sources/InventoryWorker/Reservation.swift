@@ -9,26 +9,31 @@ struct Reservation: Sendable {
         case reserved, rejected, canceled
     }
 
+    static let columns: SQLStatement = "order_id, status, detail, products, uncounted"
+
     let status: Status
     /// The line for the order's journey.
     let detail: String
     /// What is currently taken out of the stock.
     var products: [Order.Product] = []
+    /// Those of the products that were unlimited. If one is counted by now, a cancellation does not add to its stock.
+    var uncounted: [Order.Product] = []
 
     /// The result of the order's `order.created`.
     var result: HandlerResult { status == .rejected ? .rejected(detail) : .done(detail) }
 
     static func select(_ orderIDs: [String]) -> SQLStatement {
-        "SELECT order_id, status, detail, products FROM reservations WHERE order_id \(in: orderIDs)"
+        "SELECT \(sql: columns) FROM reservations WHERE order_id \(in: orderIDs)"
     }
 
     static func store(_ reservations: [ExactText: Reservation], in tx: Transaction) throws {
+        let json = Order.Product.json
         try tx.enqueue(
             sql: """
-                INSERT INTO reservations (order_id, status, detail, products)
-                \(rows: reservations.map { [$0.text, $1.status, $1.detail, Order.Product.json($1.products)] })
-                ON CONFLICT (order_id) DO UPDATE SET
-                    status = excluded.status, detail = excluded.detail, products = excluded.products
+                INSERT INTO reservations (\(sql: columns))
+                \(rows: reservations.map { [$0.text, $1.status, $1.detail, json($1.products), json($1.uncounted)] })
+                ON CONFLICT (order_id) DO UPDATE SET status = excluded.status, detail = excluded.detail,
+                    products = excluded.products, uncounted = excluded.uncounted
                 """
         )
     }
@@ -39,7 +44,8 @@ extension Reservation {
         self.init(
             status: try row.value("status", as: Status.self),
             detail: try row.text("detail"),
-            products: try Order.Product.list(json: row.text("products"))
+            products: try Order.Product.list(json: row.text("products")),
+            uncounted: try Order.Product.list(json: row.text("uncounted"))
         )
     }
 }

@@ -96,5 +96,14 @@ extension Stock {
                 """
         ),
         .comparingBytes("inventory-retention-1", in: ["reservations"]),
+        // Shipments have a table of their own, because one can arrive before its order.
+        Migration(
+            "inventory-6",
+            sql: """
+                CREATE TABLE shipments (order_id TEXT NOT NULL PRIMARY KEY) WITHOUT ROWID;
+                ALTER TABLE reservations ADD COLUMN uncounted TEXT NOT NULL DEFAULT '[]';
+                """
+        ),
+        .comparingBytes("inventory-retention-2", in: ["shipments"]),
     ]
 }

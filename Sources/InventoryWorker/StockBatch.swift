@@ -7,6 +7,7 @@ struct StockBatch {
     private var levels: [ExactText: Stock.Level] = [:]
     private var newReservations: [ExactText: Reservation] = [:]
     private var newLevels: [ExactText: Stock.Level] = [:]
+    private var writeOffs: [(sku: String, quantity: Int64)] = []
 
     init(reservations rows: [Row]) throws {
         reservations = try rows.keyed(by: "order_id", Reservation.init)
@@ -42,7 +43,13 @@ struct StockBatch {
         }
     }
 
+    /// Ends the reservation of units that do not return to the stock. The audit needs them as a negative delivery.
+    mutating func writeOff(_ lines: [Inventory.Line]) {
+        writeOffs += lines.map { ($0.level.sku, -Int64($0.quantity)) }
+    }
+
     func store(in tx: Transaction) throws {
+        try Stock.recordDeliveries(writeOffs, in: tx)
         try Stock.store(Array(newLevels.values), in: tx)
         try Reservation.store(newReservations, in: tx)
     }

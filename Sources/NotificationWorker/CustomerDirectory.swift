@@ -23,6 +23,10 @@ struct CustomerDirectory: Sendable {
         columns: [
             ["name", "Customer Name", "Full Name", "ContactName"], ["email", "Email Address"],
             ["phone", "Phone Number", "Telephone"], ["channel"], ["language", "Locale"],
+        ],
+        extras: [
+            .init("First Name", "Given Name", replacing: "name"),
+            .init("Last Name", "Surname", "Family Name", replacing: "name"),
         ]
     )
 
@@ -62,7 +66,9 @@ struct CustomerDirectory: Sendable {
     }
 
     private static func customer(_ row: inout Table<Customer>.Row) throws(InvalidValue) -> Customer {
-        var customer = Customer(name: row[0], email: row[1], phone: row[2], language: row[4])
+        let names = [row[5], row[6]].compactMap(\.self)
+        let fullName = row[0] ?? (names.isEmpty ? nil : names.joined(separator: " "))
+        var customer = Customer(name: fullName, email: row[1], phone: row[2], language: row[4])
         if let name = customer.name, name.unicodeScalars.count > 200 || name.singleLine() != name {
             throw InvalidValue("name must be one line of at most 200 characters")
         }

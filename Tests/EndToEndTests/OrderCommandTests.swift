@@ -19,6 +19,8 @@ struct OrderCommandTests {
             try await shop.cancel(ids)
             try await shop.replayEvents(of: ids[0])
             try await shop.run("audit --accepted accepted.json --complete")
+            try await shop.countShelf()
+            try await shop.exportStock()
             try await shop.submitWithLostResponse()
             try await shop.repairLargestOrder()
         }
@@ -35,6 +37,10 @@ private struct Shop {
         var errors: [Entry]
         var placed: Int
         var repeated: Int
+    }
+
+    private struct Product: Decodable {
+        var sku: String
     }
 
     private static let metadata = #"{"z":1.50,"a":[1e400,"é/"],"camelCase":null}"#
@@ -89,6 +95,48 @@ private struct Shop {
             }
             #expect(try await run("stock '\(sku)' --json").output == #"[{"name":"New","sku":"\#(sku)","stock":2}]"#)
         }
+    }
+
+    func countShelf() async throws {
+        let wrap = try await run("stock WRAP --set unlimited --json").output
+        #expect(wrap == #"[{"name":"WRAP","sku":"WRAP","stock":null}]"#)
+        #expect(try await run("stock WRAP --add 1", exit: 1).error.contains("is unlimited"))
+        try write(["sku,stock", "VASE,1", "PDF,", "BAD,x"], to: "shelf.csv")
+        let load = "stock --import shelf.csv --skip-bad-rows"
+        let first = try await run(load).error
+        #expect(first.contains("--empty-stock unlimited: PDF") && first.contains("Skipped: shelf.csv line 4"))
+        let plan = try await run("\(load) --empty-stock unlimited --json").output
+        #expect(plan.contains(#""previous_stock":0,"sku":"PDF","stock":null"#))
+
+        let items = ["VASE", "WRAP", "PDF"].map { #"{"sku":"\#($0)","quantity":1,"price":1}"# }.joined(separator: ",")
+        try write([#"{"items":[\#(items)]}"#], to: "vase.jsonl")
+        let submission = try decode(Submission.self, await run("submit --file vase.jsonl --json").output)
+        let id = try #require(submission.orders.first?.id)
+        try await expect("show \(id)", prints: "status reserved")
+        #expect(try await run("\(load) --on-hand").output.contains("VASE: 1 on hand, 1 reserved"))
+        #expect(try await run("stock --below 1 --csv").output == "sku,name,stock\nVASE,VASE,0")
+        #expect(try await run("stock VASE --set 0 --on-hand").error.contains("0 on hand, but 1 reserved"))
+        #expect(try await run("stock VASE --set 4 --on-hand --json").output.contains(#""sku":"VASE","stock":3"#))
+        try await run("ship \(id) --no-notify")
+        try await expect("stock VASE --set 4 --on-hand", prints: "VASE VASE 4\nSubtracted 0 units")
+        #expect(try await !run("stock --below 4").output.contains("VASE"))
+        try await run("audit")
+    }
+
+    /// The export has more than one page.
+    func exportStock() async throws {
+        try write(["sku,stock"] + (1...2_100).map { "0\($0),5" }, to: "many.csv")
+        let plan = try await run("stock --import many.csv --dry-run --json").output
+        #expect(plan.contains(#""sku":"02100""#))
+        try await run("stock --import many.csv")
+        try await run(#"stock "'01" --set 2 --name "=1+1""#)
+        try await run(#"stock @A --set 2 --name " 'Twas, ""#)
+        let count = try decode([Product].self, await run("stock --json").output).count
+        try await run("stock --csv >export.csv")
+        let again = try await run("stock --import export.csv")
+        #expect(again.output == "0 products added, 0 changed, \(count) unchanged." && again.error.isEmpty)
+        #expect(try await run(#"stock "'01" --csv"#).output == "sku,name,stock\n''01,'=1+1,2")
+        try await run("stock --csv >/dev/full", exit: 70)
     }
 
     /// Returns the ids of a basket, of two equal orders, and of an order that exceeds the stock.

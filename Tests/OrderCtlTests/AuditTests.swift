@@ -93,6 +93,7 @@ struct AuditTests {
         arguments: [
             ("inventory", "created", 1), ("inventory", "canceled", 0), ("inventory", "created canceled", 0),
             ("inventory", "canceled created", 0), ("inventory", "refused canceled", 0), ("analytics", "created", 1),
+            ("inventory", "created shipped", 1), ("inventory", "shipped created", 1),
             ("analytics", "rejected created", 0), ("analytics", "created rejected canceled", 0),
         ] as [(String, String, Int64)]
     )
@@ -102,7 +103,8 @@ struct AuditTests {
         let items = skus.map { #"{"sku":"\#($0)","quantity":2,"price":1}"# }.joined(separator: ",")
         var orders = AuditedOrders()
         for receipt in receipts.split(separator: " ") {
-            let type = ["canceled": "order.canceled", "rejected": "inventory.rejected"][receipt] ?? "order.created"
+            let types = ["canceled": "order.canceled", "rejected": "inventory.rejected", "shipped": "order.shipped"]
+            let type = types[String(receipt)] ?? "order.created"
             let json = """
                 {"id":"e","type":"\(type)","version":2,"source":"","subject":"\(id)","time":"","state":"",
                 "data":{"id":"\(id)","items":[\(items)],"total":7,"currency":"EUR","created_at":""}}

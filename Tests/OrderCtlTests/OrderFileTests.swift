@@ -71,6 +71,9 @@ struct OrderFileTests {
         arguments: [
             "submit", "submit --user 1", "submit --file a --user 1", "submit --file a --count 2", "stock --set 1",
             "stock A --add 1 --set 1", "stock A --set=-1", "stock A --set 1 --dry-run", "stock A --import a",
+            "stock A --add 1 --on-hand", "stock A --set unlimited --on-hand", "stock --skip-bad-rows",
+            "stock --csv --json",
+            "stock --empty-stock unlimited", "stock --import a --empty-stock 5", "stock A --below 3",
         ]
     )
     func usage(arguments: String) throws {

@@ -10,6 +10,13 @@ package enum CSVCell: Sendable {
         cells.map(\.written).joined(separator: ",")
     }
 
+    /// The text of a cell without the apostrophe that protects a number or a formula. `'Tis` keeps its own.
+    static func unprotected(_ cell: String) -> String {
+        guard cell.utf8.first == UInt8(ascii: "'") else { return cell }
+        let rest = String(cell.unicodeScalars.dropFirst())
+        return needsApostrophe(rest) || !rest.contains(where: \.isLetter) ? rest : cell
+    }
+
     private var written: String {
         switch self {
         case .value(let value): return value

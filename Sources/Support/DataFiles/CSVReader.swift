@@ -35,6 +35,19 @@ struct CSVReader {
         return fields
     }
 
+    /// Like ``next()``, but can return a malformed record as a failure, and then continues after its first line.
+    mutating func next(skippingErrors: Bool) throws(FileProblem) -> Result<[String], InvalidValue>? {
+        let start = (position, line)
+        do {
+            return try next().map { .success($0) }
+        } catch {
+            guard skippingErrors else { throw error }
+            (position, line) = start
+            skipLine()
+            return .failure(InvalidValue(error.rule))
+        }
+    }
+
     /// Continues after the next line break, even if that is in quotes.
     mutating func skipLine() {
         while let byte = current, byte != 0x0A, byte != 0x0D { position += 1 }

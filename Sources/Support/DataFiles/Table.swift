@@ -8,16 +8,32 @@ public import ServiceKit
 public struct Table<Value: Sendable>: Sendable {
     /// A row of the file, before it becomes a value.
     public struct Row {
-        public fileprivate(set) var key: String = ""
+        /// Without a leading apostrophe. Empty if the field is.
+        public fileprivate(set) var key: String
         fileprivate let values: [String?]
+        fileprivate let presentColumns: [Bool]
         fileprivate var warnings: [String] = []
+        fileprivate var corrections: [String] = []
 
-        /// The field in one of the layout's `columns`; nil if it is empty or the file does not have the column.
-        public subscript(column: Int) -> String? { values[column + 1] }
+        /// The key as the file has it, if it begins with an apostrophe.
+        public var protectedKey: String? { values[0]?.utf8.first == UInt8(ascii: "'") ? values[0] : nil }
+
+        /// The field in one of the layout's columns; nil if it is empty or the file does not have the column.
+        public subscript(column: Int) -> String? {
+            values[column + 1].map(CSVCell.unprotected).flatMap { $0.isEmpty ? nil : $0 }
+        }
+
+        /// Whether the file has the column.
+        public func has(_ column: Int) -> Bool { presentColumns[column + 1] }
 
         /// Adds a warning. Rows with the same text are reported together, so it must not contain a value.
         public mutating func warn(_ rule: String) {
             warnings.append(rule)
+        }
+
+        /// Like ``warn(_:)``, but the first 20 rows are each reported with their line and key.
+        public mutating func warnSeparately(_ rule: String) {
+            corrections.append(rule)
         }
     }
 
@@ -36,6 +52,8 @@ public struct Table<Value: Sendable>: Sendable {
     public private(set) var values: [Value] = []
     /// Each names the file and a line.
     public private(set) var warnings: [String] = []
+    /// The invalid rows that were left out, each with the file, the line and the cause.
+    public private(set) var skipped: [String] = []
     private var index: [Key: (position: Int32, line: Int32)] = [:]
 
     public init(_ rows: [String: Value]) {
@@ -49,13 +67,17 @@ public struct Table<Value: Sendable>: Sendable {
 
     /// Reads a file of at most 256 MiB.
     ///
-    /// - Parameter setting: The setting or flag that names the file.
+    /// - Parameters:
+    ///   - setting: The setting or flag that names the file.
+    ///   - include: Receives each row before its key is checked, and returns false to leave it out.
     /// - Throws: `SettingsError` with the first 20 invalid lines.
     public init(
         path: String,
         setting: String,
         layout: TableLayout,
-        parse: (inout Row) throws(InvalidValue) -> Value
+        skipsBadRows: Bool = false,
+        parse: (inout Row) throws(InvalidValue) -> Value,
+        include: (inout Row) -> Bool = { _ in true }
     ) throws(SettingsError) {
         let file: TextFile
         do {
@@ -63,61 +85,108 @@ public struct Table<Value: Sendable>: Sendable {
         } catch {
             throw SettingsError(problems: ["\(setting): \(error.message(for: path))"])
         }
-        try self.init(file, path: path, layout: layout, parse: parse)
+        try self.init(file, path: path, layout: layout, skipsBadRows: skipsBadRows, parse: parse, include: include)
     }
 
     package init(
         _ file: TextFile,
         path: String,
         layout: TableLayout,
-        parse: (inout Row) throws(InvalidValue) -> Value
+        skipsBadRows: Bool = false,
+        parse: (inout Row) throws(InvalidValue) -> Value,
+        include: (inout Row) -> Bool = { _ in true }
     ) throws(SettingsError) {
         var reader = CSVReader(file.utf8)
         var problems: [String] = []
-        var invalidRows = 0
-        var rowWarnings: [String: (line: Int, count: Int)] = [:]
+        var (rows, invalidRows) = (0, 0)
+        var rowWarnings = RowWarnings(path: path)
         do throws(FileProblem) {
             let header = try TableHeader.find(layout, in: &reader)
+            let presentColumns = header.presentColumns
             warnings = ([file.warning] + header.warnings).compactMap { $0?.message(for: path) }
-            while case let line = reader.line, let fields = try reader.next() {
+            while case let line = reader.line, let record = try reader.next(skippingErrors: skipsBadRows) {
                 // Files that were joined repeat the header.
-                if fields.allSatisfy(\.isEmpty) || fields == header.fields { continue }
-                guard values.count + invalidRows < Self.maxRows else {
-                    throw FileProblem("has more than \(Self.maxRows) rows")
+                if case .success(let fields) = record, fields.allSatisfy(\.isEmpty) || fields == header.fields {
+                    continue
                 }
+                rows += 1
+                guard rows <= Self.maxRows else { throw FileProblem("has more than \(Self.maxRows) rows") }
                 do throws(InvalidValue) {
-                    var row = Row(values: try header.values(in: fields))
-                    // Shops export further images of a product in rows of their own.
+                    var row = Row(try header.values(in: record.get()), presentColumns)
                     if row.values.allSatisfy({ $0 == nil }) { continue }
-                    try row.readKey(named: header.keyName, layout)
-                    if let earlier = index.updateValue((Int32(values.count), Int32(line)), forKey: Key(text: row.key)) {
-                        // Some shops use the email address as the id of a customer.
-                        let shown = row.key.contains("@") ? "" : " \(LogText.escaped(row.key))"
-                        throw InvalidValue("\(header.keyName)\(shown) is already on line \(earlier.line)")
+                    if include(&row) {
+                        try row.checkKey(named: header.keyName, layout)
+                        if let earlier = index[Key(text: row.key)] {
+                            // Some shops use the email address as the id of a customer.
+                            let shown = row.key.contains("@") ? "" : " \(LogText.escaped(row.key))"
+                            throw InvalidValue("\(header.keyName)\(shown) is already on line \(earlier.line)")
+                        }
+                        values.append(try parse(&row))
+                        index[Key(text: row.key)] = (Int32(values.count - 1), Int32(line))
                     }
-                    values.append(try parse(&row))
-                    for rule in row.warnings { rowWarnings[rule, default: (line, 0)].count += 1 }
+                    for rule in row.warnings { rowWarnings.add(rule, line: line) }
+                    for rule in row.corrections { rowWarnings.addSeparately(rule, key: row.key, line: line) }
                 } catch {
                     invalidRows += 1
-                    guard invalidRows <= Self.maxProblems else { continue }
+                    guard skipsBadRows || invalidRows <= Self.maxProblems else { continue }
                     problems.append(FileProblem(error.rule, line: line).message(for: path))
                 }
             }
+            if skipsBadRows { (skipped, problems) = (problems, []) }
         } catch {
             problems.append(error.message(for: path))
         }
-        if invalidRows > Self.maxProblems { problems.append("… and \(invalidRows - Self.maxProblems) more") }
-        guard problems.isEmpty else { throw SettingsError(problems: problems) }
-        for (rule, rows) in rowWarnings.sorted(by: { ($0.value.line, $0.key) < ($1.value.line, $1.key) }) {
-            let text = rows.count == 1 ? rule : "\(rule) (\(rows.count) rows)"
-            warnings.append(FileProblem(text, line: rows.line).message(for: path))
+        if !skipsBadRows, invalidRows > Self.maxProblems {
+            problems.append("… and \(invalidRows - Self.maxProblems) more")
         }
+        guard problems.isEmpty else { throw SettingsError(problems: problems) }
+        warnings += rowWarnings.messages
+    }
+}
+
+/// Collects the warnings about rows, so that a large file does not flood the log.
+private struct RowWarnings {
+    private static let maxSeparate: Int = 20
+
+    private let path: String
+    private var separate: [String] = []
+    private var separateCounts: [String: Int] = [:]
+    private var grouped: [String: (line: Int, count: Int)] = [:]
+
+    init(path: String) {
+        self.path = path
+    }
+
+    mutating func add(_ rule: String, line: Int) {
+        grouped[rule, default: (line, 0)].count += 1
+    }
+
+    mutating func addSeparately(_ rule: String, key: String, line: Int) {
+        separateCounts[rule, default: 0] += 1
+        guard separateCounts[rule, default: 0] <= Self.maxSeparate else { return add(rule, line: line) }
+        let text = key.isEmpty ? rule : "\(LogText.escaped(key)): \(rule)"
+        separate.append(FileProblem(text, line: line).message(for: path))
+    }
+
+    var messages: [String] {
+        let groups = grouped.sorted { ($0.value.line, $0.key) < ($1.value.line, $1.key) }
+        return separate
+            + groups.map { rule, rows in
+                FileProblem(rows.count == 1 ? rule : "\(rule) (\(rows.count) rows)", line: rows.line).message(for: path)
+            }
     }
 }
 
 extension Table.Row {
-    fileprivate mutating func readKey(named name: String, _ layout: TableLayout) throws(InvalidValue) {
+    fileprivate init(_ values: [String?], _ presentColumns: [Bool]) {
+        self.values = values
+        self.presentColumns = presentColumns
         key = values[0] ?? ""
+        // Unlike in a name, the apostrophe is never part of an id.
+        if protectedKey != nil { key = String(key.unicodeScalars.dropFirst()).withoutOuterSpaces }
+    }
+
+    fileprivate mutating func checkKey(named name: String, _ layout: TableLayout) throws(InvalidValue) {
         // `12E3` is an ordinary SKU. Spreadsheets write `1.2E+04`, and drop the last digits of long ids.
         let hasExponent = key.utf8.contains(UInt8(ascii: "+")) && key.uppercased().contains("E+")
         let isNumber = hasExponent || !key.utf8.contains { (0x41...0x7A).contains($0) }
@@ -134,7 +203,7 @@ extension Table.Row {
             case .whole: throw InvalidValue("\(name) must be a positive integer")
             case .other: break
             }
-        } else if case .whole = number, hasExponent || key.hasSuffix(".0") {
+        } else if case .whole = number, protectedKey == nil, hasExponent || key.hasSuffix(".0") {
             warn("\(name) is exact text, but looks like a number that a spreadsheet has changed, such as 123.0")
         }
         guard key.isOneLine(limit: layout.maxKeyLength) else {

@@ -12,6 +12,7 @@ struct TableHeader {
     private let names: [String]
     /// The index in `fields` of each column of the layout.
     private let positions: [Int?]
+    private let extraPositions: [Int?]
 
     /// Finds the header and the separator, and moves the reader to the next row.
     ///
@@ -25,7 +26,7 @@ struct TableHeader {
                 guard let fields = try? rest.next(), let header = TableHeader(fields, line: reader.line, layout) else {
                     continue
                 }
-                let known = header.positions.count { $0 != nil }
+                let known = (header.positions + header.extraPositions).count { $0 != nil }
                 if known > best?.known ?? 0 { best = (header, known, rest) }
             }
             if best?.known ?? 0 > 1 { break }
@@ -55,19 +56,27 @@ struct TableHeader {
         self.keyName = keyName
         self.layout = layout
         self.names = names
-        positions = layout.columns.map { $0.compactMap { names.firstIndex(of: Self.normalized($0)) }.first }
+        func position(of column: [String]) -> Int? {
+            column.compactMap { names.firstIndex(of: Self.normalized($0)) }.first
+        }
+        positions = layout.columns.map(position)
+        extraPositions = layout.extras.map { position(of: $0.names) }
     }
+
+    /// Whether the file has each column of the layout, followed by the extras.
+    var presentColumns: [Bool] { (positions + extraPositions).map { $0 != nil } }
 
     /// Reports ignored columns that may have been meant: a column is missing, or is there under two names.
     var warnings: [FileProblem] {
-        let ignored = fields.indices.filter { !positions.contains($0) && !fields[$0].isEmpty }
+        let ignored = fields.indices.filter { !(positions + extraPositions).contains($0) && !fields[$0].isEmpty }
         var rules: [String] = []
         for case (let column, let position?) in zip(layout.columns, positions) {
             let alternatives = column.map(Self.normalized)
             guard let other = ignored.first(where: { alternatives.contains(names[$0]) }) else { continue }
             rules.append("the column \(quoted(other)) is ignored, because \(quoted(position)) takes priority")
         }
-        let missing = zip(layout.columns, positions).filter { $1 == nil }.map { $0.0[0] }
+        let replaced = zip(layout.extras, extraPositions).filter { $1 != nil }.compactMap { $0.0.replaced }
+        let missing = zip(layout.columns, positions).filter { $1 == nil && !replaced.contains($0[0]) }.map { $0.0[0] }
         if !missing.isEmpty, !ignored.isEmpty {
             let list = ignored.prefix(10).map(quoted).joined(separator: ", ") + (ignored.count > 10 ? ", …" : "")
             rules.append("no column for \(missing.joined(separator: ", ")); ignored columns: \(list)")
@@ -87,7 +96,7 @@ struct TableHeader {
                     + "and write a number such as 1,200 as 1200"
             )
         }
-        return positions.map { $0.flatMap { row[$0].isEmpty ? nil : row[$0] } }
+        return (positions + extraPositions).map { $0.flatMap { $0 < row.count && !row[$0].isEmpty ? row[$0] : nil } }
     }
 
     /// An extra empty field at the end is harmless, unless an unquoted `1,200` has pushed it there.
@@ -100,8 +109,8 @@ struct TableHeader {
         "\"\(LogText.escaped(String(fields[position].unicodeScalars.prefix(40))))\""
     }
 
-    /// `productid` for `Product ID`, `product_id` and `ProductID`.
+    /// `productid` for `Product ID`, `product_id` and `ProductID`. PrestaShop marks some names with `*` or `#`.
     private static func normalized(_ name: String) -> String {
-        name.utf8.count > 100 ? "" : name.lowercased().filter { !$0.isWhitespace && $0 != "_" && $0 != "-" }
+        name.utf8.count > 100 ? "" : name.lowercased().filter { !$0.isWhitespace && !"_-*#".contains($0) }
     }
 }

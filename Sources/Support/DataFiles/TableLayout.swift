@@ -4,17 +4,34 @@ import OrderEvents
 ///
 /// Each column has a list of names. If a file has several of them, the first in the list applies.
 public struct TableLayout: Sendable {
+    /// A column that only some shop systems export, and that no warning asks for.
+    public struct Extra: Sendable {
+        let names: [String]
+        let replaced: String?
+
+        /// - Parameter replaced: The first name of a column that a file with this one does not need.
+        public init(_ names: String..., replacing replaced: String? = nil) {
+            self.names = names
+            self.replaced = replaced
+        }
+    }
+
     /// The key column, then the others.
     let columns: [[String]]
+    let extras: [Extra]
     let numericKey: String
     let maxKeyLength: Int
 
     /// - Parameters:
     ///   - key: The names of the only required column, whose values are unique.
-    ///   - numericKey: A further name of that column, under which digits are a number: `00123` is `123`.
+    ///   - numericKey: The name of that column under which digits are a number: `00123` is `123`. It comes last, unless
+    ///     `key` lists it.
     ///   - maxKeyLength: Nil is the limit of a customer id.
-    public init(key: [String], numericKey: String, maxKeyLength: Int? = nil, columns: [[String]]) {
-        self.columns = [key + [numericKey]] + columns
+    ///   - extras: In a row, they follow the `columns`.
+    public init(key: [String], numericKey: String, maxKeyLength: Int? = nil, columns: [[String]], extras: [Extra] = [])
+    {
+        self.columns = [key.contains(numericKey) ? key : key + [numericKey]] + columns
+        self.extras = extras
         self.numericKey = numericKey
         self.maxKeyLength = maxKeyLength ?? String.maxIdentifierLength
     }

@@ -11,7 +11,7 @@ package enum StandardService: String, CaseIterable, Sendable {
     package var eventTypes: [String] {
         switch self {
         case .analytics: [Order.Created.eventType, Order.Rejected.eventType, Order.Canceled.eventType]
-        case .inventory: [Order.Created.eventType, Order.Canceled.eventType]
+        case .inventory: [Order.Created.eventType, Order.Canceled.eventType, Order.Shipped.eventType]
         case .notification: OrderEvents.builtInTypes + [Order.Reserved.eventType]
         }
     }

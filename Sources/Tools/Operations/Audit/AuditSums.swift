@@ -16,8 +16,9 @@ struct AuditSums: Equatable {
         var sums = AuditSums()
         if services.contains(StandardService.inventory.name) {
             for product in try await client.stock() {
-                guard let delivered = product.delivered, delivered != product.stock else { continue }
-                sums.sold[Array(product.sku.utf8)] = delivered - product.stock
+                let stock = product.stock ?? 0
+                guard let delivered = product.delivered, delivered != stock else { continue }
+                sums.sold[Array(product.sku.utf8)] = delivered - stock
             }
         }
         if services.contains(StandardService.analytics.name) {

@@ -41,6 +41,7 @@ struct AuditedOrders {
 
     mutating func recordReceipt(for event: LoggedEvent, of service: String, isDone: Bool) {
         guard AuditSums.services.contains(service), let id = UUIDv7(event.subject) else { return }
+        guard event.type != Order.Shipped.eventType else { return }
         let isOrder = event.type == Order.Created.eventType
         var facts = orders[id] ?? Facts()
         let before = service == StandardService.inventory.name ? facts.stock : facts.revenue

@@ -98,7 +98,7 @@ private struct Reconciliation {
                     try await sendLostRejections(of: orders, receipts, send)
                     decided += missing.filter { $0.type == Order.Created.eventType && $0.isDecided }
                     undecided += missing.filter { $0.type == Order.Created.eventType && !$0.isDecided }
-                    missing.removeAll { $0.type != Order.Canceled.eventType }
+                    missing.removeAll { $0.type == Order.Created.eventType }
                 }
                 try await sendEvents(missing, to: service, send)
             }

@@ -1,5 +1,5 @@
 import OrderEvents
-import ProductCatalog
+package import ProductCatalog
 import ServiceKit
 
 /// What `orderctl stock --import` has changed, or would change.
@@ -7,9 +7,33 @@ package struct StockImport: Codable {
     package struct Change: Codable {
         package var sku: String
         package var name: String
-        package var stock: Int64
+        /// Nil if the product is unlimited.
+        package var stock: Int64?
+        /// Nil for a new product.
         package var previousName: String?
         package var previousStock: Int64?
+
+        /// An unlimited stock is `null`, not missing.
+        package func encode(to encoder: any Encoder) throws {
+            var container = encoder.container(keyedBy: CodingKeys.self)
+            try container.encode(sku, forKey: .sku)
+            try container.encode(name, forKey: .name)
+            try container.encode(stock, forKey: .stock)
+            guard let previousName else { return }
+            try container.encode(previousName, forKey: .previousName)
+            try container.encode(previousStock, forKey: .previousStock)
+        }
+    }
+
+    /// A count from the shelf of a product with open orders.
+    package struct Subtraction: Codable {
+        package var sku: String
+        package var onHand: Int64
+        package var reserved: Int64
+
+        package init(sku: String, onHand: Int64, reserved: Int64) {
+            (self.sku, self.onHand, self.reserved) = (sku, onHand, reserved)
+        }
     }
 
     /// The limits of `POST /stock`, which applies a file in one transaction.
@@ -20,26 +44,41 @@ package struct StockImport: Codable {
     package var added: Int
     package var changed: Int
     package var unchanged: Int
-    /// The first 100.
+    /// The first 100, or all in a dry run.
     package var changes: [Change]
+    /// Only for counts from the shelf.
+    package var subtracted: [Subtraction]?
+    package var warnings: [String]?
+    /// The invalid rows that were left out.
+    package var skipped: [String]?
 
     package static func run(
         _ path: String,
+        options: CatalogFile.Options,
         dryRun: Bool,
         _ client: ServiceClient
     ) async throws(CommandError) -> StockImport {
-        let products: [CatalogProduct]
+        let file: CatalogFile
         do {
-            products = try Catalog.load(path, setting: "--import") { Progress.note("Warning: \($0)") }
+            file = try CatalogFile(path: path, setting: "--import", options: options)
         } catch {
             throw .negativeResult((["Nothing was imported:"] + error.problems).joined(separator: "\n  "))
         }
+        for warning in file.warnings { Progress.note("Warning: \(warning)") }
+        for problem in file.skipped { Progress.note("Skipped: \(problem)") }
+        let products = file.products
         let body = JSONWriter.object { json in
             json.member("dry_run", dryRun)
+            if options.isOnHand { json.member("on_hand", true) }
+            // A file without counts says nothing about the stock of existing products.
+            if options.isEmptyStockUnlimited, !file.hasCounts {
+                json.member("initial_stock", stock: CatalogProduct.unlimited)
+            }
             json.member("products", objects: products) { json, product in
                 json.member("sku", product.sku)
                 json.member("name", product.name)
-                json.member("stock", product.stock)
+                json.member("stock", stock: product.stock)
+                json.member("written_sku", product.writtenSKU)
             }
         }
         guard products.count <= maxProducts, body.count <= maxBodySize else {
@@ -55,6 +94,15 @@ package struct StockImport: Codable {
             to: StandardService.inventory.name,
             timeout: ServiceClient.catalogTimeout
         )
-        return try ServiceClient.decode(StockImport.self, response, to: "/stock", from: StandardService.inventory.name)
+        var result = try ServiceClient.decode(
+            StockImport.self,
+            response,
+            to: "/stock",
+            from: StandardService.inventory.name
+        )
+        for warning in result.warnings ?? [] { Progress.note("Warning: \(warning)") }
+        result.warnings = file.warnings + (result.warnings ?? [])
+        result.skipped = options.skipsBadRows ? file.skipped : nil
+        return result
     }
 }

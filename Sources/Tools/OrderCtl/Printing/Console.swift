@@ -1,5 +1,6 @@
 import FoundationEssentials
 import Glibc
+import Operations
 import ServiceKit
 import SystemPackage
 
@@ -12,6 +13,20 @@ enum Console {
     /// Prints a part of a line that is too long to keep in memory.
     static func part(_ text: String) {
         _ = try? FileDescriptor.standardOutput.writeAll(Array(text.utf8))
+    }
+
+    /// Prints a part of an export, which must not look complete if a full disk has cut it short.
+    ///
+    /// - Returns: False if the reader, such as `head`, has closed the pipe.
+    static func export(_ text: String) throws(CommandError) -> Bool {
+        do {
+            try FileDescriptor.standardOutput.writeAll(Array(text.utf8))
+            return true
+        } catch Errno.brokenPipe {
+            return false
+        } catch {
+            throw .failure("Cannot write to standard output: \(error). The output is incomplete.")
+        }
     }
 
     /// Prints to standard error. Control characters are escaped, because messages may quote a server's response.
