@@ -65,7 +65,7 @@ struct ShopExportTests {
             cap,,L,,CAP-L,1
             coat,Coat,S,Red,,1
             cap,Cap,S,,CAP-S,1
-            coat,,M,Red,COAT-M,1
+            COAT,,M,Red,COAT-M,1
             coat,,,,,
             mug,Mug,Default Title,,MUG,1
             other,,XL,,OTHER,1
@@ -74,7 +74,8 @@ struct ShopExportTests {
         )
         #expect(file.products.dropLast().map(\.name) == ["Cap - L", "Cap - S", "Coat - M / Red", "Mug", nil])
         #expect(file.products.last?.name?.utf8.count == 200)
-        #expect(short(file.warnings) == ["line 3: the row has no SKU, and is skipped"])
+        #expect(file.warnings.count == 2 && short(file.warnings)[0] == "line 3: the row has no SKU, and is skipped")
+        #expect(file.warnings.last?.hasSuffix("has a title: OTHER") == true)
     }
 
     @Test(

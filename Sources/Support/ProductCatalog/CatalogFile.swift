@@ -42,7 +42,14 @@ public struct CatalogFile: Sendable {
 
     private init(_ table: Table<Variant>, _ reader: RowReader) {
         products = table.values.map { $0.named(titles: reader.titles) }
-        (warnings, skipped, hasCounts) = (table.warnings, table.skipped, reader.hasCounts)
+        (skipped, hasCounts) = (table.skipped, reader.hasCounts)
+        let untitled = zip(table.values, products).filter { $0.handle != nil && $1.name == nil }.map(\.1.sku)
+        var warnings = table.warnings
+        if !untitled.isEmpty, !reader.titles.isEmpty {
+            let list = untitled.prefix(10).joined(separator: ", ") + (untitled.count > 10 ? ", …" : "")
+            warnings.append("Variants get no name, because no row with their handle has a title: \(list)")
+        }
+        self.warnings = warnings
     }
 }
 
@@ -112,7 +119,7 @@ private struct RowReader {
         hasCounts = row.has(Column.stock) || row.has(Column.onHand)
         if let title = row[Column.name] {
             lastTitle = Catalog.isValidName(title) ? title : nil
-            if let handle = row[Column.handle], titles[handle] == nil { titles[handle] = lastTitle }
+            if let handle = row[Column.handle]?.lowercased(), titles[handle] == nil { titles[handle] = lastTitle }
         }
         guard row.key.isEmpty else { return true }
         // Shops export further images of a product in rows of their own.
@@ -124,7 +131,7 @@ private struct RowReader {
 
     func variant(_ row: inout Row) throws(InvalidValue) -> Variant {
         let values = Column.options.compactMap { row[$0] }.filter { $0 != "Default Title" }
-        let handle = row[Column.handle]
+        let handle = row[Column.handle]?.lowercased()
         let name = row[Column.name] ?? (handle == nil && !values.isEmpty ? lastTitle : nil)
         guard (values + [name].compactMap(\.self)).allSatisfy(Catalog.isValidName) else {
             throw InvalidValue("name \(Catalog.nameRule)")
