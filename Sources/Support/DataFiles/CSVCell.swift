@@ -13,7 +13,7 @@ package enum CSVCell: Sendable {
     /// The text of a cell without the apostrophe that protects a number or a formula. `'Tis` keeps its own.
     static func unprotected(_ cell: String) -> String {
         guard cell.utf8.first == UInt8(ascii: "'") else { return cell }
-        let rest = String(cell.unicodeScalars.dropFirst())
+        let rest = String(cell.unicodeScalars.dropFirst().drop { $0 == " " })
         return needsApostrophe(rest) || !rest.contains(where: \.isLetter) ? rest : cell
     }
 
