@@ -2,7 +2,6 @@ import DataFiles
 import Operations
 import OrderEvents
 import ServiceKit
-import SystemPackage
 
 /// Prints orders page by page, so that its memory does not depend on their number.
 struct OrderListing {
@@ -39,20 +38,20 @@ struct OrderListing {
                 ])
             }
             // Each page has its own column widths, and therefore its own heading.
-            return try write((isFirst ? "" : "\n") + table.text + "\n")
+            return try Console.export((isFirst ? "" : "\n") + table.text + "\n")
         case .json:
             let elements = orders.map { LogText.escapedJSON($0.json.bytes) }
-            return try write((isFirst ? "[" : ",") + elements.joined(separator: ","))
+            return try Console.export((isFirst ? "[" : ",") + elements.joined(separator: ","))
         case .csv:
-            return try write((isFirst ? Self.csvHeader : "") + orders.map(Self.record).joined())
+            return try Console.export((isFirst ? Self.csvHeader : "") + orders.map(Self.record).joined())
         }
     }
 
     func finish() throws(CommandError) {
         switch format {
-        case .table: _ = try write(count == 0 ? "No orders.\n" : "")
-        case .json: _ = try write(count == 0 ? "[]\n" : "]\n")
-        case .csv: _ = try write(count == 0 ? Self.csvHeader : "")
+        case .table: _ = try Console.export(count == 0 ? "No orders.\n" : "")
+        case .json: _ = try Console.export(count == 0 ? "[]\n" : "]\n")
+        case .csv: _ = try Console.export(count == 0 ? Self.csvHeader : "")
         }
     }
 
@@ -71,16 +70,4 @@ struct OrderListing {
     }
 
     private static func localTime(of order: Order) -> String { Timestamp(order.createdAt)?.localText ?? "" }
-
-    /// Unlike ``Console``, reports errors, because an export that a full disk cuts short must not look complete.
-    private func write(_ text: String) throws(CommandError) -> Bool {
-        do {
-            try FileDescriptor.standardOutput.writeAll(Array(text.utf8))
-            return true
-        } catch Errno.brokenPipe {
-            return false
-        } catch {
-            throw .failure("Cannot write the orders: \(error). The output is incomplete.")
-        }
-    }
 }
