@@ -13,7 +13,7 @@ enum AnalyticsWorker {
             migrations: Totals.migrations
         ) { worker in
             addGauges(worker)
-            StatisticsRoute(database: worker.database).add(to: worker.routes)
+            StatisticsRoutes(database: worker.database).add(to: worker.routes)
             countOrders(worker)
         }
         .main()
@@ -87,7 +87,7 @@ enum AnalyticsWorker {
         metrics.describe("analytics_excluded_orders", as: "Rejected and canceled orders; no other gauge counts them.")
         metrics.addCollector {
             // If the database does not respond, the last values remain, and /health/ready shows the reason.
-            guard let rows = try? await database.read({ try Statistics.categories(since: nil, in: $0) }) else { return }
+            guard let rows = try? await database.read({ try Statistics.categories(in: nil, $0) }) else { return }
             for (category, figures) in rows {
                 let labels = [
                     ("currency", figures.currency), (category.isCohort ? "cohort" : "status", category.rawValue),

@@ -9,14 +9,20 @@ struct CountedOrder: Hashable, Sendable {
     var revenue: Int64
     var products: [Order.Product]
 
-    /// Minutes since 1970.
-    var minute: Int64 { createdAt.milliseconds / 60_000 }
+    var minute: Int64 { createdAt.minute }
     var units: Int64 { Int64(products.reduce(0) { $0 + $1.quantity }) }
 }
 
 /// An order with values that would distort all figures.
 struct ImplausibleOrder: Error, Equatable, CustomStringConvertible {
     let description: String
+}
+
+extension Timestamp {
+    /// Whole minutes since 1970.
+    var minute: Int64 { milliseconds / 60_000 }
+
+    init(minute: Int64) { self.init(milliseconds: minute * 60_000) }
 }
 
 extension CountedOrder {

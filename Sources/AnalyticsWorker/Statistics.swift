@@ -1,29 +1,10 @@
-import Hummingbird
 import OrderEvents
 import ServiceKit
 
-/// `GET /stats?since=1h&top=10`, for `orderctl stats` and `orderctl audit`.
-struct StatisticsRoute: Sendable {
-    let database: Database
-
-    func add(to router: Router<ServiceRequestContext>) {
-        router.get("/stats") { request, _ in
-            var query = QueryReader(request)
-            let top = query.integer("top", in: 1...1_000, default: 10)
-            let since = query.time("since")
-            try query.finish()
-            let statistics = try await database.read {
-                try Statistics(since: since, top: Int64(top), now: .now, in: $0)
-            }
-            var json = JSONWriter()
-            statistics.write(to: &json)
-            return Response.json(json.bytes)
-        }
-    }
-}
-
-/// The orders since a given time, or in total.
+/// The orders of a period, or of all time.
 struct Statistics: Sendable {
+    typealias CategoryRow = (category: Category, figures: Figures)
+
     struct Figures: Hashable, Sendable {
         /// ISO 4217. Amounts of different currencies are never added.
         var currency: String
@@ -42,12 +23,11 @@ struct Statistics: Sendable {
 
     /// The minute at which counting starts; nil for everything.
     var since: Timestamp?
+    /// The first minute that is not counted or, if the period has no end, the time of reading.
     var until: Timestamp
     /// The length of each interval of `series` in minutes.
     var intervalMinutes: Int64
-    /// By currency, without rejected and canceled orders.
-    var totals: [Figures]
-    var categories: [(category: Category, figures: Figures)]
+    var categories: [CategoryRow]
     /// Rejections before this time are part of the revenue, unless they were replayed.
     var rejectionsSince: Timestamp?
     /// The products with the most items.
@@ -55,32 +35,47 @@ struct Statistics: Sendable {
     /// Intervals with orders, oldest first.
     var series: [(start: Timestamp, figures: Figures)]
 
-    /// Reads all figures from one snapshot.
-    init(since: Timestamp?, top: Int64, now: Timestamp, in tx: Transaction) throws {
-        let start = since.map { $0.milliseconds / 60_000 }
-        self.since = start.map { Timestamp(milliseconds: $0 * 60_000) }
-        until = now
-        let categories = try Self.categories(since: start, in: tx).filter { $0.figures.orders > 0 }
-        self.categories = categories
-        totals = Set(categories.map(\.figures.currency)).sorted()
+    /// By currency, without rejected and canceled orders.
+    var totals: [Figures] { Self.totals(of: categories) }
+
+    /// Reads all figures from one snapshot. Both times are rounded down to the minute, so that adjacent periods count
+    /// each order once.
+    init(since: Timestamp?, until: Timestamp? = nil, top: Int64, now: Timestamp, in tx: Transaction) throws {
+        let start = since?.minute ?? 0
+        let minutes = start..<max(start, until?.minute ?? .max)
+        let period = since == nil && until == nil ? nil : minutes
+        self.since = since.map { Timestamp(minute: $0.minute) }
+        self.until = until.map { Timestamp(minute: $0.minute) } ?? now
+        categories = try Self.categories(in: period, tx).filter { $0.figures.orders > 0 }
+        // The length sorts numbers in numerical order.
+        let best: SQLStatement =
+            "HAVING SUM(orders) > 0 ORDER BY units DESC, orders DESC, LENGTH(sku), sku, currency LIMIT \(top)"
+        products = try Self.rows("product", by: "sku", in: period, best, tx)
+            .map { (try $0.text("sku"), try Figures($0)) }
+        rejectionsSince = try tx.timeOfMigration("analytics-4")
+        (intervalMinutes, series) = try Self.series(since: since?.minute, in: minutes, now: now, tx)
+    }
+
+    /// Includes categories whose orders have all moved to another one, so that their gauges return to 0.
+    ///
+    /// - Parameter minutes: Nil for all time.
+    static func categories(in minutes: Range<Int64>?, _ tx: Transaction) throws -> [CategoryRow] {
+        try rows("order", by: "category", in: minutes, "ORDER BY category, currency", tx)
+            .map { (try Category($0), try Figures($0)) }
+    }
+
+    private static func totals(of categories: [CategoryRow]) -> [Figures] {
+        Set(categories.map(\.figures.currency)).sorted()
             .map { currency in
                 let cohorts = categories.filter { $0.category.isCohort && $0.figures.currency == currency }
                 func sum(_ value: (Figures) -> Int64) -> Int64 { cohorts.reduce(0) { $0 + value($1.figures) } }
                 return Figures(currency: currency, orders: sum(\.orders), units: sum(\.units), revenue: sum(\.revenue))
             }
-        // The length sorts numbers in numerical order.
-        let best: SQLStatement =
-            "HAVING SUM(orders) > 0 ORDER BY units DESC, orders DESC, LENGTH(sku), sku, currency LIMIT \(top)"
-        products = try Self.rows("product", by: "sku", since: start, best, in: tx)
-            .map { (try $0.text("sku"), try Figures($0)) }
-        rejectionsSince = try tx.timeOfMigration("analytics-4")
-        (intervalMinutes, series) = try Self.series(since: start, now: now, in: tx)
     }
 
-    /// Includes categories whose orders have all moved to another one, so that their gauges return to 0.
-    static func categories(since start: Int64?, in tx: Transaction) throws -> [(category: Category, figures: Figures)] {
-        try rows("order", by: "category", since: start, "ORDER BY category, currency", in: tx)
-            .map { (try Category($0), try Figures($0)) }
+    /// The primary keys of the tables begin with the minute.
+    private static func condition(_ minutes: Range<Int64>) -> SQLStatement {
+        "minute >= \(minutes.lowerBound) AND minute < \(minutes.upperBound)"
     }
 
     private static let sums: SQLStatement = "SUM(orders) AS orders, SUM(units) AS units, SUM(revenue) AS revenue"
@@ -88,12 +83,12 @@ struct Statistics: Sendable {
     private static func rows(
         _ subject: String,
         by column: SQLStatement,
-        since start: Int64?,
+        in minutes: Range<Int64>?,
         _ clauses: SQLStatement,
-        in tx: Transaction
+        _ tx: Transaction
     ) throws -> [Row] {
-        let table: SQLStatement =
-            start == nil ? "\(unescaped: subject)_totals" : "\(unescaped: subject)_minutes WHERE minute >= \(start)"
+        var table: SQLStatement = "\(unescaped: subject)_totals"
+        if let minutes { table = "\(unescaped: subject)_minutes WHERE \(sql: condition(minutes))" }
         return try tx.query(
             sql: """
                 SELECT \(sql: column), currency, \(sql: sums) FROM \(sql: table)
@@ -104,18 +99,19 @@ struct Statistics: Sendable {
 
     private static func series(
         since start: Int64?,
+        in period: Range<Int64>,
         now: Timestamp,
-        in tx: Transaction
+        _ tx: Transaction
     ) throws -> (Int64, [(start: Timestamp, figures: Figures)]) {
         let minutes: SQLStatement =
-            "order_minutes WHERE category NOT IN ('rejected', 'canceled') AND minute >= \(start ?? 0)"
+            "order_minutes WHERE category NOT IN ('rejected', 'canceled') AND \(sql: condition(period))"
         func minute(_ order: SQLStatement) throws -> Int64? {
             try tx.queryOne(
                 sql: "SELECT minute FROM \(sql: minutes) AND orders > 0 ORDER BY minute \(sql: order) LIMIT 1",
                 as: Int64.self
             )
         }
-        let present = now.milliseconds / 60_000
+        let present = min(now.minute, max(period.upperBound - 1, 0))
         guard let oldest = try minute("ASC"), let newest = try minute("DESC") else {
             return (intervalMinutes(from: min(start ?? present, present), to: present), [])
         }
@@ -126,7 +122,7 @@ struct Statistics: Sendable {
                 GROUP BY start, currency HAVING SUM(orders) > 0 ORDER BY start, currency LIMIT 100000
                 """
         )
-        return (length, try rows.map { (Timestamp(milliseconds: try $0.integer("start") * 60_000), try Figures($0)) })
+        return (length, try rows.map { (Timestamp(minute: try $0.integer("start")), try Figures($0)) })
     }
 
     /// Minutes for up to a day, hours for up to 60 days, then whole days: at most 1,440 intervals.
@@ -138,18 +134,12 @@ struct Statistics: Sendable {
         return days <= most ? 1_440 : 1_440 * (days / (most - 1) + 1)
     }
 
-    func write(to json: inout JSONWriter) {
+    func write(to json: inout JSONWriter, ignored: [String] = []) {
         json.object { json in
             if let since { json.member("since", since) } else { json.member("since", json: Array("null".utf8)) }
             json.member("until", until)
             json.member("bucket_seconds", intervalMinutes * 60)
-            json.member("totals", objects: totals) { json, figures in
-                figures.write(to: &json)
-                for category in [Category.rejected, .canceled] {
-                    let row = categories.first { $0.category == category && $0.figures.currency == figures.currency }
-                    json.member(category.rawValue, row?.figures.orders ?? 0)
-                }
-            }
+            Self.writeTotals(of: categories, to: &json)
             json.member("cohorts", objects: categories.filter(\.category.isCohort)) { json, row in
                 json.member("cohort", row.category.rawValue)
                 row.figures.write(to: &json)
@@ -164,6 +154,17 @@ struct Statistics: Sendable {
                 row.figures.write(to: &json, withAverage: false)
             }
             json.member("rejections_since", rejectionsSince)
+            json.member(ignored: ignored)
+        }
+    }
+
+    static func writeTotals(of categories: [CategoryRow], to json: inout JSONWriter) {
+        json.member("totals", objects: totals(of: categories)) { json, figures in
+            figures.write(to: &json)
+            for category in [Category.rejected, .canceled] {
+                let row = categories.first { $0.category == category && $0.figures.currency == figures.currency }
+                json.member(category.rawValue, row?.figures.orders ?? 0)
+            }
         }
     }
 }

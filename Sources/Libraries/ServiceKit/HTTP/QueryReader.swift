@@ -54,8 +54,10 @@ public struct QueryReader {
         time(name, isEnd: false)
     }
 
+    /// Reads a time, a local date, or a duration before now.
+    ///
     /// - Parameter isEnd: Whether a date means the end of that day.
-    package mutating func time(_ name: String, isEnd: Bool) -> Timestamp? {
+    public mutating func time(_ name: String, isEnd: Bool) -> Timestamp? {
         // A space can only be the plus sign of an offset.
         value(name, Timestamp.argumentRule) { Timestamp($0.replacing(" ", with: "+"), before: .now, isEnd: isEnd) }
     }
@@ -63,7 +65,7 @@ public struct QueryReader {
     /// Adds an error for each parameter that was not read and resembles one that was, and returns the first other ones.
     ///
     /// - Parameter synonyms: Suggestions for names that are common elsewhere but not spelled similarly.
-    package mutating func rejectMisspelledParameters(synonyms: [String: String] = [:]) -> [String] {
+    public mutating func rejectMisspelledParameters(synonyms: [String: String] = [:]) -> [String] {
         var (seen, ignored): (Set<String>, [String]) = (Set(knownNames), [])
         for (key, _) in parameters where seen.count < 100 {
             let name = String(key).singleLine(limit: 100)

@@ -2,8 +2,11 @@ import Operations
 import OrderEvents
 
 extension StatsReport {
-    func text(width: Int, usesColor: Bool) -> String {
-        guard !totals.isEmpty else { return since.map { "No orders since \($0)." } ?? "No orders yet." }
+    /// - Parameter hasEnd: Whether `until` is the end of a period instead of the time of reading.
+    func text(width: Int, usesColor: Bool, hasEnd: Bool = false) -> String {
+        let period = (since.map { " since \($0)" } ?? "") + (hasEnd ? " until \(until)" : "")
+        guard !totals.isEmpty else { return period.isEmpty ? "No orders yet." : "No orders\(period)." }
+        let end = Timestamp(until).map { hasEnd ? min($0 + .milliseconds(-1), .now) : $0 }
         var (byCurrency, byCohort, byProduct) = (
             Table("CURRENCY", "ORDERS", "UNITS", "REVENUE", "AVERAGE BASKET", "REJECTED", "CANCELED"),
             Table("COHORT", "CURRENCY", "ORDERS", "UNITS", "REVENUE", "AVERAGE BASKET"),
@@ -13,14 +16,14 @@ extension StatsReport {
         for row in cohorts { byCohort.add([row.cohort ?? ""] + row.cells) }
         for row in products { byProduct.add([row.sku ?? ""] + row.cells) }
         let parts = [
-            (since.map { "Orders since \($0)" } ?? "All orders") + ", read at \(until)",
-            byCurrency.text, byCohort.text, byProduct.text, chart(width: width, usesColor: usesColor),
+            (period.isEmpty ? "All orders" : "Orders\(period)") + (hasEnd ? "" : ", read at \(until)"),
+            byCurrency.text, byCohort.text, byProduct.text, chart(to: end, width: width, usesColor: usesColor),
         ]
         return parts.filter { !$0.isEmpty }.joined(separator: "\n\n")
     }
 
     /// A chart of all buckets from the first to the last, including those without orders.
-    private func chart(width: Int, usesColor: Bool) -> String {
+    private func chart(to end: Timestamp?, width: Int, usesColor: Bool) -> String {
         let length = bucketSeconds * 1_000
         let bucket = { (time: String) in Timestamp(time).map { $0.milliseconds / length } }
         let counts = series.reduce(into: [Int64: Int64]()) { counts, entry in
@@ -28,7 +31,7 @@ extension StatsReport {
         }
         guard let oldest = counts.keys.min(), let newest = counts.keys.max() else { return "" }
         let first = min(oldest, since.flatMap(bucket) ?? oldest)
-        let last = since == nil ? newest : max(newest, bucket(until) ?? newest)
+        let last = since == nil ? newest : max(newest, (end?.milliseconds ?? 0) / length)
         guard last - first < 100_000 else { return "" }
         let chart = BarChart(
             values: (first...last).map { counts[$0] ?? 0 },
@@ -56,8 +59,5 @@ extension StatsReport {
 }
 
 extension StatsReport.Figures {
-    fileprivate var cells: [String] {
-        let amounts = [revenue, averageBasket].map { (try? Money.parse("\($0)"))?.decimalText(in: currency) ?? "\($0)" }
-        return [currency, "\(orders)", "\(units)"] + amounts
-    }
+    var cells: [String] { [currency, "\(orders)", "\(units)", text(of: revenue), text(of: averageBasket)] }
 }
