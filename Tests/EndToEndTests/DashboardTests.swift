@@ -109,7 +109,7 @@ struct DashboardTests {
         let root = dashboard.prefix { $0 != "?" }
         for width in [1_280, 360] {
             try await browser.resize(width: width)
-            for page in ["", "orders", order, "failures", "load"] {
+            for page in ["", "shop", "orders", order, "failures", "load"] {
                 try await browser.open("\(root)\(page)")
                 #expect(try await browser.script([String].self, rules) == [], "/\(page) with \(width) pixels")
             }

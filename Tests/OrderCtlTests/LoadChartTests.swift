@@ -18,7 +18,7 @@ struct LoadChartTests {
         return history
     }
 
-    private func backlog(_ backlogs: [(second: Int64, backlog: Int?)]) throws -> LoadCharts.Chart {
+    private func backlog(_ backlogs: [(second: Int64, backlog: Int?)]) throws -> Chart {
         try #require(LoadCharts(history(backlogs)).services.first?.charts.first)
     }
 

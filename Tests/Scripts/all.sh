@@ -87,7 +87,7 @@ on_rabbitmq_4() {
 suites_on_postgresql() {
   local filter='^BrokerTests.(Outbox|TimerRelay|Worker)Tests|^CompatibilityTests.UpgradeTests|^FaultTests.FaultScriptTests'
   filter+='|^EndToEndTests.(Backup|Basket|Crash|DatabaseCopy|DatabaseLogin|Erasure|FirstOrder|OrderCommand)Tests'
-  filter+='|^EndToEndTests.(AddedService|MessageSize|OrderExport|PaymentAndShipping)Tests'
+  filter+='|^EndToEndTests.(AddedService|MessageSize|OrderExport|PaymentAndShipping|SalesReport)Tests'
   filter+='|^EndToEndTests.(PostgreSQLProgram|PostgreSQLSystem|Restore|Retention|SharedDatabase|Shop|TwoInstances)Tests'
   filter+='|^EndToEndTests.MailPushbackTests.(fewPerWorker|oneRepeat)'
   SERVERS=Config/postgresql tests --filter "$filter"

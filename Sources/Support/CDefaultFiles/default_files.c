@@ -106,6 +106,9 @@ END
 BEGIN("dashboard/login.mustache")
 #embed "../../../Config/dashboard/login.mustache" suffix(,)
 END
+BEGIN("dashboard/low-stock.mustache")
+#embed "../../../Config/dashboard/low-stock.mustache" suffix(,)
+END
 BEGIN("dashboard/message.mustache")
 #embed "../../../Config/dashboard/message.mustache" suffix(,)
 END
@@ -121,6 +124,12 @@ END
 BEGIN("dashboard/orders.mustache")
 #embed "../../../Config/dashboard/orders.mustache" suffix(,)
 END
+BEGIN("dashboard/period.mustache")
+#embed "../../../Config/dashboard/period.mustache" suffix(,)
+END
+BEGIN("dashboard/plot.mustache")
+#embed "../../../Config/dashboard/plot.mustache" suffix(,)
+END
 BEGIN("dashboard/problems.mustache")
 #embed "../../../Config/dashboard/problems.mustache" suffix(,)
 END
@@ -129,6 +138,15 @@ BEGIN("dashboard/replays.mustache")
 END
 BEGIN("dashboard/results.mustache")
 #embed "../../../Config/dashboard/results.mustache" suffix(,)
+END
+BEGIN("dashboard/sales.mustache")
+#embed "../../../Config/dashboard/sales.mustache" suffix(,)
+END
+BEGIN("dashboard/status.mustache")
+#embed "../../../Config/dashboard/status.mustache" suffix(,)
+END
+BEGIN("dashboard/top-products.mustache")
+#embed "../../../Config/dashboard/top-products.mustache" suffix(,)
 END
 
 BEGIN("templates/inventory-rejected.de.html.mustache")

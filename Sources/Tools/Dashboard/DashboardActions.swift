@@ -1,6 +1,7 @@
 import Hummingbird
 import Operations
 import OrderEvents
+import ProductCatalog
 import ServiceKit
 
 /// The forms of the dashboard.
@@ -56,13 +57,16 @@ struct DashboardActions: Sendable {
             var product: String
             var name: String
             var count: Int64
+            /// Present if the box is checked.
+            var unlimited: String?
             var back: String
         }
         let form = try await request.form(Form.self)
         let client = ServiceClient(try await pages.location())
         let (sku, name) = (form.product.withoutOuterSpaces, form.name.isEmpty ? nil : form.name)
         guard sku.isSKU else { throw HTTPProblem(.badRequest, "The SKU \(String.skuRule).") }
-        guard try await client.changeStock(of: sku, add: form.count, name: name) != nil else {
+        let (add, set): (Int64?, Int64?) = form.unlimited == nil ? (form.count, nil) : (nil, CatalogProduct.unlimited)
+        guard try await client.changeStock(of: sku, add: add, set: set, name: name) != nil else {
             throw CommandError.negativeResult("Product \(form.product) does not exist. Enter a name to create it.")
         }
         return .redirect(from: request, to: String(form.back.drop { $0 == "/" }))

@@ -16,6 +16,8 @@ struct DashboardPages: Sendable {
         /// The first part of the path, to mark the link in the navigation.
         let section: String
         var regions: [Region]
+        /// Problems of this page, in addition to those of the system.
+        var problems: [Problems.Problem] = []
     }
 
     let monitor: SystemMonitor
@@ -23,11 +25,17 @@ struct DashboardPages: Sendable {
     let templates: DashboardTemplates
     /// Whether users may place example orders.
     let hasExamples: Bool
+    let orderReferences: OrderReferences = OrderReferences()
 
     func location() async throws -> SystemLocation {
         let state = await monitor.current()
         guard let location = state.location else { throw CommandError.unavailable(state.problem ?? "") }
         return location
+    }
+
+    /// The references of the orders of these dead letters, by the id of the order.
+    func references(of letters: [DeadLetter]) async throws -> [String: String] {
+        await orderReferences.references(of: letters, ServiceClient(try await location(), http: monitor.http))
     }
 
     func render(_ address: PageAddress) async throws -> String {
@@ -48,7 +56,7 @@ struct DashboardPages: Sendable {
             let links: [Link]
             let regions: [Region]
         }
-        let links = [("", "Flow"), ("orders", "Orders"), ("failures", "Failures"), ("load", "Load")]
+        let links = [("", "Flow"), ("shop", "Shop"), ("orders", "Orders"), ("failures", "Failures"), ("load", "Load")]
             .map { Link(path: $0.0, name: $0.1, isCurrent: $0.0 == page.section) }
         return templates.render(
             "layout",
@@ -68,6 +76,7 @@ struct DashboardPages: Sendable {
         var page =
             switch (address.path.first, address.path.count) {
             case (nil, _): await flowPage(address, state)
+            case ("shop", _): try await shopPage(address)
             case ("orders", 2): try await orderPage(address, state)
             case ("orders", _): try await ordersPage(address, state)
             case ("failures", 4): try await messagePage(address)
@@ -75,7 +84,7 @@ struct DashboardPages: Sendable {
             case ("failures", _): try await failuresPage(address, state)
             default: loadPage(state)
             }
-        page.regions.insert(region("problems", Problems(state, root: address.root)), at: 0)
+        page.regions.insert(region("problems", Problems(state, on: page, root: address.root)), at: 0)
         return page
     }
 

@@ -18,7 +18,7 @@ struct DashboardRoutes: Sendable {
         }
         router.get("/assets/{name}") { _, context in try asset(context.parameters.require("name")) }
         for path in [
-            "/", "/orders", "/orders/{id}", "/failures", "/failures/{service}/{group}",
+            "/", "/shop", "/orders", "/orders/{id}", "/failures", "/failures/{service}/{group}",
             "/failures/{service}/message/{key}", "/load",
         ] {
             router.get(RouterPath(path)) { request, _ in
@@ -116,14 +116,15 @@ struct DashboardRoutes: Sendable {
 /// Renders each page at most once per second, however many browsers show it.
 private actor LivePages {
     private let pages: DashboardPages
-    private var rendered: [String: (regions: Task<[DashboardPages.Region], Never>, at: ContinuousClock.Instant)] = [:]
+    private var rendered: [String: (regions: Task<[DashboardPages.Region], Never>, expiry: ContinuousClock.Instant)] =
+        [:]
 
     init(pages: DashboardPages) {
         self.pages = pages
     }
 
     func regions(of address: PageAddress) async -> [DashboardPages.Region] {
-        rendered = rendered.filter { $0.value.at.duration(to: .now) < .milliseconds(900) }
+        rendered = rendered.filter { $0.value.expiry > .now }
         let key = "\(address.mayChange) \(address.text)"
         if let known = rendered[key] { return await known.regions.value }
         // Unstructured because several browsers wait for the same result.
@@ -131,7 +132,8 @@ private actor LivePages {
             // An error, such as a lost connection to the broker, is shown when the page is loaded.
             (try? await pages.page(address).regions) ?? []
         }
-        rendered[key] = (regions, .now)
+        // The page of the shop adds up weeks of orders.
+        rendered[key] = (regions, .now + .milliseconds(address.path == ["shop"] ? 9_900 : 900))
         return await regions.value
     }
 }

@@ -13,11 +13,14 @@ extension DashboardPages {
         var services: [FailureList.Service] = []
         for service in state.services where service.dead > 0 {
             let groups = try await monitor.failures(of: service.name)
+            let references = try await references(
+                of: groups.prefix(100).flatMap { $0.letters.prefix(GroupSummary.named) }
+            )
             services.append(
                 FailureList.Service(
                     name: service.name,
                     count: counted(service.dead, "dead letter"),
-                    groups: groups.map { GroupSummary($0) }
+                    groups: groups.map { GroupSummary($0, references: references) }
                 )
             )
         }

@@ -7,7 +7,8 @@ extension DashboardPages {
     func groupPage(_ address: PageAddress) async throws -> Page {
         let service = address.path[1]
         let group = try await group(address.path[2], of: service)
-        let details = GroupDetails(group, service, root: address.root, mayChange: address.mayChange)
+        let references = try await references(of: Array(group.letters.prefix(GroupDetails.shown)))
+        let details = GroupDetails(group, service, references, root: address.root, mayChange: address.mayChange)
         return Page(title: "Failures in \(service)", section: "failures", regions: [region("group", details)])
     }
 
@@ -29,9 +30,10 @@ struct GroupDetails {
         let error: String
         let attempts: Int
         let order: String?
+        let reference: String?
     }
 
-    private static let shown = 100
+    static let shown = 100
 
     let root: String
     let service: String
@@ -45,11 +47,11 @@ struct GroupDetails {
     let back: String
     let mayChange: Bool
 
-    init(_ group: FailureGroup, _ service: String, root: String, mayChange: Bool) {
+    init(_ group: FailureGroup, _ service: String, _ references: [String: String], root: String, mayChange: Bool) {
         self.mayChange = mayChange
         self.root = root
         self.service = service
-        summary = GroupSummary(group)
+        summary = GroupSummary(group, references: references)
         seen = group.letters.last?.lastFailedAt ?? ""
         letters = group.letters.prefix(Self.shown)
             .map { letter in
@@ -59,7 +61,8 @@ struct GroupDetails {
                     at: (letter.lastFailedAt ?? "").readableTime,
                     error: letter.error ?? "",
                     attempts: letter.attempts,
-                    order: letter.orderID
+                    order: letter.orderID,
+                    reference: letter.orderID.flatMap { references[$0] }
                 )
             }
         hidden = group.letters.count > Self.shown ? "\(group.letters.count - Self.shown) more" : nil

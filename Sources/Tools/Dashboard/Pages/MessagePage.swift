@@ -9,7 +9,8 @@ extension DashboardPages {
         let (service, key) = (address.path[1], address.path[3])
         for group in try await monitor.failures(of: service) {
             guard let index = group.letters.firstIndex(where: { $0.key == key }) else { continue }
-            let message = MessageView(group, index, service, root: address.root, mayChange: address.mayChange)
+            var message = MessageView(group, index, service, root: address.root, mayChange: address.mayChange)
+            message.reference = try await references(of: [group.letters[index]]).values.first
             return Page(title: "Failed message", section: "failures", regions: [region("message", message)])
         }
         throw DeadLetterRepair.missing
@@ -33,6 +34,7 @@ struct MessageView {
     let firstFailedAt: String
     let lastFailedAt: String
     let order: String?
+    var reference: String?
     /// Without personal data.
     let maskedBody: String
     let body: String

@@ -15,7 +15,13 @@ extension DashboardPages {
             region("order", summary), region("cancel", summary), region("events", timeline), region("journey", summary),
             region("lines", OrderLines(order)),
         ]
-        return Page(title: "Order \(summary.reference ?? summary.id)", section: "orders", regions: regions)
+        var page = Page(title: "Order \(summary.reference ?? summary.id)", section: "orders", regions: regions)
+        if let problem = summary.problem {
+            page.problems = [
+                .init(summary.isStuck ? "This order is stuck: \(problem)" : problem, isError: summary.isStuck)
+            ]
+        }
+        return page
     }
 
     func order(_ id: String) async throws -> ListedOrder? {
@@ -39,11 +45,11 @@ struct OrderLines {
     struct Sum {
         let name: String
         let amount: String
+        var isTotal: Bool = false
     }
 
     let currency: String
     let lines: [Line]
-    /// The total is the last one.
     let sums: [Sum]
 
     init(_ listed: ListedOrder) {
@@ -61,13 +67,16 @@ struct OrderLines {
                 )
             }
         var amounts: [(name: String, cents: Int64)] = [
-            ("Shipping", order.shipping.minorUnits),
-            (order.isTaxIncluded ? "Included tax" : "Tax", order.tax.minorUnits),
+            ("Shipping", order.shipping.minorUnits), ("Tax", order.isTaxIncluded ? 0 : order.tax.minorUnits),
             ("Discount", -order.discount.minorUnits),
         ]
         amounts.removeAll { $0.cents == 0 }
         if !amounts.isEmpty { amounts.insert(("Subtotal", order.items.reduce(0) { $0 + $1.total.minorUnits }), at: 0) }
-        amounts.append(("Total", order.total.minorUnits))
-        sums = amounts.map { Sum(name: $0.name, amount: listed.text(of: Money(minorUnits: $0.cents))) }
+        var sums = amounts.map { Sum(name: $0.name, amount: listed.text(of: Money(minorUnits: $0.cents))) }
+        sums.append(Sum(name: "Total", amount: listed.text(of: order.total), isTotal: true))
+        if order.isTaxIncluded, order.tax.minorUnits != 0 {
+            sums.append(Sum(name: "Included tax", amount: listed.text(of: order.tax)))
+        }
+        self.sums = sums
     }
 }

@@ -2,6 +2,15 @@ import Operations
 import ServiceKit
 
 struct GroupSummary {
+    struct OrderLink {
+        let id: String
+        /// The reference, or the shortened id.
+        let label: String
+    }
+
+    /// The number of messages whose orders the summary names.
+    static let named: Int = 3
+
     let id: String
     let count: Int
     let cause: String
@@ -12,8 +21,14 @@ struct GroupSummary {
     /// The most frequent values of the placeholders.
     let values: String
     let hasValues: Bool
+    let orders: [OrderLink]
+    let hasMoreOrders: Bool
 
-    init(_ group: FailureGroup) {
+    /// - Parameter references: By the id of the order.
+    init(_ group: FailureGroup, references: [String: String]) {
+        orders = group.letters.prefix(Self.named).compactMap(\.orderID)
+            .map { OrderLink(id: $0, label: references[$0] ?? $0.shortID) }
+        hasMoreOrders = !orders.isEmpty && group.letters.count > Self.named
         id = group.id
         count = group.letters.count
         cause = group.title

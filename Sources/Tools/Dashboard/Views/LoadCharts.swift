@@ -1,39 +1,14 @@
 import OrderEvents
 
 /// The values that `charts.mustache` inserts: three charts per service, with a common time axis.
-///
-/// Only the curves are stretched to the size of a chart. Axes are positioned in percent, so that their text has the same
-/// size on every screen.
 struct LoadCharts {
     struct Service {
         let name: String
         let charts: [Chart]
     }
 
-    /// A grid line with its label.
-    struct Tick: Equatable {
-        /// From the left or from the top.
-        let percent: Double
-        let label: String
-    }
-
-    struct Chart {
-        /// The class in the style sheet.
-        let kind: String
-        let title: String
-        let current: String
-        /// The text for screen readers.
-        let summary: String
-        let values: [Tick]
-        /// The coordinates of the paths. One horizontal unit is one second.
-        let viewBox: String = "0 0 \(LoadHistory.spanMilliseconds / 1_000) \(Chart.height)"
-        /// SVG path data of the line, and of the area below it.
-        let curve: String
-        let area: String
-    }
-
     let problem: String?
-    let times: [Tick]
+    let times: [Chart.Tick]
     let services: [Service]
 
     init(_ history: LoadHistory) {
@@ -45,7 +20,7 @@ struct LoadCharts {
         times = stride(from: (start / step + 1) * step, through: end, by: Int(step))
             .map { time in
                 let permille = (time - start) * 1_000 / LoadHistory.spanMilliseconds
-                return Tick(percent: Double(permille) / 10, label: Timestamp(milliseconds: time).hourAndMinute)
+                return Chart.Tick(percent: Double(permille) / 10, label: Timestamp(milliseconds: time).hourAndMinute)
             }
         services = history.services.map { name in
             let segments = history.segments(of: name)
@@ -71,9 +46,7 @@ struct LoadCharts {
     }
 }
 
-extension LoadCharts.Chart {
-    private static let height: Int = 200
-
+extension Chart {
     fileprivate init(
         kind: String,
         title: String,
@@ -99,35 +72,20 @@ extension LoadCharts.Chart {
         }
         summary = "\(title) of \(service) in the last 15 minutes: \(facts.joined(separator: ", "))"
 
-        let step = Self.step(reaching: highest?.value ?? 0)
-        values = (0...2).map { LoadCharts.Tick(percent: Double(100 - 50 * $0), label: Self.label(step * $0)) }
+        let axis = Axis(reaching: highest?.value ?? 0)
+        values = axis.ticks
+        // One horizontal unit is one second.
+        viewBox = "0 0 \(LoadHistory.spanMilliseconds / 1_000) \(Self.height)"
 
         func x(_ at: Timestamp) -> Int64 { (at.milliseconds - start) / 1_000 }
-        func y(_ value: Double) -> Int { Self.height - Int((value / Double(2 * step) * Double(Self.height)).rounded()) }
-        let lines = segments.map { "M" + $0.map { "\(x($0.at)),\(y($0.value))" }.joined(separator: " ") }
+        let lines = segments.map { "M" + $0.map { "\(x($0.at)),\(axis.y($0.value))" }.joined(separator: " ") }
         // A line of length zero makes a single sample visible as a dot.
         curve = lines.map { "\($0)h0" }.joined()
         area = zip(lines, segments).map { "\($0)V\(Self.height)H\(x($1[0].at))Z" }.joined()
-    }
-
-    /// The smallest round integer of which two steps reach the value.
-    private static func step(reaching value: Double) -> Int {
-        let steps = sequence(first: 1) { $0 < .max / 1_000 ? $0 * 10 : nil }
-            .flatMap { power in (1...5).map { $0 * power } }
-        return steps.first { Double(2 * $0) >= value } ?? .max / 2
-    }
-
-    /// `500`, `2k`, `10M`. The values of an axis have only one significant digit.
-    private static func label(_ value: Int) -> String {
-        switch value {
-        case ..<1_000: "\(value)"
-        case ..<1_000_000: "\(value / 1_000)k"
-        default: "\(value / 1_000_000)M"
-        }
     }
 }
 
 extension Timestamp {
     /// `03:04`, in UTC.
-    fileprivate var hourAndMinute: String { String(text.dropFirst(11).prefix(5)) }
+    var hourAndMinute: String { String(text.dropFirst(11).prefix(5)) }
 }

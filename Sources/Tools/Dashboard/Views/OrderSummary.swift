@@ -43,6 +43,10 @@ struct OrderSummary {
     let status: String
     let statusReason: String?
     let shortStatusReason: String?
+    /// Why the order makes no progress, or which service has failed.
+    let problem: String?
+    /// Whether the order has a problem and is still open.
+    let isStuck: Bool
     let mayCancel: Bool
     let total: String
     let isPublished: Bool
@@ -50,11 +54,17 @@ struct OrderSummary {
     let results: [Result]
     let steps: [Step]
 
-    init(_ listed: ListedOrder, _ state: SystemMonitor.State, root: String, mayChange: Bool = false) {
+    init(
+        _ listed: ListedOrder,
+        _ state: SystemMonitor.State,
+        root: String,
+        mayChange: Bool = false,
+        now: Timestamp = .now
+    ) {
         let (order, json) = (listed.order, listed.json)
         self.root = root
         id = order.id
-        shortID = "\(id.prefix(8))…\(id.suffix(4))"
+        shortID = id.shortID
         at = order.createdAt
         time = at.readableTime
         reference = order.reference
@@ -64,26 +74,32 @@ struct OrderSummary {
             order.items.count == 1
             ? "\(order.units) × \(order.items[0].sku)" : "\(order.items.count) lines, \(order.units) units"
         status = listed.status.rawValue
-        statusReason = listed.statusReason
-        shortStatusReason = listed.statusReason?.shortened(to: 60)
-        mayCancel = mayChange && ![.rejected, .canceled, .shipped].contains(listed.status)
+        statusReason = listed.status == .rejected ? listed.statusReason.map(Self.namingSKUs) : listed.statusReason
+        shortStatusReason = statusReason?.shortened(to: 60)
+        let isOpen = ![.rejected, .canceled, .shipped].contains(listed.status)
+        mayCancel = mayChange && isOpen
         total = listed.totalText
         let event = json.object?["event"]?.object
-        isPublished = event?["state"]?.string == "published"
+        let isPublished = event?["state"]?.string == "published"
+        self.isPublished = isPublished
         eventID = event?["id"]?.string ?? ""
         let entries = Journey(json).entries
         let accepted = Timestamp(at)?.milliseconds ?? 0
-        results = state.services.map(\.name).filter { $0 != Topology.orderServiceName }
+        let age = Duration.milliseconds(now.milliseconds - accepted)
+        problem = Self.problem(of: listed.status, age: age, entries, state)
+        isStuck = problem != nil && isOpen
+        results = state.services.filter { $0.name != Topology.orderServiceName }
             .map { service in
-                let last = Self.result(in: entries.filter { $0.service == service })
-                let (symbol, word) = Self.description(of: last?.outcome)
+                let last = Self.result(in: entries.filter { $0.service == service.name })
+                let isUnreported = last == nil && isPublished && !Self.mayBeQueued(at: service, age: age, state)
+                let (symbol, word) = isUnreported ? ("·", "no report") : Self.description(of: last?.outcome)
                 let delay = last.flatMap { Timestamp($0.at) }.map { Duration.milliseconds($0.milliseconds - accepted) }
                 return Result(
-                    service: service,
-                    state: last?.state ?? "waiting",
+                    service: service.name,
+                    state: last?.state ?? (isUnreported ? "unreported" : "waiting"),
                     symbol: symbol,
                     word: word,
-                    reason: last?.outcome == .done ? nil : last?.detail?.shortened(to: 100),
+                    reason: last?.outcome == .done ? nil : last.flatMap(Self.detail)?.shortened(to: 100),
                     delay: delay.map { "+\(max($0, .zero).shortText)" }
                 )
             }
@@ -98,9 +114,56 @@ struct OrderSummary {
                 event: entry.eventType ?? "",
                 attempt: entry.attempt,
                 next: entry.nextAt.map { String($0.dropFirst(11).prefix(8)) },
-                detail: entry.detail
+                detail: Self.detail(of: entry)
             )
         }
+    }
+
+    private static func problem(
+        of status: OrderStatus,
+        age: Duration,
+        _ entries: [Journey.Entry],
+        _ state: SystemMonitor.State
+    ) -> String? {
+        let results = Set(entries.map(\.service)).sorted()
+            .compactMap { service in result(in: entries.filter { $0.service == service }) }
+        // A retry within the first minute is normal.
+        let isLate = age > .seconds(60)
+        if let failure = results.first(where: { $0.outcome == .deadLettered || isLate && $0.outcome == .retrying }) {
+            let verb = failure.outcome == .retrying ? "is retrying" : "failed to handle"
+            let detail = failure.detail.map { ": \($0.shortened(to: 100))" } ?? ""
+            return "\(failure.service) \(verb) \(failure.eventType ?? "an event")\(detail)"
+        }
+        let hasNoWorker = state.services.contains { $0.name == "inventory" && $0.workers == 0 }
+        return status == .accepted && (isLate || hasNoWorker) ? "inventory has neither reserved nor rejected it" : nil
+    }
+
+    /// Whether a service may still have the event of an order of this age. If not, it reports no outcomes, ignores the
+    /// event, or was added later.
+    private static func mayBeQueued(
+        at service: SystemMonitor.Service,
+        age: Duration,
+        _ state: SystemMonitor.State
+    ) -> Bool {
+        // Outcomes, metrics and the broker's statistics lag.
+        let lag = Duration.seconds(10)
+        if age < lag || state.brokerProblem != nil { return true }
+        if let oldest = service.oldest { return age < oldest + lag }
+        let unacknowledged = service.measuredWorkers > 0 ? 0 : state.load.latest(of: service.name)?.backlog ?? 0
+        guard service.waiting + unacknowledged > 0 else { return false }
+        // The queue of a busy consumer without metrics may never be empty.
+        return service.workers == 0 || service.measuredWorkers > 0 || age < .seconds(3_600)
+    }
+
+    private static func detail(of entry: Journey.Entry) -> String? {
+        entry.service == "inventory" ? entry.detail.map(namingSKUs) : entry.detail
+    }
+
+    /// `Out of stock: 21` would read as a count. The stored text stays, because clients of the API may parse it.
+    private static func namingSKUs(in reason: String) -> String {
+        let prefix = "Out of stock: "
+        guard reason.hasPrefix(prefix), !reason.contains(/: [0-9]+ ordered, -?[0-9]+ left$/) else { return reason }
+        return "\(prefix)\(reason.contains(", ") ? "SKUs" : "SKU") \(reason.dropFirst(prefix.count))"
     }
 
     /// A service's last entry for `order.created` or, if it has none, for any event, unless it fails to handle one.

@@ -19,10 +19,12 @@ struct Problems {
 
     var problems: [Problem] = []
     let isHealthy: Bool
+    let hasProblems: Bool
     let root: String
 
-    init(_ state: SystemMonitor.State, root: String) {
+    init(_ state: SystemMonitor.State, on page: DashboardPages.Page, root: String) {
         self.root = root
+        problems = page.problems
         if let problem = state.problem { problems.append(Problem(problem)) }
         if let problem = state.orderServiceProblem {
             problems.append(Problem("The order service is unavailable, so no orders are accepted: \(problem)"))
@@ -73,5 +75,8 @@ struct Problems {
             }
         }
         isHealthy = problems.isEmpty
+        // The page that a problem links to shows it in more detail.
+        problems.removeAll { $0.link == page.section }
+        hasProblems = !problems.isEmpty
     }
 }

@@ -18,6 +18,9 @@ extension Double {
 }
 
 extension String {
+    /// The start and the end of a UUID.
+    var shortID: String { "\(prefix(8))…\(suffix(4))" }
+
     /// An RFC 3339 time without its milliseconds: `2026-01-02 03:04:05`.
     var readableTime: String {
         count >= 19 ? String(prefix(19)).replacing("T", with: " ") : self
