@@ -31,7 +31,7 @@ struct ImportPlan: Sendable {
         guard initialStock == nil else { return }
         warn(
             "New products without a count have a stock of 0, so their orders are rejected. If they are not counted, "
-                + "run orderctl stock --import with --empty-stock unlimited",
+                + "use orderctl stock SKU --set unlimited, or import empty counts with --empty-stock unlimited",
             about: compared.filter { $0 == nil && $1.stock == nil }.map(\.1.sku)
         )
     }

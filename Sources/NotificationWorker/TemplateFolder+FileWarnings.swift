@@ -50,7 +50,13 @@ extension TemplateFolder {
 
     private func unchangedHTML(of file: String) -> String? {
         let html: String = file.replacing(".text.mustache", with: ".html.mustache")
-        guard html != file, let original = Self.shipped(file), isChanged(file), !isChanged(html),
+        // A partial for one language, such as `shop-footer.de.text.mustache`, replaces the one for all languages.
+        let general: String =
+            usedPartials.contains(file)
+            ? file.replacing(/\.[A-Za-z_-]+\.text\.mustache$/, with: ".text.mustache") : file
+        let shownHTML: String =
+            ownFiles.contains(html) ? html : general.replacing(".text.mustache", with: ".html.mustache")
+        guard html != file, let original = Self.shipped(general), isChanged(file), !isChanged(shownHTML),
             let own = try? read(file)
         else { return nil }
         let lines: [[Substring]] = [own, original].map { $0.split(separator: "\n", omittingEmptySubsequences: false) }

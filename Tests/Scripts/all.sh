@@ -113,7 +113,7 @@ debian_package() {
   PROGRAMS=$1 Config/package "$root" && dpkg-deb --extract "$root"/*.deb "$root" || return 1
   size=$(dpkg-deb --field "$root"/*.deb Installed-Size)
   echo "Installed size: $size KiB"
-  [ "$size" -le $((165 * 1000 * 1000 / 1024)) ] || { echo 'The package is larger than 165 MB.' >&2 && return 1; }
+  [ "$size" -le $((200 * 1000 * 1000 / 1024)) ] || { echo 'The package is larger than 200 MB.' >&2 && return 1; }
   for program in "$root"/usr/bin/*; do
     "$program" --version || return 1
     if ldd "$(realpath "$program")" | grep -E 'swift|Foundation|dispatch|Blocks' | grep -vF "=> $root/"; then

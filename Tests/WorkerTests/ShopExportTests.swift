@@ -47,6 +47,7 @@ struct ShopExportTests {
             ("=A1", "'=A1"), ("+1", "'+1"), ("-x", "'-x"), ("@a", "'@a"), ("'Twas", "''Twas"), ("'7", "''7"),
             ("007", "'007"), ("12E3", "'12E3"), ("1.50", "'1.50"), ("4006381333931", "'4006381333931"), ("42", "42"),
             ("a,\"b\"", "\"a,\"\"b\"\"\""), ("=a;b", "\"'=a;b\""), ("'\u{301}", "''\u{301}"), ("Tea", "Tea"),
+            ("3/4", "'3/4"), ("12:30", "'12:30"), ("50%", "'50%"), ("TRUE", "'TRUE"), ("#1001", "#1001"),
         ]
     )
     func roundTrip(text: String, cell: String) throws {
@@ -135,6 +136,15 @@ struct ShopExportTests {
         let lines: [String] = (3...32).filter { $0 != 7 }.map { "line \($0)" }
         #expect(short(file.skipped).map { String($0.prefix { $0 != ":" }) } == lines)
         #expect(throws: SettingsError.self) { try read("no,header\n1,2") { $0.skipsBadRows = true } }
+    }
+
+    @Test("a line of a description, a flag and a protected id are not misread")
+    func misreads() throws {
+        let text = "sku,name,stock,text\nA,\"12\" x,5,\"one\nB,Desk,6\nend\"\nC,c,1,two"
+        #expect(try read(text) { $0.skipsBadRows = true }.products.map(\.sku) == ["C"])
+        let flags = try read("sku,name,available\nA,a,yes")
+        #expect(flags.products.map(\.stock) == [nil] && flags.warnings.count == 1)
+        #expect(try read("product_id,name,stock\n'007,a,1\n007,b,1").products.map(\.sku) == ["007", "7"])
     }
 
     @Test("customers can have protected ids and numbers, marked columns, and a name in two columns")

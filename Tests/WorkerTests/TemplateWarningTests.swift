@@ -91,6 +91,14 @@ struct TemplateWarningTests {
         #expect(try rig.warnings() == [])
     }
 
+    @Test("a footer for one language is reported while only its text exists")
+    func footerOfOneLanguage() throws {
+        let rig = try TemplateRig(["shop-footer.de.text": "Impressum"])
+        #expect(try rig.warnings().map { $0.hasSuffix("also change shop-footer.de.html.mustache") } == [true])
+        try rig.write("<p>Impressum</p>", to: "shop-footer.de.html.mustache")
+        #expect(try rig.warnings() == [])
+    }
+
     @Test("if the shop's settings are set, an email that does not show them is reported")
     func shop() throws {
         let rig = try TemplateRig([

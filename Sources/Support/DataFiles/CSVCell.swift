@@ -33,9 +33,10 @@ package enum CSVCell: Sendable {
     private static func needsApostrophe(_ text: String) -> Bool {
         guard let first = text.utf8.first(where: { $0 != UInt8(ascii: " ") }) else { return false }
         if "=+-@'\t\r\n".utf8.contains(first) { return true }
-        guard text.utf8.allSatisfy("0123456789.eE+-".utf8.contains), "0123456789.".utf8.contains(first) else {
-            return false
-        }
+        if ["true", "false"].contains(text.lowercased()) { return true }
+        // Numbers, fractions, dates, times and percentages.
+        guard text.utf8.allSatisfy("0123456789.,eE+-/:%()$ ".utf8.contains), "0123456789.($".utf8.contains(first)
+        else { return false }
         let isShortInteger = text.utf8.count <= 11 && Int(text).map { String($0) } == text
         return !isShortInteger
     }

@@ -100,6 +100,8 @@ public struct Table<Value: Sendable>: Sendable {
         var problems: [String] = []
         var (rows, invalidRows) = (0, 0)
         var rowWarnings = RowWarnings(path: path)
+        // After a wrong quote, the next lines can be those of a description.
+        var mayBeInField = false
         do throws(FileProblem) {
             let header = try TableHeader.find(layout, in: &reader)
             let presentColumns = header.presentColumns
@@ -112,7 +114,11 @@ public struct Table<Value: Sendable>: Sendable {
                 rows += 1
                 guard rows <= Self.maxRows else { throw FileProblem("has more than \(Self.maxRows) rows") }
                 do throws(InvalidValue) {
-                    var row = Row(try header.values(in: record.get()), presentColumns)
+                    if case .failure = record { mayBeInField = true }
+                    let fields = try record.get()
+                    mayBeInField = mayBeInField && fields.count < header.fields.count
+                    if mayBeInField { throw InvalidValue("has too few fields, and may belong to the row before it") }
+                    var row = Row(try header.values(in: fields), presentColumns)
                     if row.values.allSatisfy({ $0 == nil }) { continue }
                     if include(&row) {
                         try row.checkKey(named: header.keyName, layout)
@@ -191,7 +197,7 @@ extension Table.Row {
         let hasExponent = key.utf8.contains(UInt8(ascii: "+")) && key.uppercased().contains("E+")
         let isNumber = hasExponent || !key.utf8.contains { (0x41...0x7A).contains($0) }
         let number = isNumber ? SpreadsheetNumber(key) : .other
-        if name == layout.numericKey {
+        if name == layout.numericKey, protectedKey == nil {
             var advice: String { "write only its digits, or name the column \(layout.columns[0][0]) if it is text" }
             switch number {
             case .whole(let id) where id >= 1:

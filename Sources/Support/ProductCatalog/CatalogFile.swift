@@ -155,6 +155,10 @@ private struct RowReader {
         switch text.lowercased() {
         case CatalogProduct.unlimitedName: return CatalogProduct.unlimited
         case "not stocked": return 0
+        case "yes", "no", "true", "false":
+            // A column `Available` can be a flag.
+            row.warn("a value such as yes or no is not a count, and is ignored")
+            return nil
         case "parent":
             row.warnSeparately("a count that variants share with their parent is not supported, and is ignored")
             return nil
