@@ -92,7 +92,8 @@ func program(
     )
 }
 
-/// A worker has the same libraries as a service in a package of its own, and can use only their public API.
+/// A worker can use only the public API of the libraries, like a service in a package of its own. Inventory and
+/// notification also depend on modules of `Sources/Support`, which other packages cannot import.
 func worker(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
     program(name, ["OrderEvents", "ServiceKit"] + dependencies, packageAccess: false)
 }

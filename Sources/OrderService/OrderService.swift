@@ -117,7 +117,7 @@ enum OrderService {
         }
     }
 
-    /// Consumes the queue `order-service`: the outcomes of all services, and the events that other services publish.
+    /// Consumes the queue `order-service`: the outcomes of all services, `inventory.rejected`, and the listed types.
     private static func outcomesWorker(
         _ settings: OrderServiceSettings,
         database: Database,

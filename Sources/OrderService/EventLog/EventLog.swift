@@ -1,7 +1,7 @@
 import OrderEvents
 import ServiceKit
 
-/// The events of all services: those of the orders, and those that the other services publish.
+/// The events of the orders, `inventory.rejected`, and the events of the types that `event.types` lists.
 struct EventLog: Sendable {
     struct Query: Sendable {
         /// Only events after this one in the order of the result.
