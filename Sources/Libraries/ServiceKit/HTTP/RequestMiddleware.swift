@@ -97,7 +97,10 @@ private struct RequestMiddleware: RouterMiddleware {
         }
     }
 
-    private static func isProbe(_ route: String) -> Bool { route == "/metrics" || route.hasPrefix("/health/") }
+    /// `orderctl up` reads `/event-types` at each start.
+    private static func isProbe(_ route: String) -> Bool {
+        route == "/metrics" || route == "/event-types" || route.hasPrefix("/health/")
+    }
 
     private func authorize(
         _ request: Request,
