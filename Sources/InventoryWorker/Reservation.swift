@@ -16,7 +16,7 @@ struct Reservation: Sendable {
     let detail: String
     /// What is currently taken out of the stock.
     var products: [Order.Product] = []
-    /// Those of the products that were unlimited. If one is counted by now, a cancellation does not add to its stock.
+    /// The products that were unlimited. If one is counted now, a cancellation does not add to its stock.
     var uncounted: [Order.Product] = []
 
     /// The result of the order's `order.created`.

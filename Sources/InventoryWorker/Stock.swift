@@ -37,7 +37,7 @@ enum Stock {
         var difference: Int64 { new.stock - (old?.stock ?? 0) }
     }
 
-    /// Every stock from this one on is unlimited.
+    /// A stock at or above this value is unlimited.
     static let firstUnlimited: Int64 = CatalogProduct.unlimited / 2
     /// Products per statement. PostgreSQL ends a transaction that sends nothing for 5 s.
     private static let batchSize: Int = 5_000

@@ -46,7 +46,7 @@ struct OrderFilter: Sendable {
         return ("\(StoredOrder.select) WHERE \(conditions.joined(separator: " AND ")) ORDER BY \(order)", arguments)
     }
 
-    /// The position in the index of times before which the rows are.
+    /// The upper bound of the next page in the index of times.
     private func position(after id: String?, in tx: Transaction) throws -> (time: Int64, id: String) {
         let end: (time: Int64, id: String) = (until?.milliseconds ?? .max, "")
         guard let id else { return end }

@@ -219,7 +219,7 @@ package struct UpPlan: Sendable {
     func executable(of service: String) -> FilePath { folder.path.appending("\(service)-worker") }
 
     /// Gives each worker that reads `order.service.url` that address, and a key of its own with the scope
-    /// `orders:write`. Its settings file has priority. The environment has not, because its values are for `orderctl`.
+    /// `orders:write`. Its settings file has priority. The environment does not, because its values are for `orderctl`.
     ///
     /// - Parameter variables: Those that the workers read, by service.
     mutating func connectClients(reading variables: [String: Set<String>]) {

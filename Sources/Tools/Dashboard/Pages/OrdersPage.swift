@@ -27,7 +27,7 @@ extension DashboardPages {
         if let id = UUIDv7(text) {
             if try await client.json("/orders/\(id)") != nil { return "orders/\(id)" }
             if let event = try await client.event(id.description) {
-                // Other events than those of orders have no page.
+                // Only the events of orders have a page.
                 if let order = UUIDv7(event.subject) { return "orders/\(order)" }
             }
         }

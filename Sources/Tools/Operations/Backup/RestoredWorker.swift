@@ -6,7 +6,7 @@ struct RestoredWorker: Sendable {
     let service: String
     let database: Database
 
-    /// Makes the timers wait again that were in the broker, except for dead letters and discarded ones.
+    /// Resets the timers that were in the broker, except for dead letters and discarded ones.
     ///
     /// - Returns: The number of timers that are due.
     func resetTimers(_ repairs: RepairHistory) async throws -> Int {

@@ -43,19 +43,10 @@ struct OrdersCommand: AsyncParsableCommand {
         _ = try query(now: .now)
     }
 
-    /// Dates become times here, because the order service may be in another time zone.
     private func query(now: Timestamp) throws -> String {
-        func time(_ flag: String, _ text: String?, isEnd: Bool) throws -> Timestamp? {
-            guard let text else { return nil }
-            guard let time = Timestamp(text, before: now, isEnd: isEnd) else {
-                throw ValidationError("\(flag) \(Timestamp.argumentRule)")
-            }
-            return time
-        }
-        let (start, end) = (try time("--since", since, isEnd: false), try time("--until", until, isEnd: true))
-        if let start, let end, start >= end, since != until { throw ValidationError("--since must be before --until") }
+        let period = try Period(since: since, until: until, now: now)
         let filters: [(String, String?)] = [
-            ("since", start?.text), ("until", end?.text), ("status", status), ("customer_id", customer),
+            ("since", period.start?.text), ("until", period.end?.text), ("status", status), ("customer_id", customer),
             ("reference", reference),
         ]
         return filters.compactMap { name, value in value.map { "&\(name)=\($0.percentEncoded)" } }.joined()

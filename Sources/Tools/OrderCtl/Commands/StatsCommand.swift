@@ -33,27 +33,13 @@ struct StatsCommand: AsyncParsableCommand {
         try check("--top", top, in: 1...1_000)
         if csv, location.json { throw ValidationError("--csv cannot be combined with --json") }
         if products, !csv { throw ValidationError("--products requires --csv") }
-        _ = try period()
-    }
-
-    /// Dates become times here, because the worker may be in another time zone.
-    private func period() throws -> (start: Timestamp?, end: Timestamp?) {
-        let now = Timestamp.now
-        func time(_ flag: String, _ text: String?, isEnd: Bool) throws -> Timestamp? {
-            guard let text else { return nil }
-            guard let time = Timestamp(text, before: now, isEnd: isEnd) else {
-                throw ValidationError("\(flag) \(Timestamp.argumentRule)")
-            }
-            return time
-        }
-        let (start, end) = (try time("--since", since, isEnd: false), try time("--until", until, isEnd: true))
-        if let start, let end, start >= end, since != until { throw ValidationError("--since must be before --until") }
-        return (start, end)
+        _ = try Period(since: since, until: until)
     }
 
     func run() async throws {
         let client = ServiceClient(try await location.locate(analyticsURL: analyticsURL))
-        let (start, end) = try period()
+        let period = try Period(since: since, until: until)
+        let (start, end) = (period.start, period.end)
         if csv, !products, top == nil { return try await printDays(since: start, until: end, client) }
         let json = try await client.statistics(since: start, until: end, top: csv ? top : top ?? 10)
         guard !location.json else { return Console.line(LogText.escapedJSON(json.bytes)) }
