@@ -37,6 +37,17 @@ def scale_rows(name: str, what: str, pgbench: float | None, four: float | None) 
 
 
 ROWS = [
+    Row("cost", "processor time per order, all programs", "us", "the broker", 2, more_is_better=False),
+    Row("cost.rate", "orders with complete journeys", "/s", NONE, None),
+    *(
+        Row(f"{name}.{program}", f"{what} per order", unit, NONE, None)
+        for name, what, unit in (("cost", "processor time", "us"), ("allocations", "allocations", ""))
+        for program in ("order-service", "inventory", "notification", "analytics", "up")
+    ),
+    Row("drain.none", "p99 of POST /orders at 150/s", "ms", NONE, None),
+    Row("drain.backlog", "the same while 50,000 orders drain", "ms", NONE, 250, more_is_better=False),
+    Row("drain.slowest", "response during that time", "ms", NONE, None),
+    Row("drain.time", "until the backlog is gone", "s", NONE, None),
     Row("http", "POST /orders, durable, 32 connections", "/s", FASTAPI, 5),
     Row("http.tuned", "the same", "/s", FASTAPI + ", tuned", None),
     Row("http.p99", "our p99, their p50", "ms", FASTAPI, 1, more_is_better=False),

@@ -33,18 +33,17 @@ begin_system() {
   read -r order_service RABBITMQ_URL < <(python3 -c 'import json, sys
 up = json.load(open(sys.argv[1])); print(up["order_service"], up["rabbitmq"])' "$work/up/up.json")
   export RABBITMQ_URL
-  give_memory
+  # A million events in two queues exceed the memory limit of a private node, 1 GB, at which it blocks publishers.
+  control_broker "$work/up" set_vm_memory_high_watermark absolute 6GB
 }
 
-# A million events in two queues exceed the memory limit of a private node, 1 GB, at which it blocks publishers.
-# rabbitmqctl finds the node by the node's own environment.
-give_memory() {
+# control_broker UP_DIRECTORY ARGUMENT…: rabbitmqctl finds the node by the node's own environment.
+control_broker() {
   local settings pid
   pid=$(python3 -c 'import json, sys
-print(next(p["pid"] for p in json.load(open(sys.argv[1]))["processes"] if p["name"] == "rabbitmq"))' "$work/up/up.json")
+print(next(p["pid"] for p in json.load(open(sys.argv[1]))["processes"] if p["name"] == "rabbitmq"))' "$1/up.json")
   mapfile -d '' -t settings <"/proc/$pid/environ"
-  run "$work/memory" env -i "${settings[@]}" /usr/lib/rabbitmq/bin/rabbitmqctl --quiet \
-    set_vm_memory_high_watermark absolute 6GB
+  run "$work/controlled" env -i "${settings[@]}" /usr/lib/rabbitmq/bin/rabbitmqctl --quiet "${@:2}"
 }
 
 # manage ARGUMENT…: see management.py.
