@@ -228,18 +228,3 @@ package final class Outbox: Service {
         }
     }
 }
-
-extension StoredEvent {
-    package init(row: Row) throws(DatabaseError) {
-        self.init(
-            id: try row.text("id"),
-            type: try row.text("type"),
-            version: Int(try row.integer("version")),
-            source: try row.text("source"),
-            subject: try row.text("subject"),
-            at: Timestamp(milliseconds: try row.integer("at_ms")),
-            traceparent: try row.textIfPresent("traceparent"),
-            body: Array(try row.text("body").utf8)
-        )
-    }
-}

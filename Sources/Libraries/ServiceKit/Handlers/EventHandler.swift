@@ -1,25 +1,6 @@
 internal import CrashPoints
 package import OrderEvents
 
-/// Information about an event in addition to its body.
-public struct EventContext: Hashable, Sendable {
-    /// The event with all its headers.
-    public let envelope: EventEnvelope
-
-    /// The same on every delivery, retry and replay of the event.
-    public var eventID: String { envelope.id }
-    /// For example `order.created`.
-    public var eventType: String { envelope.type }
-    /// 1 for the first attempt.
-    public var attempt: Int { envelope.attempts + 1 }
-    /// Whether an operator replayed the event to this service only.
-    public var isReplayed: Bool { envelope.isReplayed }
-
-    package init(envelope: EventEnvelope) {
-        self.envelope = envelope
-    }
-}
-
 /// Decodes events of one type and passes them to a function.
 package struct EventHandler: Sendable {
     /// The type of the handler that receives all events without another handler.

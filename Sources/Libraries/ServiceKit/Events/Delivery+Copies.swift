@@ -1,0 +1,42 @@
+package import RabbitMQ
+
+extension Delivery {
+    /// Removes the retry headers if the message was copied from a dead-letter queue by hand, so that it gets the full
+    /// retry schedule.
+    func restartingRetries() -> Delivery {
+        guard RetryHeaders.isCopiedDeadLetter(properties.headers) else { return self }
+        var delivery = self
+        RetryHeaders.removeAll(from: &delivery.properties.headers)
+        return delivery
+    }
+
+    /// A copy with the same body, id, properties and headers, except those that apply only to this delivery.
+    ///
+    /// The retry queue determines how long the copy waits, not `expiration`. The broker refuses a `user_id` other than
+    /// that of the connection.
+    package func copy(exchange: String, routingKey: String) -> OutgoingMessage {
+        var properties = properties
+        RetryHeaders.removeBrokerHeaders(from: &properties.headers)
+        properties.deliveryMode = .persistent
+        properties.expiration = nil
+        properties.userID = nil
+        return OutgoingMessage(exchange: exchange, routingKey: routingKey, properties: properties, body: body)
+    }
+
+    /// A copy that records a failed attempt.
+    func failedCopy(
+        exchange: String,
+        routingKey: String,
+        attempts: Int,
+        error: String,
+        at now: String
+    ) -> OutgoingMessage {
+        var copy = copy(exchange: exchange, routingKey: routingKey)
+        let first = copy.properties.headers[RetryHeaders.firstFailedAt] ?? .string(now)
+        copy.properties.headers[RetryHeaders.attempt] = .int64(Int64(attempts))
+        copy.properties.headers[RetryHeaders.firstFailedAt] = first
+        copy.properties.headers[RetryHeaders.lastFailedAt] = .string(now)
+        copy.properties.headers[RetryHeaders.error] = .string(error.singleLine(limit: 1_024))
+        return copy
+    }
+}

@@ -1,0 +1,53 @@
+package import RabbitMQ
+
+/// Headers of retried and dead-lettered messages.
+package enum RetryHeaders {
+    /// Failed attempts so far.
+    package static let attempt = "retry-attempt"
+    package static let firstFailedAt = "retry-first-failed-at"
+    package static let lastFailedAt = "retry-last-failed-at"
+    package static let error = "retry-error"
+    /// How many of the attempts ended with a crash of the worker; see `PoisonMessages`.
+    package static let crashes = "retry-crashes"
+    package static let reason = "dead-letter-reason"
+    package static let service = "dead-letter-service"
+
+    private static let all: Set = [attempt, firstFailedAt, lastFailedAt, error, crashes, reason, service]
+
+    package static func attempts(in headers: FieldTable) -> Int { count(attempt, in: headers) }
+    static func crashes(in headers: FieldTable) -> Int { count(crashes, in: headers) }
+
+    private static func count(_ name: String, in headers: FieldTable) -> Int {
+        guard let count = headers[name]?.integer, (0...1_000_000).contains(count) else { return 0 }
+        return Int(count)
+    }
+
+    /// Removes the headers of earlier failures, so that a replayed message starts with the full retry schedule.
+    package static func removeAll(from headers: inout FieldTable) {
+        headers.removeAll { all.contains($0) }
+    }
+
+    /// Removes headers that the broker wrote or would act on.
+    ///
+    /// Brokers before 4.0.1 treat a message with `x-death` as part of a cycle and drop it; `CC` and `BCC` would send
+    /// the copy to other queues, too.
+    package static func removeBrokerHeaders(from headers: inout FieldTable) {
+        headers.removeAll { name in
+            name == "x-death" || name.hasPrefix("x-first-death-") || name.hasPrefix("x-last-death-")
+                || ["x-delivery-count", "x-acquired-count", "CC", "BCC"].contains(name)
+        }
+    }
+
+    /// Whether the message was copied from a dead-letter queue by hand, for example with the Shovel plugin.
+    ///
+    /// Such a message has the headers of a dead letter, or was last dead-lettered from a service queue, while an
+    /// ordinary retry was last dead-lettered from a retry queue.
+    static func isCopiedDeadLetter(_ headers: FieldTable) -> Bool {
+        guard headers[attempt] != nil else { return false }
+        if headers[reason] != nil || headers[service] != nil { return true }
+        guard case .array(let deaths) = headers["x-death"], case .table(let last) = deaths.first,
+            let queue = last["queue"]?.text
+        else { return false }
+        return !queue.contains(".retry.")
+    }
+}
