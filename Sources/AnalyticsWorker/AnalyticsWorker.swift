@@ -26,10 +26,10 @@ enum AnalyticsWorker {
                 sql: "DELETE FROM first_orders WHERE customer_id \(in: ids) OR LOWER(customer_id) \(in: ids)"
             )
         }
-        let counted = Counter(
-            label: "analytics_events_total",
-            dimensions: [("outcome", "counted")],
-            factory: worker.metrics
+        let counted = worker.metrics.counter(
+            "analytics_events_total",
+            help: "Events by outcome.",
+            labels: ["outcome": "counted"]
         )
         worker.onBatch(Order.Created.self) { events, tx in
             for event in events { event.onCommit { counted.increment() } }

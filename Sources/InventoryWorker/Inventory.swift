@@ -17,13 +17,12 @@ struct Inventory: Sendable {
 
     init(_ worker: WorkerSetup) {
         logger = worker.logger
-        sold = Counter(label: "inventory_orders_total", dimensions: [("outcome", "sold")], factory: worker.metrics)
-        rejected = Counter(
-            label: "inventory_orders_total",
-            dimensions: [("outcome", "rejected")],
-            factory: worker.metrics
-        )
-        canceled = Counter(label: "inventory_cancellations_total", factory: worker.metrics)
+        func counter(outcome: String) -> Counter {
+            worker.metrics.counter("inventory_orders_total", help: "Orders by outcome.", labels: ["outcome": outcome])
+        }
+        sold = counter(outcome: "sold")
+        rejected = counter(outcome: "rejected")
+        canceled = worker.metrics.counter("inventory_cancellations_total", help: "Cancellations applied.")
     }
 
     func reserve(_ events: [BatchedEvent<Order.Created>], in tx: Transaction) throws -> [HandlerResult] {

@@ -10,7 +10,7 @@ import ServiceLifecycle
 ///
 ///     POST /orders ──▶ OrderRoutes ──▶ OrderStore ──▶ Outbox ──▶ orders.events
 ///     POST /events ──▶ ExternalEventRoutes ──▶ ExternalEvents ──▶ Outbox ──▶ orders.events
-///     GET /orders/{id} ◀── JourneyStore ◀── orders.outcomes ◀── workers
+///     GET /orders/{id} ◀── JourneyStore ◀── OutcomeConsumer ◀── orders.outcomes ◀── workers
 @main
 enum OrderService {
     static func main() async {
@@ -36,21 +36,22 @@ enum OrderService {
             logger: logger
         )
         let databaseHealth = DatabaseHealth(logger: logger)
-        let outbox = await openOutbox(settings, database: database, health: databaseHealth, logger)
+        let outbox = await openOutbox(settings, database: database, health: databaseHealth, context)
         context.health.addOrderChecks(outbox: outbox, database: database, health: databaseHealth)
         context.metrics.addOrderMetrics(outbox: outbox, limit: settings.outboxLimit)
         database.addMetrics(to: context.metrics)
 
-        let journeys = JourneyStore(database)
+        let journeys = JourneyStore(database, metrics: context.metrics)
         // Clients that follow orders must leave connections for new orders.
-        let streams = JourneyStreams(database, limit: max(1, settings.limits.connections / 2))
+        let streams = JourneyStreams(database, limit: max(1, settings.limits.connections / 2), metrics: context.metrics)
         let router = Router.orderService(
             orders: OrderRoutes(
                 store: OrderStore(database, outbox: outbox, health: databaseHealth),
                 journeys: journeys,
                 streams: streams,
                 defaultCurrency: settings.currency,
-                eventTypes: settings.eventTypes
+                eventTypes: settings.eventTypes,
+                metrics: context.metrics
             ),
             database: database,
             outbox: outbox,
@@ -70,17 +71,26 @@ enum OrderService {
             limits: settings.limits,
             logger: logger
         )
+        let consumer: Worker = OutcomeConsumer(database: database, outbox: outbox, journeys: journeys)
+            .worker(settings, context)
         // They stop in the reverse order: first the server, so that no order arrives without a database.
         return [
             DatabaseService(database: database), outbox,
-            Retention(events: events, journeys: journeys, period: settings.retention, logger: logger),
+            Retention(
+                events: events,
+                journeys: journeys,
+                period: settings.retention,
+                metrics: context.metrics,
+                logger: logger
+            ),
             DataRetention(
                 database,
                 tables: [OrderSchema.expiringOrders],
                 period: settings.dataRetention,
+                metrics: context.metrics,
                 logger: logger
             ),
-            outcomesWorker(settings, database: database, outbox: outbox, journeys: journeys, context), server, streams,
+            consumer, server, streams,
         ]
     }
 
@@ -88,14 +98,16 @@ enum OrderService {
         _ settings: OrderServiceSettings,
         database: Database,
         health: DatabaseHealth,
-        _ logger: Logger
+        _ context: ProgramContext
     ) async -> Outbox {
+        let logger: Logger = context.logger
         let outbox = Outbox(
             database,
             broker: settings.broker,
             topology: .sharedExchanges,
             limit: settings.outboxLimit,
             keepsHistory: true,
+            metrics: context.metrics,
             logger: logger,
             onPublished: { logPublished($0, logger) },
             onDatabaseResult: health.checked
@@ -115,63 +127,5 @@ enum OrderService {
         for event in events {
             if let announcement = try? Announcement(published: event) { logger.announce(announcement) }
         }
-    }
-
-    /// Consumes the queue `order-service`: the outcomes of all services, `inventory.rejected`, and the listed types.
-    private static func outcomesWorker(
-        _ settings: OrderServiceSettings,
-        database: Database,
-        outbox: Outbox,
-        journeys: JourneyStore,
-        _ context: ProgramContext
-    ) -> Worker {
-        let databaseGuard = DatabaseGuard(logger: context.logger, metrics: context.metrics)
-        let reservations = settings.eventTypes.publishesReservations ? outbox : nil
-        let external = ExternalEvents(database, outbox: outbox, journeys: journeys)
-        let outcomes = BatchedWrite<OutcomeBatch, HandlerResult>(database, size: { $0.outcomes.count * 1_000 }) {
-            batches,
-            tx in
-            try journeys.record(batches, in: tx)
-            for batch in batches { try InventoryDecisions.record(batch, announcingIn: reservations, in: tx) }
-            return batches.map { _ in .done }
-        }
-        // All handlers are idempotent, so they need no receipts.
-        var handlers = [
-            EventHandler(OutcomeBatch.self) { batch, _ in
-                await databaseGuard.run { try await outcomes.write(batch) }
-            },
-            EventHandler(Order.Rejected.self) { event, context in
-                await databaseGuard.run {
-                    let stored = StoredEvent(context.envelope, at: Timestamp(event.rejectedAt) ?? .now)
-                    try await database.write { tx in
-                        try Outbox.store(stored, in: tx)
-                        try InventoryDecisions.record(event, in: tx)
-                    }
-                    return .done
-                }
-            },
-        ]
-        handlers += EventHandler.untyped(settings.eventTypes.external) { context in
-            await databaseGuard.run { try await external.keep(context.envelope) }
-        }
-        let worker = Worker(
-            service: "order-service",
-            handlers: handlers,
-            settings: WorkerSettings(
-                // Each message contains up to 256 outcomes.
-                prefetch: 32,
-                concurrency: 16,
-                drain: .seconds(5),
-                retry: settings.retry,
-                exchange: OrderEvents.outcomesExchange,
-                outcomesExchange: nil
-            ),
-            broker: settings.broker.named("outcomes").identifying(settings.database),
-            database: database,
-            topology: .orderService(retry: settings.retry, types: settings.eventTypes.external),
-            logger: context.logger
-        )
-        context.metrics.addCollector { worker.updateMetrics() }
-        return worker
     }
 }

@@ -14,10 +14,16 @@ extension Router where Context == ServiceRequestContext {
         health: HealthRegistry,
         metrics: PrometheusRegistry
     ) -> Router {
-        let router = Router(keys: keys, rate: rate, access: RouteAccess.orderService)
+        let router = Router(keys: keys, rate: rate, access: RouteAccess.orderService, metrics: metrics)
         orders.add(to: router)
         let external = ExternalEvents(database, outbox: outbox, journeys: orders.journeys)
-        ExternalEventRoutes(events: external, types: orders.eventTypes, bodyTimeout: orders.bodyTimeout).add(to: router)
+        ExternalEventRoutes(
+            events: external,
+            types: orders.eventTypes,
+            bodyTimeout: orders.bodyTimeout,
+            metrics: metrics
+        )
+        .add(to: router)
         EventRoutes(log: EventLog(database: database)).add(to: router)
         ErasureRoutes(database: database).add(to: router)
         RetentionRoute(database: database).add(to: router)

@@ -32,6 +32,7 @@ struct LeastPrivilegeTests {
                 .sqlite(path: directory.text(of: "\(service).db")),
                 migrations: [PoisonMessages.migration]
             ),
+            metrics: PrometheusRegistry(),
             logger: logger
         )
     }

@@ -56,6 +56,7 @@ struct OutboxTests {
             topology: .sharedExchanges,
             limit: limit,
             keepsHistory: true,
+            metrics: PrometheusRegistry(),
             logger: quiet
         )
         try await outbox.refresh()

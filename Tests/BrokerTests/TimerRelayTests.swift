@@ -26,6 +26,7 @@ struct TimerRelayTests {
             broker: try .suite(),
             database: database,
             hasTimers: true,
+            metrics: PrometheusRegistry(),
             logger: quiet
         )
     }
@@ -46,7 +47,7 @@ struct TimerRelayTests {
                 service: rig.service,
                 database: database,
                 databaseGuard: DatabaseGuard(logger: quiet, metrics: PrometheusRegistry()),
-                outbox: Outbox(database, broker: try .suite(), logger: quiet)
+                outbox: Outbox(database, broker: try .suite(), metrics: PrometheusRegistry(), logger: quiet)
             )
             let handler = handlers.single(Probe.self, key: { "\($0.number)" }) { probe, tx, _ in
                 tx.onCommit { handled.withLock { $0.append(probe.number) } }

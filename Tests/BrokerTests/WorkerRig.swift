@@ -92,6 +92,7 @@ struct WorkerRig: Sendable {
             ),
             broker: try .suite(heartbeat: heartbeat),
             database: database,
+            metrics: PrometheusRegistry(),
             logger: logger
         )
     }

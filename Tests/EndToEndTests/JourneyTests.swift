@@ -59,6 +59,7 @@ struct JourneyTests {
                 .sqlite(path: system.directory.text(of: "courier.db")),
                 migrations: [PoisonMessages.migration]
             ),
+            metrics: PrometheusRegistry(),
             logger: Logger(label: "courier") { _ in SwiftLogNoOpLogHandler() }
         )
         try await withThrowingTaskGroup(of: Void.self) { group in

@@ -138,6 +138,7 @@ struct Consume: AsyncParsableCommand {
                 settings: WorkerSettings(prefetch: prefetch, retry: retry, exchange: "\(name).events"),
                 broker: try brokerSettings(),
                 database: try Database.open(location, migrations: [PoisonMessages.migration]),
+                metrics: PrometheusRegistry(),
                 logger: silentLogger
             )
             let processorTime = clock()

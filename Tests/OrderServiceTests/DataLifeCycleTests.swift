@@ -84,7 +84,13 @@ struct DataLifeCycleTests {
     @Test("an order is deleted with its key after its event is published, and the event can still be erased")
     func retention() async throws {
         let (rig, key) = try await rig()
-        let retention = DataRetention(rig.database, tables: [OrderSchema.expiringOrders], period: nil, logger: .silent)
+        let retention = DataRetention(
+            rig.database,
+            tables: [OrderSchema.expiringOrders],
+            period: nil,
+            metrics: PrometheusRegistry(),
+            logger: .silent
+        )
         let later = Timestamp(milliseconds: Timestamp.now.milliseconds + 3_600_000)
         let first = try await rig.post(Self.basket, headers: [.idempotencyKey: "k"])
         #expect(try await retention.prune(before: later) == 0)
@@ -104,7 +110,13 @@ struct DataLifeCycleTests {
         let (rig, log) = (try await OrderRig(), InMemoryLogHandler())
         _ = try await rig.database.write { try $0.execute("DROP TABLE journey") }
         let logger = Logger(label: "test") { _ in log }
-        let retention = Retention(events: rig.log, journeys: rig.journeys, period: .seconds(3_600), logger: logger)
+        let retention = Retention(
+            events: rig.log,
+            journeys: rig.journeys,
+            period: .seconds(3_600),
+            metrics: PrometheusRegistry(),
+            logger: logger
+        )
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { try await retention.run() }
             defer { group.cancelAll() }

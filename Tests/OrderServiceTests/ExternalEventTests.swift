@@ -140,7 +140,13 @@ struct ExternalEventTests {
             let response = try await rig.post(#"{"unless":"payment.completed"}"#, path: "/orders/\(order.id)/cancel")
             #expect(response.status == status)
         }
-        let retention = DataRetention(rig.database, tables: [OrderSchema.expiringOrders], period: nil, logger: .silent)
+        let retention = DataRetention(
+            rig.database,
+            tables: [OrderSchema.expiringOrders],
+            period: nil,
+            metrics: PrometheusRegistry(),
+            logger: .silent
+        )
         try await retention.prune(before: later)
         #expect(try await rig.count("expired_events") == 0)
     }

@@ -89,7 +89,9 @@ struct JourneyStreamTests {
         idleTimeout: Duration = .seconds(60),
         _ body: (OrderRig, String) async throws -> Void
     ) async throws {
-        let rig = try await OrderRig(streams: { JourneyStreams($0, limit: limit, heartbeat: heartbeat) })
+        let rig = try await OrderRig(streams: {
+            JourneyStreams($0, limit: limit, heartbeat: heartbeat, metrics: PrometheusRegistry())
+        })
         try await rig.serving(idleTimeout: idleTimeout, shutdownTimeout: .seconds(30)) { port in
             try await body(rig, "http://127.0.0.1:\(port)")
         }

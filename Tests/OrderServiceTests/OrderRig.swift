@@ -30,7 +30,7 @@ struct OrderRig {
     init(
         outboxLimit: Int = 100_000,
         bodyTimeout: Duration = .seconds(30),
-        streams: (Database) -> JourneyStreams = { JourneyStreams($0) },
+        streams: (Database) -> JourneyStreams = { JourneyStreams($0, metrics: PrometheusRegistry()) },
         currency: String = "USD",
         keys: APIKeys = .open,
         rate: Double? = nil,
@@ -51,18 +51,25 @@ struct OrderRig {
             broker: BrokerSettings(endpoints: [Endpoint(host: "127.0.0.1", port: 1)], connectionName: "test"),
             limit: outboxLimit,
             keepsHistory: true,
+            metrics: PrometheusRegistry(),
             logger: logger
         )
         try await outbox.refresh()
         self.outbox = outbox
         eventTypes = EventTypes(types)
         store = OrderStore(database, outbox: outbox, health: databaseHealth)
-        journeys = JourneyStore(database)
+        journeys = JourneyStore(database, metrics: PrometheusRegistry())
         log = EventLog(database: database)
         self.streams = streams(database)
-        var routes = OrderRoutes(store: store, journeys: journeys, streams: self.streams, defaultCurrency: currency)
+        var routes = OrderRoutes(
+            store: store,
+            journeys: journeys,
+            streams: self.streams,
+            defaultCurrency: currency,
+            eventTypes: eventTypes,
+            metrics: PrometheusRegistry()
+        )
         routes.bodyTimeout = bodyTimeout
-        routes.eventTypes = eventTypes
         makeRouter = { [routes, database] in
             Router.orderService(
                 orders: routes,

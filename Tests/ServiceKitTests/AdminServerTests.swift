@@ -16,7 +16,7 @@ struct AdminServerTests {
     private func server(port: Int?, onListening: @escaping @Sendable (Int) -> Void = { _ in }) -> AdminServer {
         var settings = AdminSettings()
         settings.port = port
-        let router = Router(keys: settings.keys)
+        let router = Router(keys: settings.keys, metrics: PrometheusRegistry())
         router.get("/stock") { _, _ in Response.json(Array("[]".utf8)) }
         router.post("/stock/{product_id}") { _, _ in Response.json(Array("{}".utf8)) }
         router.post("/orders/{id}/ship") { _, _ in Response.json(Array("{}".utf8)) }

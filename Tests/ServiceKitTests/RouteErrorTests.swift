@@ -21,7 +21,7 @@ struct RouteErrorTests {
     /// Serves a route that reads the body and then throws the error.
     private func withServer(throwing error: any Error, _ body: (TestStream) async throws -> Void) async throws {
         let logger = Logger(label: "test") { [log] _ in log }
-        let router = withMetricsFactory(metrics) { Router(keys: .open, access: { _, _ in .everyone }) }
+        let router = Router(keys: .open, access: { _, _ in .everyone }, metrics: metrics)
         router.post("/bills/{id}") { request, _ in try await request.withJSONBody { _ in throw error } }
         let (ports, port) = AsyncStream.makeStream(of: Int.self)
         let server = HTTPServer(router: router, host: "127.0.0.1", port: 0, portKey: "http.port", logger: logger) {

@@ -80,8 +80,14 @@ struct NotifierTests {
         let (notifier, id) = (try notifier(transport), UUIDv7.next())
         #expect(await notifier.notify(about: .short(order()), eventID: id.description) == .done("Recorded"))
         let receipts = DataRetention.Table("event_receipts", id: "event_id")
-        try await DataRetention(claims().database, tables: [receipts], period: nil, logger: .silent)
-            .prune(before: Timestamp(milliseconds: id.timestamp.milliseconds + 1))
+        try await DataRetention(
+            claims().database,
+            tables: [receipts],
+            period: nil,
+            metrics: PrometheusRegistry(),
+            logger: .silent
+        )
+        .prune(before: Timestamp(milliseconds: id.timestamp.milliseconds + 1))
         #expect(await notifier.notify(about: .short(order()), eventID: id.description) == EventReceipts.expired)
         #expect(transport.sent.count == 1)
     }

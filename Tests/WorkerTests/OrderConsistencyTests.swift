@@ -162,7 +162,13 @@ struct OrderConsistencyTests {
             database = try Database.open(location, migrations: OrderSchema.migrations)
             let broker = BrokerSettings(endpoints: [Endpoint(host: "127.0.0.1", port: 1)], connectionName: "test")
             let logger = Screen().logger
-            let outbox = Outbox(database, broker: broker, keepsHistory: true, logger: logger)
+            let outbox = Outbox(
+                database,
+                broker: broker,
+                keepsHistory: true,
+                metrics: PrometheusRegistry(),
+                logger: logger
+            )
             store = OrderStore(database, outbox: outbox, health: DatabaseHealth(logger: logger))
         }
 

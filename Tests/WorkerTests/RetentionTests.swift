@@ -18,8 +18,14 @@ struct RetentionTests {
 
     @discardableResult
     private func prune(_ worker: WorkerFixture, beforeDay day: Int64) async throws -> Int {
-        try await DataRetention(worker.database, tables: worker.expiringTables, period: nil, logger: .silent)
-            .prune(before: Timestamp(milliseconds: day * Self.day))
+        try await DataRetention(
+            worker.database,
+            tables: worker.expiringTables,
+            period: nil,
+            metrics: PrometheusRegistry(),
+            logger: .silent
+        )
+        .prune(before: Timestamp(milliseconds: day * Self.day))
     }
 
     private func counter(in directory: TemporaryDirectory? = nil) async throws -> WorkerFixture {
@@ -62,7 +68,15 @@ struct RetentionTests {
         let ids = (0..<1_200).map { id(day: 10, "\($0)") } + [id(day: 20, "new")]
         try await worker.database.write { tx in for id in ids { try EventReceipts.insert(id, .done, in: tx) } }
         let retentions = [worker, other]
-            .map { DataRetention($0.database, tables: $0.expiringTables, period: nil, logger: .silent) }
+            .map {
+                DataRetention(
+                    $0.database,
+                    tables: $0.expiringTables,
+                    period: nil,
+                    metrics: PrometheusRegistry(),
+                    logger: .silent
+                )
+            }
         _ = try await together(retentions, waitingFor: []) {
             try await $0.prune(before: Timestamp(milliseconds: 15 * Self.day))
         }

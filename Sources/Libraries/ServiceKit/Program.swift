@@ -113,7 +113,7 @@ public struct Program<Settings: Sendable>: Sendable {
         context.logger.info("Starting", metadata: ["version": "\(ProgramVersion.text)"])
         warnings.forEach(context.logger.configurationWarning)
         // It stops last, so that it sends the spans of all other services.
-        let tracer = OTLPTracer(tracing, logger: context.logger)
+        let tracer = OTLPTracer(tracing, metrics: context.metrics, logger: context.logger)
         tracer?.install()
         let services: [any Service] =
             try await [tracer?.exporter].compactMap(\.self) + makeServices(settings, context)

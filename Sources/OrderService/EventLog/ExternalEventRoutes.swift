@@ -10,7 +10,14 @@ struct ExternalEventRoutes: Sendable {
     let types: EventTypes
     let bodyTimeout: Duration
 
-    private let accepted: Counter = Counter(label: "events_accepted_total")
+    private let accepted: Counter
+
+    init(events: ExternalEvents, types: EventTypes, bodyTimeout: Duration, metrics: PrometheusRegistry) {
+        self.events = events
+        self.types = types
+        self.bodyTimeout = bodyTimeout
+        accepted = metrics.counter("events_accepted_total", help: "Events accepted with POST /events.")
+    }
 
     func add(to router: Router<ServiceRequestContext>) {
         router.post("/events") { request, _ in

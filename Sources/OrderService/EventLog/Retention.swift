@@ -14,6 +14,7 @@ struct Retention: Service {
     let journeys: JourneyStore
     /// Nil keeps everything.
     let period: Duration?
+    let metrics: PrometheusRegistry
     let logger: Logger
 
     func run() async throws {
@@ -21,8 +22,14 @@ struct Retention: Service {
     }
 
     private func prune(before time: Timestamp) async throws {
-        let (prunedEvents, prunedEntries) =
-            (Counter(label: "events_pruned_total"), Counter(label: "journey_entries_pruned_total"))
+        let prunedEvents: Counter = metrics.counter(
+            "events_pruned_total",
+            help: "Events deleted from the log because of their age."
+        )
+        let prunedEntries: Counter = metrics.counter(
+            "journey_entries_pruned_total",
+            help: "Journey entries deleted because of the age of their order."
+        )
         while true {
             let events = try await events.prune(before: time, limit: Self.batchSize)
             prunedEvents.increment(by: events)

@@ -13,12 +13,22 @@ struct JourneyStore: Sendable {
 
     let database: Database
 
-    private let kept = Counter(label: "journey_outcomes_total", dimensions: [("result", "kept")])
-    private let known = Counter(label: "journey_outcomes_total", dimensions: [("result", "known")])
-    private let foreign = Counter(label: "journey_outcomes_total", dimensions: [("result", "foreign")])
+    private let kept: Counter
+    private let known: Counter
+    private let foreign: Counter
 
-    init(_ database: Database) {
+    init(_ database: Database, metrics: PrometheusRegistry) {
         self.database = database
+        func counter(result: String) -> Counter {
+            metrics.counter(
+                "journey_outcomes_total",
+                help: "Outcomes reported by services, by result.",
+                labels: ["result": result]
+            )
+        }
+        kept = counter(result: "kept")
+        known = counter(result: "known")
+        foreign = counter(result: "foreign")
     }
 
     // MARK: - Record

@@ -35,13 +35,18 @@ final class JourneyStreams: Service {
     private let limit: Int
     /// The maximum time without a message. A client that reads nothing for four times as long is disconnected.
     private let heartbeat: Duration
-    private let openStreams = Meter(label: "journey_streams")
-    private let disconnected = Counter(label: "journey_streams_cut_total")
+    private let openStreams: Meter
+    private let disconnected: Counter
 
-    init(_ database: Database, limit: Int = 1_000, heartbeat: Duration = .seconds(15)) {
+    init(_ database: Database, limit: Int = 1_000, heartbeat: Duration = .seconds(15), metrics: PrometheusRegistry) {
         self.database = database
         self.limit = limit
         self.heartbeat = heartbeat
+        openStreams = metrics.gauge("journey_streams", help: "Clients that follow an order.")
+        disconnected = metrics.counter(
+            "journey_streams_cut_total",
+            help: "Clients disconnected because they did not read."
+        )
     }
 
     var count: Int { state.withLock { $0.clients.count } }

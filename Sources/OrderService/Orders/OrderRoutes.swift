@@ -11,13 +11,35 @@ struct OrderRoutes: Sendable {
     let journeys: JourneyStore
     let streams: JourneyStreams
     let defaultCurrency: String
-    var eventTypes: EventTypes = EventTypes()
+    let eventTypes: EventTypes
     var bodyTimeout = Duration.seconds(30)
 
-    private let accepted = Counter(label: "orders_accepted_total")
-    private let replayed = Counter(label: "orders_replayed_total")
-    private let canceled = Counter(label: "orders_canceled_total")
-    private let shipped: Counter = Counter(label: "orders_shipped_total")
+    private let accepted: Counter
+    private let replayed: Counter
+    private let canceled: Counter
+    private let shipped: Counter
+
+    init(
+        store: OrderStore,
+        journeys: JourneyStore,
+        streams: JourneyStreams,
+        defaultCurrency: String,
+        eventTypes: EventTypes,
+        metrics: PrometheusRegistry
+    ) {
+        self.store = store
+        self.journeys = journeys
+        self.streams = streams
+        self.defaultCurrency = defaultCurrency
+        self.eventTypes = eventTypes
+        accepted = metrics.counter("orders_accepted_total", help: "Orders accepted.")
+        replayed = metrics.counter(
+            "orders_replayed_total",
+            help: "Requests that repeated an earlier order with its Idempotency-Key."
+        )
+        canceled = metrics.counter("orders_canceled_total", help: "Orders canceled.")
+        shipped = metrics.counter("orders_shipped_total", help: "Orders shipped.")
+    }
 
     func add(to router: Router<ServiceRequestContext>) {
         router.post("/orders") { request, _ in

@@ -33,19 +33,23 @@ package struct DataRetention: Service {
     private let database: Database
     private let tables: [Table]
     private let period: Duration?
+    private let metrics: PrometheusRegistry
     private let logger: Logger
 
     /// - Parameter period: Nil keeps everything.
-    package init(_ database: Database, tables: [Table], period: Duration?, logger: Logger) {
+    package init(_ database: Database, tables: [Table], period: Duration?, metrics: PrometheusRegistry, logger: Logger)
+    {
         self.database = database
         self.tables = tables
         self.period = period
+        self.metrics = metrics
         self.logger = logger
     }
 
     package func run() async throws {
         await RetentionLoop.run(deleting: "data", after: period, logger: logger) { time in
-            Counter(label: "data_pruned_total").increment(by: try await prune(before: time))
+            metrics.counter("data_pruned_total", help: "Orders or rows deleted because of their age.")
+                .increment(by: try await prune(before: time))
         }
     }
 

@@ -150,11 +150,14 @@ public final class Database: Sendable {
 
     /// Lets `orderctl doctor` find statements that fail although the database is available.
     package func addMetrics(to metrics: PrometheusRegistry) {
-        let name = "database_last_error_age_seconds"
-        metrics.describe(name, as: "Time since a read or write last failed with this kind of error.")
         metrics.addCollector { [self, unowned metrics] in
             for (kind, time) in lastErrors.withLock({ $0 }) {
-                Meter(label: name, dimensions: [("kind", "\(kind)")], factory: metrics).set((.now - time) / .seconds(1))
+                metrics.gauge(
+                    "database_last_error_age_seconds",
+                    help: "Time since a read or write last failed with this kind of error.",
+                    labels: ["kind": "\(kind)"]
+                )
+                .set((.now - time) / .seconds(1))
             }
         }
     }

@@ -85,9 +85,6 @@ extension APIKeys {
 extension Router where Context == ServiceRequestContext {
     /// Adds `/health/live`, `/health/ready` and `/metrics`.
     package func addOperatorRoutes(health: HealthRegistry, metrics: PrometheusRegistry) {
-        metrics.describe("http_responses_total", as: "Responses by status class.")
-        metrics.describe("http_request_seconds", as: "Time from the head of a request to its response.")
-        metrics.describe("http_refused_total", as: "Requests refused because of their key or the rate limit.")
         // No check is run: restarting the program would not repair a broker or a database.
         get("/health/live") { _, _ in Response.json(HealthReport().json) }
         get("/health/ready") { _, _ in await health.report().response }

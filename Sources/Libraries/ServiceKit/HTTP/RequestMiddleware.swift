@@ -13,10 +13,11 @@ extension Router where Context == ServiceRequestContext {
     package convenience init(
         keys: APIKeys,
         rate: Double? = nil,
-        access: @escaping RouteAccess.Rule = RouteAccess.standard
+        access: @escaping RouteAccess.Rule = RouteAccess.standard,
+        metrics: PrometheusRegistry
     ) {
         self.init(context: ServiceRequestContext.self)
-        add(middleware: RequestMiddleware(keys: keys, rate: rate, access: access))
+        add(middleware: RequestMiddleware(keys: keys, rate: rate, access: access, metrics: metrics))
     }
 }
 
@@ -25,16 +26,33 @@ private struct RequestMiddleware: RouterMiddleware {
     private let keys: APIKeys
     private let access: RouteAccess.Rule
     private let limiter: SharedRateLimiter?
-    private let duration = Metrics.Timer(label: "http_request_seconds")
-    private let responses = (1...5)
-        .map { Counter(label: "http_responses_total", dimensions: [("class", "\($0)xx")]) }
-    private let unauthorized = Counter(label: "http_refused_total", dimensions: [("reason", "access")])
-    private let limited = Counter(label: "http_refused_total", dimensions: [("reason", "rate")])
+    private let duration: Metrics.Timer
+    private let responses: [Counter]
+    private let unauthorized: Counter
+    private let limited: Counter
 
-    init(keys: APIKeys, rate: Double?, access: @escaping RouteAccess.Rule) {
+    init(keys: APIKeys, rate: Double?, access: @escaping RouteAccess.Rule, metrics: PrometheusRegistry) {
         self.keys = keys
         self.access = access
         limiter = rate.map { SharedRateLimiter(rate: $0) }
+        duration = metrics.timer("http_request_seconds", help: "Time from the head of a request to its response.")
+        func counter(reason: String) -> Counter {
+            metrics.counter(
+                "http_refused_total",
+                help: "Requests refused because of their key or the rate limit.",
+                labels: ["reason": reason]
+            )
+        }
+        unauthorized = counter(reason: "access")
+        limited = counter(reason: "rate")
+        responses = (1...5)
+            .map {
+                metrics.counter(
+                    "http_responses_total",
+                    help: "Responses by status class.",
+                    labels: ["class": "\($0)xx"]
+                )
+            }
     }
 
     @concurrent func handle(

@@ -63,6 +63,7 @@ package final class Outbox: Service {
         topology: Topology = Topology(),
         limit: Int = .max,
         keepsHistory: Bool = false,
+        metrics: PrometheusRegistry,
         logger: Logger,
         onPublished: @escaping @Sendable ([StoredEvent]) -> Void = { _ in },
         onDatabaseResult: @escaping @Sendable (DatabaseError?) -> Void = { _ in }
@@ -76,12 +77,13 @@ package final class Outbox: Service {
         // The outbox has its own connection, because a missing permission for the events exchange closes the channel.
         publisher = Publisher(settings: broker, topology: topology, logger: logger)
         owner = OutboxOwner(publisher: publisher)
-        oversized = OversizedEvents(database, logger: logger)
+        oversized = OversizedEvents(database, metrics: metrics, logger: logger)
         relay = OutboxRelay(
             database,
             publisher: publisher,
             instance: owner.instance,
             keepsHistory: keepsHistory,
+            metrics: metrics,
             logger: logger
         )
     }

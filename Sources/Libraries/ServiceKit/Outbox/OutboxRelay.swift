@@ -25,9 +25,17 @@ final class OutboxRelay: Sendable {
     private let (wakeUps, wakeUp) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
     private let unroutableLog: OutageLog
     private let failureLog: OutageLog
-    private let counters: [String: Counter]
+    private let counters:
+        (published: Counter, unroutable: Counter, refused: Counter, unknown: Counter, notSent: Counter)
 
-    init(_ database: Database, publisher: Publisher, instance: String, keepsHistory: Bool, logger: Logger) {
+    init(
+        _ database: Database,
+        publisher: Publisher,
+        instance: String,
+        keepsHistory: Bool,
+        metrics: PrometheusRegistry,
+        logger: Logger
+    ) {
         self.database = database
         self.publisher = publisher
         self.instance = instance
@@ -42,9 +50,21 @@ final class OutboxRelay: Sendable {
             ended: "Publishing recovered",
             logger: logger
         )
-        counters = Dictionary(
-            uniqueKeysWithValues: ["published", "unroutable", "refused", "unknown", "not_sent"]
-                .map { ($0, Counter(label: "outbox_\($0)_total")) }
+        counters = (
+            metrics.counter("outbox_published_total", help: "Events confirmed by the broker."),
+            metrics.counter(
+                "outbox_unroutable_total",
+                help: "Events returned by the broker because no queue is bound to the exchange."
+            ),
+            metrics.counter("outbox_refused_total", help: "Events that the broker rejected."),
+            metrics.counter(
+                "outbox_unknown_total",
+                help: "Events that the broker did not confirm in time; they are published again."
+            ),
+            metrics.counter(
+                "outbox_not_sent_total",
+                help: "Events that were not sent, because there was no connection."
+            )
         )
     }
 
@@ -171,11 +191,11 @@ final class OutboxRelay: Sendable {
     private func count(_ outcomes: [PublishOutcome]) -> Failure? {
         for outcome in outcomes {
             switch outcome {
-            case .confirmed: counters["published"]?.increment()
-            case .unroutable: counters["unroutable"]?.increment()
-            case .refused, .unsendable: counters["refused"]?.increment()
-            case .unknown: counters["unknown"]?.increment()
-            case .notSent: counters["not_sent"]?.increment()
+            case .confirmed: counters.published.increment()
+            case .unroutable: counters.unroutable.increment()
+            case .refused, .unsendable: counters.refused.increment()
+            case .unknown: counters.unknown.increment()
+            case .notSent: counters.notSent.increment()
             }
         }
         guard let failed = outcomes.first(where: { !$0.isConfirmed && !$0.exceedsSizeLimit }) else { return nil }

@@ -11,18 +11,22 @@ final class OversizedEvents: Sendable {
         let id: String
         let size: Int
         let limit: Int
-
-        var gauge: Meter { Meter(label: "outbox_oversized_event_bytes", dimensions: [("event", id)]) }
     }
 
     private let database: Database
+    private let metrics: PrometheusRegistry
     private let logger: Logger
-    private let count: Meter = Meter(label: "outbox_oversized")
+    private let count: Meter
     private let reported: Mutex<Largest?> = Mutex(nil)
 
-    init(_ database: Database, logger: Logger) {
+    init(_ database: Database, metrics: PrometheusRegistry, logger: Logger) {
         self.database = database
+        self.metrics = metrics
         self.logger = logger
+        count = metrics.gauge(
+            "outbox_oversized",
+            help: "Events in the outbox that exceed the broker's max_message_size."
+        )
     }
 
     /// - Parameter limit: Nil if the publisher knows none. The last one then applies until its events are published.
@@ -43,20 +47,16 @@ final class OversizedEvents: Sendable {
         count.set(try row?.integer("count") ?? 0)
         let earlier = reported.withLock { exchange(&$0, with: largest) }
         guard largest?.id != earlier?.id else { return }
-        earlier?.gauge.set(0)
+        if let earlier { size(of: earlier.id).set(0) }
         guard let largest else { return logger.info("No event in the outbox exceeds max_message_size any longer") }
-        largest.gauge.set(largest.size)
+        size(of: largest.id).set(largest.size)
         logger.error(
             "Event exceeds the broker's max_message_size and stays in the outbox",
             metadata: ["event": "\(largest.id)", "bytes": "\(largest.size)", "limit": "\(limit)"]
         )
     }
-}
 
-extension PrometheusRegistry {
-    /// Adds the HELP texts of the metrics of ``OversizedEvents``.
-    package func describeOversizedEvents() {
-        describe("outbox_oversized", as: "Events in the outbox that exceed the broker's max_message_size.")
-        describe("outbox_oversized_event_bytes", as: "Size of the largest such event.")
+    private func size(of id: String) -> Meter {
+        metrics.gauge("outbox_oversized_event_bytes", help: "Size of the largest such event.", labels: ["event": id])
     }
 }

@@ -23,13 +23,27 @@ final class OutcomeReporter: Sendable {
     private let reported: Counter
     private let dropped: Counter
 
-    init(service: String, exchange: String, publisher: Publisher, durable: DurableOutcomes?) {
+    init(
+        service: String,
+        exchange: String,
+        publisher: Publisher,
+        durable: DurableOutcomes?,
+        metrics: PrometheusRegistry
+    ) {
         self.durable = durable
         self.service = service
         self.exchange = exchange
         self.publisher = publisher
-        reported = Counter(label: "worker_outcomes_reported_total", dimensions: [("service", service)])
-        dropped = Counter(label: "worker_outcomes_dropped_total", dimensions: [("service", service)])
+        reported = metrics.counter(
+            "worker_outcomes_reported_total",
+            help: "Outcomes published for the journeys.",
+            labels: ["service": service]
+        )
+        dropped = metrics.counter(
+            "worker_outcomes_dropped_total",
+            help: "Outcomes that were dropped.",
+            labels: ["service": service]
+        )
     }
 
     func report(_ outcome: Outcome) {

@@ -38,7 +38,7 @@ public final class CircuitBreaker: Sendable {
     /// others are handled (`worker.prefetch` divided by `worker.concurrency`).
     private let maxHold: Duration
     private let logger: Logger?
-    private let gauge: Gauge
+    private let gauge: Meter
 
     /// Without a logger, the caller logs outages.
     package init(
@@ -52,12 +52,12 @@ public final class CircuitBreaker: Sendable {
         self.maxHold = maxHold
         self.logger = logger
         state = Mutex(BreakerState(policy))
-        metrics.describe(
+        gauge = metrics.gauge(
             "circuit_breaker_open",
-            as: "1 while events wait because this server is unavailable."
+            help: "1 while events wait because this server is unavailable.",
+            labels: ["transport": name]
         )
-        gauge = Gauge(label: "circuit_breaker_open", dimensions: [("transport", name)], factory: metrics)
-        gauge.record(0)
+        gauge.set(0)
     }
 
     /// The last failure of the server; `nil` while the breaker is closed.
@@ -117,7 +117,7 @@ public final class CircuitBreaker: Sendable {
 
     private func serverWorked(_ permit: BreakerState.Permit) {
         guard state.withLock({ $0.succeeded(permit) }) else { return }
-        gauge.record(0)
+        gauge.set(0)
         logger?.info("Circuit breaker closed: processing resumed", metadata: ["transport": "\(name)"])
     }
 
@@ -133,7 +133,7 @@ public final class CircuitBreaker: Sendable {
         switch state.withLock({ $0.failed(permit, reason, retryAfter: retryAfter, at: .now) }) {
         case .counted: return false
         case .opened(let pause):
-            gauge.record(1)
+            gauge.set(1)
             logger?.error("Circuit breaker opened: events wait in the queue", metadata: metadata(pause))
             return false
         case .probeFailed(let pause):

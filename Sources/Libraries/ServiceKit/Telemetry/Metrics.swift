@@ -187,15 +187,17 @@ public final class PrometheusRegistry: MetricsFactory, Sendable {
 extension PrometheusRegistry {
     /// Adds the standard metrics of a process.
     func addProcessMetrics() {
-        describe("process_resident_memory_bytes", as: "Resident memory size in bytes.")
-        describe("process_open_fds", as: "Number of open file descriptors.")
-        describe("process_start_time_seconds", as: "Start time of the process since 1970, in seconds.")
         describe("process_cpu_seconds_total", as: "CPU time in seconds.")
-        describe("build_info", as: "Always 1; the label version contains the version of the program.")
-        Meter(label: "build_info", dimensions: [("version", ProgramVersion.text)], factory: self).set(1)
-        Meter(label: "process_start_time_seconds", factory: self).set(Date().timeIntervalSince1970)
-        let memory = Meter(label: "process_resident_memory_bytes", factory: self)
-        let descriptors = Meter(label: "process_open_fds", factory: self)
+        gauge(
+            "build_info",
+            help: "Always 1; the label version contains the version of the program.",
+            labels: ["version": ProgramVersion.text]
+        )
+        .set(1)
+        gauge("process_start_time_seconds", help: "Start time of the process since 1970, in seconds.")
+            .set(Date().timeIntervalSince1970)
+        let memory = gauge("process_resident_memory_bytes", help: "Resident memory size in bytes.")
+        let descriptors = gauge("process_open_fds", help: "Number of open file descriptors.")
         let processorTime = find("process_cpu_seconds_total", [], .counter, make: NumberSeries.init)
         addCollector {
             // The fields 14 and 15 are the user and system time in hundredths of a second. The name in field 2 may
@@ -213,21 +215,6 @@ extension PrometheusRegistry {
             let open = try? FileManager.default.contentsOfDirectory(atPath: "/proc/self/fd")
             if let open { descriptors.set(open.count) }
         }
-    }
-}
-
-extension PrometheusRegistry {
-    /// Adds the HELP texts of the metrics of ``Worker``.
-    package func describeWorkerMetrics() {
-        describe("worker_events_total", as: "Events by outcome.")
-        describe("worker_handle_seconds", as: "Time that the handler took.")
-        describe("worker_event_age_seconds", as: "Time from an event to its effect.")
-        describe("worker_oldest_event_seconds", as: "Age of the oldest event that the service has not handled.")
-        describe("worker_busy_handlers", as: "Events that are being handled.")
-        describe("worker_concurrency", as: "Maximum number of events that are handled at the same time.")
-        describe("worker_timers", as: "Timers of the service that are waiting or queued.")
-        describe("worker_timers_overdue_seconds", as: "How long the oldest due timer has waited to be queued.")
-        describe("worker_timers_sent_total", as: "Due timers that were put into the queue.")
     }
 }
 

@@ -18,6 +18,7 @@ struct TimerRelay: Sendable {
     let service: String
     let database: Database
     let publisher: Publisher
+    let metrics: PrometheusRegistry
     let logger: Logger
 
     /// Runs until it is canceled, or the program stops.
@@ -32,8 +33,16 @@ struct TimerRelay: Sendable {
 
     private func sendRegularly() async {
         let log = OutageLog(began: "Sending due timers failed; retrying", ended: "Sending timers again", logger: logger)
-        let overdue = Meter(label: "worker_timers_overdue_seconds", dimensions: [("service", service)])
-        let sent = Counter(label: "worker_timers_sent_total", dimensions: [("service", service)])
+        let overdue = metrics.gauge(
+            "worker_timers_overdue_seconds",
+            help: "How long the oldest due timer has waited to be queued.",
+            labels: ["service": service]
+        )
+        let sent = metrics.counter(
+            "worker_timers_sent_total",
+            help: "Due timers that were put into the queue.",
+            labels: ["service": service]
+        )
         repeat {
             // The health checks report a database that cannot be read, and a broker that is unavailable.
             while let delay = try? await longestDelay() {
@@ -90,7 +99,11 @@ struct TimerRelay: Sendable {
 
     /// Counting reads a whole index, so it is repeated less often if it takes long.
     private func countRegularly() async {
-        let count = Meter(label: "worker_timers", dimensions: [("service", service)])
+        let count = metrics.gauge(
+            "worker_timers",
+            help: "Timers of the service that are waiting or queued.",
+            labels: ["service": service]
+        )
         var duration: Duration
         repeat {
             let start = ContinuousClock.now

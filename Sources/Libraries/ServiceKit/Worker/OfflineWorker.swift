@@ -37,7 +37,7 @@ package struct OfflineWorker: Sendable {
         database = repeatsWrites ? opened.repeatingWrites() : opened
         var keys = APIKeys.open
         keys.addOperator(key: Self.key)
-        let outbox = Outbox(database, broker: all.broker, logger: context.logger)
+        let outbox = Outbox(database, broker: all.broker, metrics: context.metrics, logger: context.logger)
         let setup = try await program.runSetUp(
             all.own,
             database: database,

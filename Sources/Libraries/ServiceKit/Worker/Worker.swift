@@ -50,6 +50,7 @@ package final class Worker: Service {
         topology: Topology = Topology(),
         durableOutcomes: DurableOutcomes? = nil,
         hasTimers: Bool = false,
+        metrics: PrometheusRegistry,
         logger: Logger
     ) {
         self.service = ServiceTopology(service)
@@ -66,12 +67,20 @@ package final class Worker: Service {
         )
         publisher = Publisher(settings: broker, topology: topology, logger: logger)
         reporter = settings.outcomesExchange.map { [publisher] in
-            OutcomeReporter(service: service, exchange: $0, publisher: publisher, durable: durableOutcomes)
+            OutcomeReporter(
+                service: service,
+                exchange: $0,
+                publisher: publisher,
+                durable: durableOutcomes,
+                metrics: metrics
+            )
         }
         poisonMessages = PoisonMessages(database, logger: logger)
         timers =
-            hasTimers ? TimerRelay(service: service, database: database, publisher: publisher, logger: logger) : nil
-        metrics = WorkerMetrics(service: service, concurrency: settings.concurrency)
+            hasTimers
+            ? TimerRelay(service: service, database: database, publisher: publisher, metrics: metrics, logger: logger)
+            : nil
+        self.metrics = WorkerMetrics(service: service, concurrency: settings.concurrency, metrics: metrics)
         copyFailures = OutageLog(
             began: "Publishing to a retry or dead-letter queue failed; retrying",
             ended: "Publishing to retry and dead-letter queues recovered",
@@ -81,11 +90,6 @@ package final class Worker: Service {
 
     /// The state of the connections: that of the consumer, or that of the publisher if the consumer is connected.
     package var status: ConnectionStatus { consumer.status.isOpen ? publisher.status : consumer.status }
-
-    /// Updates the gauges; call this when the metrics are read.
-    package func updateMetrics() {
-        metrics.update()
-    }
 
     /// Runs until a graceful shutdown or cancellation.
     ///

@@ -32,22 +32,48 @@ final class WorkerMetrics: Sendable {
     /// The time of each event that is being handled, in milliseconds since 1970.
     private let inProgress = Mutex<[DeliveryTag: Int64]>([:])
 
-    init(service: String, concurrency: Int) {
-        age = Metrics.Timer(label: "worker_event_age_seconds", dimensions: [("service", service)])
-        busyHandlers = Meter(label: "worker_busy_handlers", dimensions: [("service", service)])
-        oldestEvent = Meter(label: "worker_oldest_event_seconds", dimensions: [("service", service)])
-        Meter(label: "worker_concurrency", dimensions: [("service", service)]).set(concurrency)
-        func counters<Key: CaseIterable & RawRepresentable<String>>(_ label: String) -> [Key: Counter] {
+    init(service: String, concurrency: Int, metrics: PrometheusRegistry) {
+        age = metrics.timer(
+            "worker_event_age_seconds",
+            help: "Time from an event to its effect.",
+            labels: ["service": service]
+        )
+        busyHandlers = metrics.gauge(
+            "worker_busy_handlers",
+            help: "Events that are being handled.",
+            labels: ["service": service]
+        )
+        oldestEvent = metrics.gauge(
+            "worker_oldest_event_seconds",
+            help: "Age of the oldest event that the service has not handled.",
+            labels: ["service": service]
+        )
+        metrics.gauge(
+            "worker_concurrency",
+            help: "Maximum number of events that are handled at the same time.",
+            labels: ["service": service]
+        )
+        .set(concurrency)
+        func counters<Key: CaseIterable & RawRepresentable<String>>(_ name: String, help: String) -> [Key: Counter] {
             Dictionary(
                 uniqueKeysWithValues: Key.allCases.map { key in
-                    (key, Counter(label: label, dimensions: [("service", service), ("outcome", key.rawValue)]))
+                    (key, metrics.counter(name, help: help, labels: ["service": service, "outcome": key.rawValue]))
                 }
             )
         }
-        events = counters("worker_events_total")
-        poisonEvents = counters("worker_suspects_total")
-        resubscriptions = Counter(label: "worker_resubscriptions_total", dimensions: [("service", service)])
-        duration = Metrics.Timer(label: "worker_handle_seconds", dimensions: [("service", service)])
+        events = counters("worker_events_total", help: "Events by outcome.")
+        poisonEvents = counters("worker_suspects_total", help: "Possible poison messages by outcome.")
+        resubscriptions = metrics.counter(
+            "worker_resubscriptions_total",
+            help: "Times that the consumer subscribed again because it received nothing.",
+            labels: ["service": service]
+        )
+        duration = metrics.timer(
+            "worker_handle_seconds",
+            help: "Time that the handler took.",
+            labels: ["service": service]
+        )
+        metrics.addCollector { self.update() }
     }
 
     func count(_ event: Event) { events[event]?.increment() }
@@ -67,7 +93,7 @@ final class WorkerMetrics: Sendable {
 
     /// A worker receives the events at the head of its queue, so the oldest event that it handles is the oldest one
     /// that its service has not handled yet. The broker does not report this for quorum queues.
-    func update() {
+    private func update() {
         let times = inProgress.withLock { Array($0.values) }
         busyHandlers.set(times.count)
         oldestEvent.set(times.min().map { Double(max(0, Timestamp.now.milliseconds - $0)) / 1_000 } ?? 0)

@@ -71,6 +71,21 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
         var hasDefaultPrefetch: Bool
         var admin: AdminSettings
         var own: Settings
+
+        /// Adapts the defaults of prefetch and concurrency to the handlers.
+        func worker(for setup: WorkerSetup) -> WorkerSettings {
+            var worker: WorkerSettings = worker
+            // Each round trip then serves more events, and no other server gets more requests at a time. With
+            // PostgreSQL 1 ms away, `Config/bench scale` shows about a third more events per second.
+            if hasDefaultConcurrency, setup.handlers.count == setup.batchHandlerCount {
+                worker.concurrency = max(worker.concurrency, worker.prefetch / 2)
+            }
+            if let limit = setup.prefetchLimit, hasDefaultPrefetch {
+                if hasDefaultConcurrency { worker.concurrency = limit }
+                worker.prefetch = worker.concurrency
+            }
+            return worker
+        }
     }
 
     var name: String { "\(service)-worker" }
@@ -101,94 +116,87 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
         Program(
             name: name,
             summary: summary,
-            settings: { [service, readSettings] reader in
-                AllSettings(
-                    system: reader.useRunningSystem(as: service),
-                    broker: BrokerSettings(reading: &reader, connectionName: name),
-                    database: DatabaseLocation(reading: &reader, service: service),
-                    connections: reader.databaseConnections(),
-                    retention: reader.dataRetention(),
-                    worker: WorkerSettings(reading: &reader),
-                    hasDefaultConcurrency: !reader.isSet("worker.concurrency"),
-                    hasDefaultPrefetch: !reader.isSet("worker.prefetch"),
-                    admin: AdminSettings(reading: &reader),
-                    own: readSettings(&reader)
-                )
-            },
+            settings: { allSettings(reading: &$0) },
             // The worker needs a few seconds after `worker.drain` to close its connections.
             shutdownTimeout: { $0.worker.drain + .seconds(15) },
-            services: { settings, context in
-                settings.system?.logUse(broker: settings.broker, database: settings.database, to: context.logger)
-                let database = try await Database.openAtStart(
-                    settings.database,
-                    migrations: allMigrations,
-                    connections: settings.connections,
-                    logger: context.logger
-                )
-                var broker = settings.broker.identifying(settings.database)
-                let outbox = Outbox(database, broker: broker.named("events"), logger: context.logger)
-                let setup = try await runSetUp(
-                    settings.own,
-                    database: database,
-                    outbox: outbox,
-                    keys: settings.admin.keys,
-                    context: context
-                )
-                try await setup.subscriptions.store(in: database)
-                broker.clientProperties[BrokerSettings.awaitedTypesProperty] =
-                    .string(setup.subscriptions.awaited.joined(separator: ","))
-                var workerSettings = settings.worker
-                // Each round trip then serves more events, and no other server gets more requests at a time. With
-                // PostgreSQL 1 ms away, `Config/bench scale` shows about a third more events per second.
-                if settings.hasDefaultConcurrency, setup.handlers.count == setup.batchHandlerCount {
-                    workerSettings.concurrency = max(workerSettings.concurrency, workerSettings.prefetch / 2)
-                }
-                if let limit = setup.prefetchLimit, settings.hasDefaultPrefetch {
-                    if settings.hasDefaultConcurrency { workerSettings.concurrency = limit }
-                    workerSettings.prefetch = workerSettings.concurrency
-                }
-                let worker = Worker(
-                    service: service,
-                    handlers: setup.handlers,
-                    settings: workerSettings,
-                    broker: broker,
-                    database: database,
-                    durableOutcomes: setup.durableOutcomes,
-                    hasTimers: true,
-                    logger: context.logger
-                )
-                context.metrics.describeWorkerMetrics()
-                context.metrics.describeOversizedEvents()
-                context.metrics.describe("data_pruned_total", as: "Rows deleted because of their age.")
-                database.addMetrics(to: context.metrics)
-                context.metrics.addCollector { worker.updateMetrics() }
-                context.health.register("broker") { worker.status.isOpen ? .ok : .failing("\(worker.status)") }
-                context.health.register("outbox") {
-                    outbox.failure.map { .failing("events are not published: \($0)") } ?? .ok
-                }
-                context.health.register("database") { [databaseGuard = setup.databaseGuard] in
-                    databaseGuard.health == .ok ? await database.health() : databaseGuard.health
-                }
-                let admin = AdminServer(
-                    settings.admin,
-                    router: setup.routes,
-                    health: context.health,
-                    metrics: context.metrics,
-                    logger: context.logger,
-                    onListening: {
-                        settings.system?.register(adminHost: settings.admin.host, port: $0, logger: context.logger)
-                    }
-                )
-                let retention = DataRetention(
-                    database,
-                    tables: setup.expiringTables,
-                    period: settings.retention,
-                    logger: context.logger
-                )
-                // They stop in the reverse order.
-                return [DatabaseService(database: database), retention, admin, outbox, worker]
-            }
+            services: { try await services($0, $1) }
         )
+    }
+
+    private func allSettings(reading reader: inout SettingsReader) -> AllSettings {
+        AllSettings(
+            system: reader.useRunningSystem(as: service),
+            broker: BrokerSettings(reading: &reader, connectionName: name),
+            database: DatabaseLocation(reading: &reader, service: service),
+            connections: reader.databaseConnections(),
+            retention: reader.dataRetention(),
+            worker: WorkerSettings(reading: &reader),
+            hasDefaultConcurrency: !reader.isSet("worker.concurrency"),
+            hasDefaultPrefetch: !reader.isSet("worker.prefetch"),
+            admin: AdminSettings(reading: &reader),
+            own: readSettings(&reader)
+        )
+    }
+
+    private func services(_ settings: AllSettings, _ context: ProgramContext) async throws -> [any Service] {
+        let logger: Logger = context.logger
+        settings.system?.logUse(broker: settings.broker, database: settings.database, to: logger)
+        let database = try await Database.openAtStart(
+            settings.database,
+            migrations: allMigrations,
+            connections: settings.connections,
+            logger: logger
+        )
+        database.addMetrics(to: context.metrics)
+        var broker = settings.broker.identifying(settings.database)
+        let outbox = Outbox(database, broker: broker.named("events"), metrics: context.metrics, logger: logger)
+        let setup = try await runSetUp(
+            settings.own,
+            database: database,
+            outbox: outbox,
+            keys: settings.admin.keys,
+            context: context
+        )
+        try await setup.subscriptions.store(in: database)
+        broker.clientProperties[BrokerSettings.awaitedTypesProperty] =
+            .string(setup.subscriptions.awaited.joined(separator: ","))
+        let worker = Worker(
+            service: service,
+            handlers: setup.handlers,
+            settings: settings.worker(for: setup),
+            broker: broker,
+            database: database,
+            durableOutcomes: setup.durableOutcomes,
+            hasTimers: true,
+            metrics: context.metrics,
+            logger: logger
+        )
+        addHealthChecks(worker, outbox, setup)
+        let admin = AdminServer(
+            settings.admin,
+            router: setup.routes,
+            health: context.health,
+            metrics: context.metrics,
+            logger: logger,
+            onListening: { settings.system?.register(adminHost: settings.admin.host, port: $0, logger: logger) }
+        )
+        let retention = DataRetention(
+            database,
+            tables: setup.expiringTables,
+            period: settings.retention,
+            metrics: context.metrics,
+            logger: logger
+        )
+        // They stop in the reverse order.
+        return [DatabaseService(database: database), retention, admin, outbox, worker]
+    }
+
+    private func addHealthChecks(_ worker: Worker, _ outbox: Outbox, _ setup: WorkerSetup) {
+        setup.health.register("broker") { worker.status.isOpen ? .ok : .failing("\(worker.status)") }
+        setup.health.register("outbox") { outbox.failure.map { .failing("events are not published: \($0)") } ?? .ok }
+        setup.health.register("database") { [database = setup.database, databaseGuard = setup.databaseGuard] in
+            databaseGuard.health == .ok ? await database.health() : databaseGuard.health
+        }
     }
 }
 

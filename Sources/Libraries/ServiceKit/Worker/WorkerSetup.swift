@@ -40,7 +40,7 @@ public final class WorkerSetup {
     public let routes: Router<ServiceRequestContext>
 
     init(service: String, database: Database, outbox: Outbox, keys: APIKeys, context: ProgramContext) {
-        routes = Router(keys: keys)
+        routes = Router(keys: keys, metrics: context.metrics)
         self.database = database
         logger = context.logger
         metrics = context.metrics

@@ -13,9 +13,9 @@ package final class OTLPTracer: Tracer {
     private let sampler: TraceSampler
 
     /// Nil if tracing is off.
-    init?(_ settings: TracingSettings, logger: Logger) {
+    init?(_ settings: TracingSettings, metrics: PrometheusRegistry, logger: Logger) {
         // The metric also exists while tracing is off.
-        let dropped = Counter(label: "traces_dropped_spans_total")
+        let dropped = metrics.counter("traces_dropped_spans_total", help: "Spans that could not be exported.")
         guard let endpoint = settings.endpoint else { return nil }
         exporter = OTLPExporter(to: endpoint, settings, dropped: dropped, logger: logger)
         sampler = settings.sampler

@@ -1,0 +1,71 @@
+import OrderEvents
+import RabbitMQ
+import ServiceKit
+
+/// Consumes the queue `order-service`. All handlers are idempotent, so they need no receipts.
+///
+/// * The outcomes of all services go to the journeys. Those of inventory also set the status of the order.
+/// * `inventory.rejected` goes to the event log, and sets the status with the complete reason.
+/// * The types in `event.types` go to the event log.
+///
+/// `InventoryDecisions` has the rules for the status.
+struct OutcomeConsumer: Sendable {
+    let database: Database
+    let outbox: Outbox
+    let journeys: JourneyStore
+
+    func worker(_ settings: OrderServiceSettings, _ context: ProgramContext) -> Worker {
+        Worker(
+            service: Topology.orderServiceName,
+            handlers: handlers(settings.eventTypes, DatabaseGuard(logger: context.logger, metrics: context.metrics)),
+            settings: WorkerSettings(
+                // Each message contains up to 256 outcomes.
+                prefetch: 32,
+                concurrency: 16,
+                drain: .seconds(5),
+                retry: settings.retry,
+                exchange: OrderEvents.outcomesExchange,
+                outcomesExchange: nil
+            ),
+            broker: settings.broker.named("outcomes").identifying(settings.database),
+            database: database,
+            topology: .orderService(retry: settings.retry, types: settings.eventTypes.external),
+            metrics: context.metrics,
+            logger: context.logger
+        )
+    }
+
+    func handlers(_ types: EventTypes, _ databaseGuard: DatabaseGuard) -> [EventHandler] {
+        let external = ExternalEvents(database, outbox: outbox, journeys: journeys)
+        let outcomes = BatchedWrite<OutcomeBatch, HandlerResult>(database, size: { $0.outcomes.count * 1_000 }) {
+            try record($0, types, in: $1)
+        }
+        let builtIn: [EventHandler] = [
+            EventHandler(OutcomeBatch.self) { batch, _ in await databaseGuard.run { try await outcomes.write(batch) } },
+            EventHandler(Order.Rejected.self) { event, context in
+                await databaseGuard.run { try await record(event, context.envelope) }
+            },
+        ]
+        return builtIn
+            + EventHandler.untyped(types.external) { context in
+                await databaseGuard.run { try await external.keep(context.envelope) }
+            }
+    }
+
+    private func record(_ batches: [OutcomeBatch], _ types: EventTypes, in tx: Transaction) throws -> [HandlerResult] {
+        try journeys.record(batches, in: tx)
+        for batch in batches {
+            try InventoryDecisions.record(batch, announcingIn: types.publishesReservations ? outbox : nil, in: tx)
+        }
+        return batches.map { _ in .done }
+    }
+
+    private func record(_ rejection: Order.Rejected, _ envelope: EventEnvelope) async throws -> HandlerResult {
+        let event = StoredEvent(envelope, at: Timestamp(rejection.rejectedAt) ?? .now)
+        try await database.write { tx in
+            try Outbox.store(event, in: tx)
+            try InventoryDecisions.record(rejection, in: tx)
+        }
+        return .done
+    }
+}
