@@ -45,20 +45,20 @@ enum NotificationWorker {
         worker.expireOrders(in: "notification_claims", id: "event_id")
         worker.expireOrders(in: "notification_closings", id: "order_id")
         worker.expireOrders(in: "notification_skips", id: "event_id")
-        worker.onExternal(Order.Created.self) { event, context in
+        worker.onExternalWithoutReceipt(Order.Created.self) { event, context in
             await notifier.notify(about: .created(event), eventID: context.eventID)
         }
-        worker.onExternal(Order.Reserved.self) { event, context in
+        worker.onExternalWithoutReceipt(Order.Reserved.self) { event, context in
             await notifier.notify(about: .reserved(event), eventID: context.eventID)
         }
         if settings.confirm == .created { worker.markOptional(Order.Reserved.self) }
-        worker.onExternal(Order.Rejected.self) { event, context in
+        worker.onExternalWithoutReceipt(Order.Rejected.self) { event, context in
             await notifier.notify(about: .rejected(event), eventID: context.eventID)
         }
-        worker.onExternal(Order.Canceled.self) { event, context in
+        worker.onExternalWithoutReceipt(Order.Canceled.self) { event, context in
             await notifier.notify(about: .canceled(event), eventID: context.eventID)
         }
-        worker.onExternal(Order.Shipped.self) { event, context in
+        worker.onExternalWithoutReceipt(Order.Shipped.self) { event, context in
             await notifier.notify(about: .shipped(event), eventID: context.eventID)
         }
     }

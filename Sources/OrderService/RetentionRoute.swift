@@ -23,10 +23,13 @@ struct RetentionRoute: Sendable {
 
     /// Earlier releases deleted events without storing a horizon, but kept the orders.
     private static func logStart(_ tx: Transaction) throws -> Timestamp? {
-        let first = try tx.queryOne("SELECT subject FROM events WHERE type = 'order.created' ORDER BY id LIMIT 1")
+        let first: String? = try tx.queryOne(
+            sql: "SELECT subject FROM events WHERE type = 'order.created' ORDER BY id LIMIT 1",
+            as: String.self
+        )
         // "z" sorts after every id.
-        let sql = "SELECT event_id FROM orders WHERE id < $1 ORDER BY id DESC LIMIT 1"
-        let deleted = try tx.queryOne(sql, [first?.value("subject") ?? "z"]).flatMap { UUIDv7(try $0.text("event_id")) }
+        let sql: SQLStatement = "SELECT event_id FROM orders WHERE id < \(first ?? "z") ORDER BY id DESC LIMIT 1"
+        let deleted = try tx.queryOne(sql: sql, as: String.self).flatMap { UUIDv7($0) }
         return deleted.map { Timestamp(milliseconds: $0.timestamp.milliseconds + 1) }
     }
 }

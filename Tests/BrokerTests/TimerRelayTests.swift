@@ -32,7 +32,9 @@ struct TimerRelayTests {
     }
 
     private func count(_ rows: String, in database: Database) async throws -> Int64? {
-        try await database.read { try $0.queryOne("SELECT COUNT(*) AS count FROM \(rows)")?.integer("count") }
+        try await database.read {
+            try $0.queryOne(unsafeSQL: "SELECT COUNT(*) AS count FROM \(rows)")?.integer("count")
+        }
     }
 
     @Test("three instances handle each timer once and never early, despite a filter and a claim that was abandoned")

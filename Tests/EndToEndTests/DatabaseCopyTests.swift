@@ -84,13 +84,13 @@ struct DatabaseCopyTests {
         defer { database.close() }
         try await database.write { transaction in
             _ = try transaction.execute(
-                """
-                INSERT INTO orders (id, status, event_id, event_version, accepted_ms, customer_id, currency,
-                    total_minor, items)
-                WITH RECURSIVE numbers (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM numbers WHERE n < \(Self.orders))
-                SELECT 'order-' || n, 'reserved', 'event-' || n, 1, 1767225600000 + n, n, 'USD', 500,
-                    '[{"sku":"1","quantity":1,"price":5}]' FROM numbers
-                """
+                unsafeSQL: """
+                    INSERT INTO orders (id, status, event_id, event_version, accepted_ms, customer_id, currency,
+                        total_minor, items)
+                    WITH RECURSIVE numbers (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM numbers WHERE n < \(Self.orders))
+                    SELECT 'order-' || n, 'reserved', 'event-' || n, 1, 1767225600000 + n, n, 'USD', 500,
+                        '[{"sku":"1","quantity":1,"price":5}]' FROM numbers
+                    """
             )
         }
     }

@@ -55,7 +55,7 @@ struct FloodMessages {
     private mutating func valid(_ number: Int) -> FloodMessage {
         let eventID = "flood-\(seed)-\(number)"
         let price = Money(minorUnits: .random(in: 1...10_000, using: &random))
-        let order = OrderCreated(
+        let order = ShortOrderCreated(
             id: "order-\(number)",
             userID: .random(in: 1...500, using: &random),
             productID: .random(in: 1...3, using: &random),
@@ -71,7 +71,7 @@ struct FloodMessages {
                 contentType: "application/json",
                 deliveryMode: .persistent,
                 messageID: eventID,
-                type: OrderCreated.eventType
+                type: ShortOrderCreated.eventType
             ),
             body: order.json()
         )
@@ -86,7 +86,7 @@ struct FloodMessages {
             message.properties.headers["cloudEvents:id"] = .string(id)
         case 1:
             message.properties.type = nil
-            message.properties.headers["cloudEvents_type"] = .string(OrderCreated.eventType)
+            message.properties.headers["cloudEvents_type"] = .string(ShortOrderCreated.eventType)
         case 2: message.properties.headers["nested"] = Self.nested(depth: 200)
         case 3:
             message.properties.priority = .random(in: 0...255, using: &random)

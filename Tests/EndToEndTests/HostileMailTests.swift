@@ -18,7 +18,7 @@ struct HostileMailTests {
         // An order gets only one apology, so each address has an order of its own.
         order.id = Self.malicious + (email ?? "")
         order.phone = phone
-        return InventoryRejected(
+        return ShortOrderRejected(
             order,
             productName: Self.malicious,
             remaining: 1,

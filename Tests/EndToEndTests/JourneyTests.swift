@@ -21,7 +21,7 @@ private struct Step: Decodable, Equatable {
 
 /// The part of `order.created` that the courier service of these tests needs.
 private struct CourierOrder: EventPayload, Codable {
-    static let eventType = OrderCreated.eventType
+    static let eventType = ShortOrderCreated.eventType
     let id: String
 }
 

@@ -55,8 +55,8 @@ struct NotificationRig: Sendable {
         }
     }
 
-    static func order(_ number: Int, user: Int64 = 123, email: String?? = .none) -> OrderCreated {
-        OrderCreated(
+    static func order(_ number: Int, user: Int64 = 123, email: String?? = .none) -> ShortOrderCreated {
+        ShortOrderCreated(
             id: "order-\(number)",
             userID: user,
             productID: 1,

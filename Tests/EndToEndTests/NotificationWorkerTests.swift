@@ -58,7 +58,7 @@ struct NotificationWorkerTests {
                         NotificationRig.order(1, user: 7, email: .some(nil)).json(),
                         id: "event-1"
                     )
-                    let rejected = InventoryRejected(
+                    let rejected = ShortOrderRejected(
                         NotificationRig.order(2, email: "other@x.example"),
                         productName: "<b>Laptop</b>\r\nBcc: all@x.example",
                         remaining: 1,

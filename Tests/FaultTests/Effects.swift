@@ -119,7 +119,7 @@ extension FaultSystem {
     ) async throws -> [Value] {
         let database = try database(of: service)
         defer { database.close() }
-        return try await database.read { try $0.query(sql).map(read) }
+        return try await database.read { try $0.query(unsafeSQL: sql).map(read) }
     }
 
     /// The messages stay in the queue.

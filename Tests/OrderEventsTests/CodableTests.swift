@@ -11,7 +11,7 @@ struct CodableTests {
         var amount: Money
     }
 
-    private static let short = OrderCreated(
+    private static let short = ShortOrderCreated(
         id: "0190a8c0-0000-7000-8000-000000000001",
         userID: 7,
         productID: 1,
@@ -75,7 +75,7 @@ struct CodableTests {
             #expect(try JSONDecoder().decode(Order.self, from: JSONEncoder().encode(order)) == order)
         }
         try check(Self.short)
-        try check(InventoryRejected(Self.short, productName: "Lamp", remaining: 0, rejectedAt: .now))
+        try check(ShortOrderRejected(Self.short, productName: "Lamp", remaining: 0, rejectedAt: .now))
     }
 
     @Test("a number that would be rounded is an error", arguments: ["1e400", "0." + String(repeating: "1", count: 50)])

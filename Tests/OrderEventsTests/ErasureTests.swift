@@ -49,7 +49,7 @@ struct ErasureTests {
     func mark(isShort: Bool) throws {
         let price = Money(minorUnits: 100)
         var order = Order(
-            OrderCreated(id: "o", userID: 7, productID: 1, quantity: 1, price: price, total: price, createdAt: "")
+            ShortOrderCreated(id: "o", userID: 7, productID: 1, quantity: 1, price: price, total: price, createdAt: "")
         )
         order.isShort = isShort
         order = try erasure.applied(to: order)

@@ -4,7 +4,7 @@ import Testing
 
 @Suite("The events of this package")
 struct EventTests {
-    private static let order = OrderCreated(
+    private static let order = ShortOrderCreated(
         id: "01890a5d-ac96-774b-bcce-b302099a8057",
         userID: 123,
         productID: 1,
@@ -17,8 +17,8 @@ struct EventTests {
         #"{"id":"01890a5d-ac96-774b-bcce-b302099a8057","user_id":123,"product_id":1,"quantity":2,"#
         + #""price":999.99,"total":1999.98,"currency":"USD","created_at":"2026-01-02T03:04:05.678Z"}"#
 
-    private func read(_ text: String) throws -> OrderCreated {
-        try OrderCreated(json: Array(text.utf8), version: 1)
+    private func read(_ text: String) throws -> ShortOrderCreated {
+        try ShortOrderCreated(json: Array(text.utf8), version: 1)
     }
 
     @Test("have these bytes on the wire")
@@ -29,7 +29,7 @@ struct EventTests {
         order.phone = "+1 555"
         let contact = #","email":"a@b.co","phone":"+1 555"}"#
         #expect(String(decoding: order.json(), as: UTF8.self) == Self.orderText.dropLast() + contact)
-        let rejection = InventoryRejected(
+        let rejection = ShortOrderRejected(
             order,
             productName: "Laptop",
             remaining: 1,
@@ -49,9 +49,9 @@ struct EventTests {
         var order = Self.order
         order.email = "ann\"o'hara\\@exämple.org"
         order.phone = "+1\t555\u{1}"
-        #expect(try OrderCreated(json: order.json(), version: 1) == order)
-        let rejection = InventoryRejected(order, productName: "漢", remaining: 0, rejectedAt: .now)
-        #expect(try InventoryRejected(json: rejection.json(), version: 1) == rejection)
+        #expect(try ShortOrderCreated(json: order.json(), version: 1) == order)
+        let rejection = ShortOrderRejected(order, productName: "漢", remaining: 0, rejectedAt: .now)
+        #expect(try ShortOrderRejected(json: rejection.json(), version: 1) == rejection)
     }
 
     @Test("are read exactly; unknown members are ignored")

@@ -99,7 +99,7 @@ struct BasketRoutesTests {
         _ = try await rig.post(OrderRig.good)
         let events = try await events(rig)
         #expect(events.map(\.version) == [1, 1])
-        #expect(try events.map { try OrderCreated(json: $0.body, version: 1).currency } == ["EUR", "GBP"])
+        #expect(try events.map { try ShortOrderCreated(json: $0.body, version: 1).currency } == ["EUR", "GBP"])
     }
 
     @Test("a repeated key gives the first response, also after the status and the default currency have changed")

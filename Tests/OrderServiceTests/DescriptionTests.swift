@@ -71,7 +71,7 @@ struct DescriptionTests {
             }
         }
         #expect(document.matches(of: /x-message-ttl: (\d+)/).map(\.1) == ["1000", "90000"])
-        var order = OrderCreated(
+        var order = ShortOrderCreated(
             id: "",
             userID: 1,
             productID: 1,
@@ -83,7 +83,7 @@ struct DescriptionTests {
             phone: ""
         )
         order.isErased = true
-        let rejected = InventoryRejected(order, productName: "", remaining: 0, rejectedAt: .now)
+        let rejected = ShortOrderRejected(order, productName: "", remaining: 0, rejectedAt: .now)
         for (type, body) in [("order.created", order.json()), ("inventory.rejected", rejected.json())] {
             let schemas = try #require(document.firstRange(of: "\n  schemas:\n")).upperBound
             let start = try #require(document[schemas...].firstRange(of: "\n    \(type):\n")).upperBound

@@ -106,7 +106,7 @@ struct JourneyStreamTests {
         let outcomes = attempts.map { attempt in
             var outcome = Outcome(
                 eventID: order.eventID,
-                eventType: OrderCreated.eventType,
+                eventType: ShortOrderCreated.eventType,
                 subject: order.id,
                 state: .retrying,
                 attempt: attempt,

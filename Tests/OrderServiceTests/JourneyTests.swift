@@ -37,7 +37,7 @@ struct JourneyTests {
             let outcomes = steps.map { step in
                 Outcome(
                     eventID: event ?? order.eventID,
-                    eventType: OrderCreated.eventType,
+                    eventType: ShortOrderCreated.eventType,
                     subject: order.id,
                     state: step.state,
                     attempt: Int(step.attempt),

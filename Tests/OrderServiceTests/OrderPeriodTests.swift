@@ -71,9 +71,9 @@ struct OrderPeriodTests {
             let filter = OrderFilter(status: status, since: .now, until: .now + .seconds(60))
             // In a write, PostgreSQL uses indexes even for an empty table.
             let plan = try await rig.database.write { tx in
-                let (sql, arguments) = try filter.query(after: nil, count: 64, in: tx)
+                let query = try filter.query(after: nil, count: 64, in: tx)
                 if isPostgreSQL { _ = try tx.execute("SET LOCAL enable_bitmapscan = off") }
-                let rows = try tx.query((isPostgreSQL ? "EXPLAIN " : "EXPLAIN QUERY PLAN ") + sql, arguments)
+                let rows = try tx.query(sql: "EXPLAIN \(sql: isPostgreSQL ? "" : "QUERY PLAN") \(sql: query)")
                 return "\(rows.map(\.values))"
             }
             #expect(plan.contains("orders_accepted") && !plan.contains("Sort") && !plan.contains("B-TREE"), "\(plan)")

@@ -189,7 +189,7 @@ struct OrderRig {
 
     func count(_ table: String) async throws -> Int64? {
         try await database.read {
-            try $0.queryOne("SELECT COUNT(*) AS count FROM \(table)")?.integer("count")
+            try $0.queryOne(unsafeSQL: "SELECT COUNT(*) AS count FROM \(table)")?.integer("count")
         }
     }
 

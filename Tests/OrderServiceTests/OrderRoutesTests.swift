@@ -125,7 +125,7 @@ struct OrderRoutesTests {
         #expect(created.status == 201 && all.status == 200)
         #expect(!(created.body + all.body).contains("ann@"))
         let event = try #require(try await rig.log.events(EventLog.Query(limit: 1)).elements.first?.event)
-        let order = try OrderCreated(json: event.body, version: 1)
+        let order = try ShortOrderCreated(json: event.body, version: 1)
         #expect(order.email == "ann@example.org")
         #expect(order.phone == "+1 555 0100")
     }

@@ -61,7 +61,7 @@ struct TestWorkerTests {
     func twoHandlers() async throws {
         let program = notes { worker in
             worker.on(Order.Created.self) { _, _ in .done }
-            worker.onExternal(OrderCreated.self) { _, _ in .done }
+            worker.onExternalWithoutReceipt(ShortOrderCreated.self) { _, _ in .done }
         }
         let error = await #expect(throws: StartError.self) { try await TestWorker(program) }
         #expect(error?.explanation == "two handlers are registered for order.created; combine them into one")

@@ -11,7 +11,7 @@ struct DatabaseTests {
         let rig = try DatabaseRig()
         let database = rig.database
         let pragmas = try await database.write { transaction in
-            try ["synchronous", "foreign_keys"].map { try transaction.queryOne("PRAGMA \($0)")?.values }
+            try ["synchronous", "foreign_keys"].map { try transaction.queryOne(unsafeSQL: "PRAGMA \($0)")?.values }
         }
         // 2 is FULL: https://www.sqlite.org/pragma.html#pragma_synchronous
         #expect(pragmas == [[.integer(2)], [.integer(1)]])
@@ -69,7 +69,9 @@ struct DatabaseTests {
         let rows: [[SQLValue]] = (0..<count)
             .map { [.text("\(10_000 + $0)"), $0.isMultiple(of: 3) ? .null : .integer(Int64($0))] }
         let stored = try await rig.database.write { transaction in
-            for row in rows { try transaction.enqueueInsert("INSERT INTO items (name, amount) VALUES ($1, $2)", row) }
+            for row in rows {
+                try transaction.enqueueInsert(unsafeSQL: "INSERT INTO items (name, amount) VALUES ($1, $2)", row)
+            }
             return try transaction.query("SELECT name, amount FROM items ORDER BY name").map(\.values)
         }
         #expect(stored == rows)
@@ -84,16 +86,18 @@ struct DatabaseTests {
         let sql = "INSERT INTO items (name, amount) VALUES ($1, $2)"
         try await withThrowingDiscardingTaskGroup { group in
             for number in 0..<50 {
-                group.addTask { try await rig.database.write { try $0.enqueueInsert(sql, [.text("\(number)"), 1]) } }
+                group.addTask {
+                    try await rig.database.write { try $0.enqueueInsert(unsafeSQL: sql, [.text("\(number)"), 1]) }
+                }
                 group.addTask {
                     let error = await #expect(throws: DatabaseError.self) {
-                        try await rig.database.write { try $0.enqueueInsert(sql, invalid) }
+                        try await rig.database.write { try $0.enqueueInsert(unsafeSQL: sql, invalid) }
                     }
                     #expect(error?.kind == .constraint)
                 }
                 group.addTask {
                     _ = try? await rig.database.write { transaction in
-                        try transaction.enqueueInsert(sql, invalid)
+                        try transaction.enqueueInsert(unsafeSQL: sql, invalid)
                         throw CancellationError()
                     }
                 }
@@ -167,10 +171,10 @@ struct DatabaseTests {
         let sql = "SELECT $3, $1"
         for arguments in [[], [1, 2], [1, 2, 3, 4]] as [[SQLValue]] {
             let error = await #expect(throws: DatabaseError.self) {
-                try await rig.database.write { try $0.query(sql, arguments) }
+                try await rig.database.write { try $0.query(unsafeSQL: sql, arguments) }
             }
             #expect(error?.kind == .misuse)
-            #expect(try await rig.database.write { try $0.queryOne(sql, [1, 2, 3])?.values } == [3, 1])
+            #expect(try await rig.database.write { try $0.queryOne(unsafeSQL: sql, [1, 2, 3])?.values } == [3, 1])
         }
     }
 

@@ -175,7 +175,7 @@ struct EventFilterTests {
 
     @Test("knows the type of every field of this package's events")
     func fields() throws {
-        let order = OrderCreated(
+        let order = ShortOrderCreated(
             id: "1",
             userID: 1,
             productID: 1,
@@ -186,7 +186,7 @@ struct EventFilterTests {
             email: "",
             phone: ""
         )
-        let rejected = InventoryRejected(order, productName: "", remaining: 1, rejectedAt: .now)
+        let rejected = ShortOrderRejected(order, productName: "", remaining: 1, rejectedAt: .now)
         var fields: [String: EventFilter.ValueType] = [:]
         for body in [order.json(), rejected.json()] {
             for (name, value) in try #require(JSONValue(body).object).members {

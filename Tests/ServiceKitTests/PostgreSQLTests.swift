@@ -80,11 +80,11 @@ struct PostgreSQLTests {
             try $0.queryOne("SELECT amount FROM items WHERE name = 'a'")?.value("amount")
         }
         func alter(_ type: String) async throws {
-            _ = try await other.write { try $0.execute("ALTER TABLE items ALTER amount TYPE \(type)") }
+            _ = try await other.write { try $0.execute(unsafeSQL: "ALTER TABLE items ALTER amount TYPE \(type)") }
         }
         func insert(_ name: String, _ amount: Int64) async throws {
             try await rig.database.write {
-                try $0.enqueueInsert("INSERT INTO items VALUES ($1, $2)", [.text(name), .integer(amount)])
+                try $0.enqueueInsert(unsafeSQL: "INSERT INTO items VALUES ($1, $2)", [.text(name), .integer(amount)])
             }
         }
         try await alter("int4")
@@ -131,7 +131,7 @@ struct PostgreSQLTests {
         let rig = try DatabaseRig()
         for round in 0..<3 {
             let count = try await rig.database.write { transaction in
-                for number in 0..<400 { try transaction.enqueue("SELECT \(round * 400 + number)") }
+                for number in 0..<400 { try transaction.enqueue(unsafeSQL: "SELECT \(round * 400 + number)") }
                 return try transaction.queryOne("SELECT COUNT(*) AS count FROM pg_prepared_statements")?
                     .integer("count")
             }
@@ -168,7 +168,7 @@ struct PostgreSQLTests {
                 try transaction.execute("UPDATE items SET amount = 1 WHERE name = $1", [.text("\(number)")])
             }
             let sql = "SELECT seq_tup_read FROM pg_stat_xact_user_tables WHERE relid = 'items'::regclass"
-            return try transaction.queryOne(sql)?.integer("seq_tup_read")
+            return try transaction.queryOne(unsafeSQL: sql)?.integer("seq_tup_read")
         }
         #expect(scanned == 0)
     }
@@ -180,8 +180,8 @@ struct PostgreSQLTests {
         // As on a standby, all sessions of this login are read-only.
         let login = "standby_\(UInt32.random(in: 0 ... .max))"
         _ = try await rig.database.write {
-            try $0.execute("CREATE ROLE \(login) SUPERUSER LOGIN")
-            try $0.execute("ALTER ROLE \(login) SET default_transaction_read_only = on")
+            try $0.execute(unsafeSQL: "CREATE ROLE \(login) SUPERUSER LOGIN")
+            try $0.execute(unsafeSQL: "ALTER ROLE \(login) SET default_transaction_read_only = on")
         }
         let standby = url.replacing(/\/\/[^@\/]*@|\/\//, with: "//\(login)@")
         let error = #expect(throws: DatabaseError.self) {
@@ -232,7 +232,9 @@ struct PostgreSQLTests {
             try await rig.database.add("kill")
         } throws: { ($0 as? DatabaseError)?.kind == .outcomeUnknown }
         await #expect {
-            try await rig.database.write { try $0.enqueueInsert("INSERT INTO items (name) VALUES ($1)", ["kill"]) }
+            try await rig.database.write {
+                try $0.enqueueInsert(unsafeSQL: "INSERT INTO items (name) VALUES ($1)", ["kill"])
+            }
         } throws: { ($0 as? DatabaseError)?.kind == .outcomeUnknown }
         try await rig.database.add("next")
     }

@@ -60,7 +60,7 @@ extension TestSystem {
     package func change(_ service: String, _ sql: String...) async throws {
         let database = try database(of: service)
         defer { database.close() }
-        for statement in sql { try await database.write { _ = try $0.execute(statement) } }
+        for statement in sql { try await database.write { _ = try $0.execute(unsafeSQL: statement) } }
     }
 
     /// The column `x` of every row that a query returns from the database of a service, as text.
@@ -68,7 +68,7 @@ extension TestSystem {
         let database = try database(of: service)
         defer { database.close() }
         let query = "SELECT CAST(x AS TEXT) AS x FROM (\(sql)) AS result"
-        return try await database.read { try $0.query(query).map { try $0.text("x") } }
+        return try await database.read { try $0.query(unsafeSQL: query).map { try $0.text("x") } }
     }
 
     /// The number that a query returns as `x`; 0 without a row.

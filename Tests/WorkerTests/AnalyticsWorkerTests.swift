@@ -73,14 +73,14 @@ struct AnalyticsWorkerTests {
         for since in [nil, Timestamp(milliseconds: now.milliseconds - 1_200_000)] {
             let found = try await statistics(second, since: since)
             let counted = orders.filter { since == nil || $0.createdAt >= since?.text ?? "" }
-            func recount(_ key: (OrderCreated) -> String) -> [String: [Int64]] {
+            func recount(_ key: (ShortOrderCreated) -> String) -> [String: [Int64]] {
                 Dictionary(grouping: counted, by: key)
                     .mapValues { orders in
                         let units = orders.map(\.quantity).reduce(0, +)
                         return [Int64(orders.count), Int64(units), orders.map(\.total.minorUnits).reduce(0, +)]
                     }
             }
-            func isFirst(_ order: OrderCreated) -> Bool {
+            func isFirst(_ order: ShortOrderCreated) -> Bool {
                 orders.filter { $0.userID == order.userID }.min { ($0.createdAt, $0.id) < ($1.createdAt, $1.id) }
                     == order
             }
@@ -107,7 +107,7 @@ struct AnalyticsWorkerTests {
     @Test("an implausible order is a dead letter that names the field, and is not counted")
     func implausible() async throws {
         let worker = try await worker()
-        let changes: [(String, (inout OrderCreated) -> Void)] = [
+        let changes: [(String, (inout ShortOrderCreated) -> Void)] = [
             ("created_at", { $0.createdAt = "yesterday" }), ("created_at", { $0.createdAt = "9999-01-01T00:00:00Z" }),
             ("created_at", { $0.createdAt = "1999-12-31T23:59:59Z" }), ("currency", { $0.currency = "usd" }),
             ("quantity", { $0.quantity = -1 }), ("total", { $0.total = Money(minorUnits: .max) }),

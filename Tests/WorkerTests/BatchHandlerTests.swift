@@ -15,10 +15,10 @@ struct BatchHandlerTests {
 
     /// Writes a note for each order, and asks `result` for its result.
     private func worker(
-        _ result: @escaping @Sendable (BatchedEvent<OrderCreated>, _ batchSize: Int) throws -> HandlerResult
+        _ result: @escaping @Sendable (BatchedEvent<ShortOrderCreated>, _ batchSize: Int) throws -> HandlerResult
     ) async throws -> WorkerFixture {
         try await WorkerFixture("notes", migrations: [Self.notes], repeatsWrites: false) { worker in
-            worker.onBatch(OrderCreated.self) { events, tx in
+            worker.onBatch(ShortOrderCreated.self) { events, tx in
                 try events.map { event in
                     try tx.enqueue("INSERT INTO notes (text) VALUES ($1)", [.text(event.payload.id)])
                     return try result(event, events.count)
@@ -56,7 +56,7 @@ struct BatchHandlerTests {
     @Test("events that fail, in whatever way, leave no trace and do not affect the others")
     func failures() async throws {
         let worker = try await worker { event, _ in
-            try event.publish(InventoryRejected(event.payload, productName: "Laptop", remaining: 0, rejectedAt: .now))
+            try event.publish(ShortOrderRejected(event.payload, productName: "Laptop", remaining: 0, rejectedAt: .now))
             switch event.payload.id {
             case "throws": throw Broken()
             case "later": return .retry("later")
@@ -76,7 +76,7 @@ struct BatchHandlerTests {
     @Test("a result that is due to the undone writes of another event does not count")
     func dependentFailure() async throws {
         let worker = try await WorkerFixture("notes", migrations: [Self.notes], repeatsWrites: false) { worker in
-            worker.onBatch(OrderCreated.self) { events, tx in
+            worker.onBatch(ShortOrderCreated.self) { events, tx in
                 try events.map { event in
                     guard try tx.query("SELECT text FROM notes").isEmpty else { return .deadLetter("taken") }
                     try tx.execute("INSERT INTO notes (text) VALUES ('mine')")
@@ -89,7 +89,9 @@ struct BatchHandlerTests {
 
     @Test("a handler that returns too few results fails, and changes nothing")
     func missingResults() async throws {
-        let worker = try await WorkerFixture("notes", migrations: []) { $0.onBatch(OrderCreated.self) { _, _ in [] } }
+        let worker = try await WorkerFixture("notes", migrations: []) {
+            $0.onBatch(ShortOrderCreated.self) { _, _ in [] }
+        }
         for result in try await deliver(["1", "2"], to: worker) { #expect("\(result)".contains("as many results")) }
         #expect(try await worker.number("SELECT COUNT(*) FROM event_receipts") == 0)
     }

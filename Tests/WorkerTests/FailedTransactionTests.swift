@@ -18,8 +18,8 @@ struct FailedTransactionTests {
         func make(in tx: Transaction) throws {
             switch self {
             case .deferredKey: try tx.execute("INSERT INTO links VALUES ('missing')")
-            case .rollback: try tx.execute(insert)
-            case .ignoredRollback: _ = try? tx.execute(insert)
+            case .rollback: try tx.execute(unsafeSQL: insert)
+            case .ignoredRollback: _ = try? tx.execute(unsafeSQL: insert)
             }
         }
     }
@@ -39,16 +39,17 @@ struct FailedTransactionTests {
     )
     func others(handler: Handler, mistake: Mistake) async throws {
         let bad = [10, 11, 120, 199]
-        @Sendable func note(_ order: OrderCreated, _ tx: Transaction) throws -> HandlerResult {
+        @Sendable func note(_ order: ShortOrderCreated, _ tx: Transaction) throws -> HandlerResult {
             try tx.execute(sql: "INSERT INTO notes VALUES (\(order.id))")
             if bad.map(String.init).contains(order.id) { try mistake.make(in: tx) }
             return .done
         }
         let worker = try await WorkerFixture("notes", migrations: [Self.tables], repeatsWrites: false) { worker in
             switch handler {
-            case .single: worker.on(OrderCreated.self, note)
-            case .keyed: worker.on(OrderCreated.self, key: { $0.id }, note)
-            case .batch: worker.onBatch(OrderCreated.self) { events, tx in try events.map { try note($0.payload, tx) } }
+            case .single: worker.on(ShortOrderCreated.self, note)
+            case .keyed: worker.on(ShortOrderCreated.self, key: { $0.id }, note)
+            case .batch:
+                worker.onBatch(ShortOrderCreated.self) { events, tx in try events.map { try note($0.payload, tx) } }
             }
         }
         // The first and the last writes are not those of handlers.
@@ -68,7 +69,7 @@ struct FailedTransactionTests {
     @Test("a write that is not a handler fails alone, and not as an outage", arguments: Mistake.allCases)
     func plainWrites(mistake: Mistake) async throws {
         let worker = try await WorkerFixture("notes", migrations: [Self.tables], repeatsWrites: false) { worker in
-            worker.on(OrderCreated.self) { _, _ in .done }
+            worker.on(ShortOrderCreated.self) { _, _ in .done }
         }
         let errors = try await together(Array(0..<10), waitingFor: [worker.database]) { number -> DatabaseError? in
             do {

@@ -75,7 +75,7 @@ struct WorkerFixture {
     func published() async throws -> [StoredEvent] { try await worker.worker.published() }
 
     func number(_ sql: String) async throws -> Int64? {
-        try await database.read { try $0.queryOne("SELECT (\(sql)) AS number")?.integerIfPresent("number") }
+        try await database.read { try $0.queryOne(unsafeSQL: "SELECT (\(sql)) AS number")?.integerIfPresent("number") }
     }
 }
 
@@ -113,8 +113,8 @@ func order(
     quantity: Int = 2,
     currency: String = "USD",
     email: String? = nil
-) -> OrderCreated {
-    OrderCreated(
+) -> ShortOrderCreated {
+    ShortOrderCreated(
         id: id,
         userID: 123,
         productID: product,

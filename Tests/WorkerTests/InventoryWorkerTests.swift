@@ -45,7 +45,7 @@ struct InventoryWorkerTests {
         #expect(try await worker.handle(order(quantity: 51), id: "e1") == rejected)
         let events = try await worker.published()
         #expect(events.map(\.type) == ["inventory.rejected"] && events[0].subject == order().id)
-        let event = try InventoryRejected(json: events[0].body, version: 1)
+        let event = try ShortOrderRejected(json: events[0].body, version: 1)
         #expect(event.quantity == 51 && event.remaining == 50 && event.productName == "Laptop")
         #expect(try await worker.number("SELECT stock FROM stock") == 150)
     }

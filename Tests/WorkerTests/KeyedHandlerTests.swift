@@ -15,7 +15,7 @@ struct KeyedHandlerTests {
     )
 
     /// Reads and then writes, so that it loses updates if two handlers of a product run at the same time.
-    @Sendable private static func count(_ order: OrderCreated, in tx: Transaction) throws -> HandlerResult {
+    @Sendable private static func count(_ order: ShortOrderCreated, in tx: Transaction) throws -> HandlerResult {
         let product = SQLValue.integer(order.productID)
         let count = try tx.query("SELECT count FROM counters WHERE product = $1", [product])[0].integer("count")
         try tx.execute("UPDATE counters SET count = $2 WHERE product = $1", [product, .integer(count + 1)])
@@ -37,11 +37,11 @@ struct KeyedHandlerTests {
 
     @Test("events with one key wait for each other, in all instances, and for an instance that uses no keys")
     func sameKey() async throws {
-        let first = try await instance { $0.on(OrderCreated.self, key: { "\($0.productID)" }, Self.count) }
+        let first = try await instance { $0.on(ShortOrderCreated.self, key: { "\($0.productID)" }, Self.count) }
         let second = try await instance(beside: first) {
-            $0.on(OrderCreated.self, key: { "\($0.productID)" }, Self.count)
+            $0.on(ShortOrderCreated.self, key: { "\($0.productID)" }, Self.count)
         }
-        let withoutKeys = try await instance(beside: first) { $0.on(OrderCreated.self, Self.count) }
+        let withoutKeys = try await instance(beside: first) { $0.on(ShortOrderCreated.self, Self.count) }
         try await withThrowingTaskGroup(of: HandlerResult.self) { group in
             for number in 0..<180 {
                 let worker = [first, second, withoutKeys][number / 3 % 3]
@@ -54,8 +54,8 @@ struct KeyedHandlerTests {
 
     @Test("an event that several instances receive takes effect once, whatever its key", arguments: [nil, "a\0b"])
     func sameEvent(key: String?) async throws {
-        let first = try await instance { $0.on(OrderCreated.self, key: { _ in nil }, Self.count) }
-        let second = try await instance(beside: first) { $0.on(OrderCreated.self, key: { _ in key }, Self.count) }
+        let first = try await instance { $0.on(ShortOrderCreated.self, key: { _ in nil }, Self.count) }
+        let second = try await instance(beside: first) { $0.on(ShortOrderCreated.self, key: { _ in key }, Self.count) }
         try await withThrowingTaskGroup(of: HandlerResult.self) { group in
             for worker in (0..<20).flatMap({ _ in [first, second] }) {
                 group.addTask { try await worker.handle(order(), id: "e1") }
@@ -73,8 +73,8 @@ struct KeyedHandlerTests {
         let latch = Latch()
         let isWaiting = Atomic(false)
         let worker = try await instance { worker in
-            worker.on(OrderCreated.self, key: { "\($0.productID)" }) { order, tx in
-                try tx.publish(InventoryRejected(order, productName: "Laptop", remaining: 0, rejectedAt: .now))
+            worker.on(ShortOrderCreated.self, key: { "\($0.productID)" }) { order, tx in
+                try tx.publish(ShortOrderRejected(order, productName: "Laptop", remaining: 0, rejectedAt: .now))
                 let result = try Self.count(order, in: tx)
                 if order.productID == 1 {
                     isWaiting.store(true, ordering: .relaxed)

@@ -23,7 +23,7 @@ extension Order {
 }
 
 extension CustomerEvent {
-    static func short(_ order: OrderCreated) -> CustomerEvent { .created(Order.Created(Order(order))) }
+    static func short(_ order: ShortOrderCreated) -> CustomerEvent { .created(Order.Created(Order(order))) }
 
     /// The creation, rejection and cancellation of an order.
     static func all(about order: Order) -> [(id: String, event: CustomerEvent)] {

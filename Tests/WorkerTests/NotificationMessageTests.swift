@@ -80,7 +80,7 @@ struct MessageComposerTests {
     func allTemplates() throws {
         var composer = try composer(Self.kaethe)
         #expect(composer.templates.languages == ["de", "en"])
-        let short = InventoryRejected(order(), productName: "Laptop", remaining: 1, rejectedAt: .now)
+        let short = ShortOrderRejected(order(), productName: "Laptop", remaining: 1, rejectedAt: .now)
         let rejection = try Order.Rejected(json: short.json(), version: 1)
         for language in ["de", "en"] {
             for channel in Message.Channel.allCases {

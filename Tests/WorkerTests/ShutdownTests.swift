@@ -25,7 +25,7 @@ struct ShutdownTests {
             if hasReceipt {
                 worker.onExternal(Order.Created.self, timeout: .seconds(30)) { _, _ in .done }
             } else {
-                worker.onExternal(Order.Created.self) { _, _ in .done }
+                worker.onExternalWithoutReceipt(Order.Created.self) { _, _ in .done }
             }
         }
         let delivery = LateDelivery(worker: try await TestWorker(program))

@@ -14,7 +14,7 @@ struct TransactionalHandlerTests {
         _ result: @escaping @Sendable (Transaction) throws -> HandlerResult
     ) async throws -> WorkerFixture {
         try await WorkerFixture("notes", migrations: [Self.notes], in: directory, repeatsWrites: false) { worker in
-            worker.on(OrderCreated.self) { order, tx in
+            worker.on(ShortOrderCreated.self) { order, tx in
                 try tx.execute("INSERT INTO notes (text) VALUES ($1)", [.text(order.id)])
                 return try result(tx)
             }
@@ -61,7 +61,7 @@ struct TransactionalHandlerTests {
         let isFirst = Atomic(true)
         let worker = try await worker { tx in
             guard isFirst.exchange(false, ordering: .relaxed) else { return .done }
-            try tx.publish(InventoryRejected(order(), productName: "Laptop", remaining: 0, rejectedAt: .now))
+            try tx.publish(ShortOrderRejected(order(), productName: "Laptop", remaining: 0, rejectedAt: .now))
             return result
         }
         #expect(try await worker.handle(order(), id: "e1") == result)
@@ -97,7 +97,7 @@ struct TransactionalHandlerTests {
         for _ in 0..<2 {
             let worker = try await worker { tx in
                 for _ in 0..<2 {
-                    try tx.publish(InventoryRejected(order(), productName: "Laptop", remaining: 0, rejectedAt: .now))
+                    try tx.publish(ShortOrderRejected(order(), productName: "Laptop", remaining: 0, rejectedAt: .now))
                 }
                 return .done
             }
@@ -137,8 +137,8 @@ struct TransactionalHandlerTests {
         var ids: [String] = []
         for service in ["inventory", "warehouse", "shipping"] {
             let worker = try await WorkerFixture(service, migrations: []) { worker in
-                worker.on(OrderCreated.self) { _, tx in
-                    try tx.publish(InventoryRejected(order(), productName: "Laptop", remaining: 0, rejectedAt: .now))
+                worker.on(ShortOrderCreated.self) { _, tx in
+                    try tx.publish(ShortOrderRejected(order(), productName: "Laptop", remaining: 0, rejectedAt: .now))
                     return .done
                 }
             }

@@ -14,17 +14,15 @@ extension Erasure {
         let rows =
             try UUIDv7(subject) == nil
             ? ErasureSearch.events(withSubject: subject, self, in: tx)
-            : tx.query("SELECT id, body FROM events WHERE subject = $1", [.text(subject)])
+            : tx.query(sql: "SELECT id, body FROM events WHERE subject = \(subject)")
         var count = 0
         for row in rows {
             guard let body = try row.json("body"), case let erased = applied(to: body, isOwn: isOwn),
                 erased != body || erasedSubject != subject
             else { continue }
-            try tx.enqueue(
-                "UPDATE events SET body = $2, subject = $3 WHERE id = $1",
-                [row.value("id"), .json(erased.bytes), .text(erasedSubject.singleLine(limit: 255))]
-            )
-            try tx.enqueue("UPDATE event_keys SET is_erased = 1 WHERE event_id = $1", [row.value("id")])
+            let (id, subject): (String, String) = (try row.text("id"), erasedSubject.singleLine(limit: 255))
+            try tx.enqueue(sql: "UPDATE events SET body = \(json: erased.bytes), subject = \(subject) WHERE id = \(id)")
+            try tx.enqueue(sql: "UPDATE event_keys SET is_erased = 1 WHERE event_id = \(id)")
             count += 1
         }
         return count
@@ -36,22 +34,19 @@ extension Erasure {
         // The reason for a cancellation is free text.
         let reason = order.isErased && stored.status == .canceled ? nil : stored.statusReason.map { redacted($0) }
         try tx.enqueue(
-            """
-            UPDATE orders SET customer_id = $2, reference = $3, name = $4, email = $5, phone = $6, language = $7,
-                metadata = $8, items = $9, status_reason = $10, is_erased = $11
-            WHERE id = $1
-            """,
-            [order.id, order.customerID, order.reference, order.name, order.email, order.phone, order.language]
-                .map { SQLValue.text(ifPresent: $0) } + [
-                    order.metadata.map { SQLValue.json(JSONValue.object($0).bytes) } ?? .null,
-                    .json(Order.Item.json(order.items)), .text(ifPresent: reason), .integer(order.isErased ? 1 : 0),
-                ]
+            sql: """
+                UPDATE orders SET customer_id = \(order.customerID), reference = \(order.reference), name = \(order.name),
+                    email = \(order.email), phone = \(order.phone), language = \(order.language),
+                    metadata = \(json: order.metadata.map { JSONValue.object($0).bytes }),
+                    items = \(json: Order.Item.json(order.items)), status_reason = \(reason), is_erased = \(order.isErased)
+                WHERE id = \(order.id)
+                """
         )
         // Other keys stay, so that a repeated request does not place the order again.
         if order.isErased, let address = stored.order.email?.lowercased() ?? email {
-            for row in try tx.query("SELECT key FROM idempotency_keys WHERE order_id = $1", [.text(order.id)])
-            where try row.text("key").lowercased().contains(address) {
-                try tx.enqueue("DELETE FROM idempotency_keys WHERE key = $1", row.values)
+            let select: SQLStatement = "SELECT key FROM idempotency_keys WHERE order_id = \(order.id)"
+            for key in try tx.query(sql: select, as: String.self) where key.lowercased().contains(address) {
+                try tx.enqueue(sql: "DELETE FROM idempotency_keys WHERE key = \(key)")
             }
         }
         return order.isErased
@@ -65,8 +60,7 @@ extension Erasure {
                 ? redacted(detail, isOwn: isOwn) : redacted(error: detail, of: entry.service, isOwn: isOwn)
             guard erased != detail else { continue }
             try tx.enqueue(
-                "UPDATE journey SET detail = $3 WHERE order_id = $1 AND number = $2",
-                [.text(order), .integer(entry.number), .text(erased)]
+                sql: "UPDATE journey SET detail = \(erased) WHERE order_id = \(order) AND number = \(entry.number)"
             )
         }
     }

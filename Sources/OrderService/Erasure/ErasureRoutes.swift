@@ -49,7 +49,9 @@ struct ErasureRoutes: Sendable {
     private func replaceStatistics() async throws {
         guard case .postgres = database.location else { return }
         for table in ["orders", "events", "journey", "idempotency_keys"] {
-            try await database.write(lock: .none, timeout: Self.timeout) { try $0.enqueue("ANALYZE \(table)") }
+            try await database.write(lock: .none, timeout: Self.timeout) {
+                try $0.enqueue(unsafeSQL: "ANALYZE \(table)")
+            }
         }
     }
 }

@@ -34,10 +34,12 @@ struct ErasureSearch: Sendable {
         let table = position.table
         let key = table == .journey ? "order_id" : "id"
         let end = try tx.queryOne(
-            "SELECT \(key) FROM \(table.rawValue) WHERE \(key) > $1 ORDER BY \(key) LIMIT 1 OFFSET \(Self.rowsPerStep)",
-            [.text(position.key)]
-        )?
-        .text(key)
+            sql: """
+                SELECT \(unescaped: key) FROM \(unescaped: table.rawValue) WHERE \(unescaped: key) > \(position.key)
+                ORDER BY 1 LIMIT 1 OFFSET \(Self.rowsPerStep)
+                """,
+            as: String.self
+        )
         // Orders and events can be large. A limit on journeys could end between the entries of one order.
         let limit = table == .journey ? Int.max : 32
         let rows = try Self.candidates(erasure, in: position, key: key, through: end, limit: limit, tx)
@@ -70,12 +72,7 @@ struct ErasureSearch: Sendable {
         limit: Int,
         _ tx: Transaction
     ) throws -> [Row] {
-        var arguments: [SQLValue] = [.text(position.key)]
-        func bind(_ text: String) -> String {
-            arguments.append(.text(text))
-            return "$\(arguments.count)"
-        }
-        let (select, columns): (String, [String]) =
+        let (select, columns): (SQLStatement, [SQLStatement]) =
             switch position.table {
             case .orders:
                 (
@@ -85,16 +82,19 @@ struct ErasureSearch: Sendable {
             case .events: ("SELECT id, subject, body FROM events", ["subject", "body"])
             case .journey: ("SELECT order_id, detail FROM journey", ["detail"])
             }
-        var conditions: [String] = []
-        if let pattern = erasure.emailPattern.map(bind) { conditions += columns.map { "LOWER(\($0)) LIKE \(pattern)" } }
-        if let id = erasure.customerID, position.table == .orders { conditions.append("customer_id = \(bind(id))") }
-        if position.table == .events { conditions += erasure.customerPatterns.map { "body LIKE \(bind($0))" } }
-        guard !conditions.isEmpty else { return [] }
-        var range = "\(key) > $1" + (end.map { " AND \(key) <= \(bind($0))" } ?? "")
-        if let subject { range += " AND subject = \(bind(subject))" }
+        var matches: [SQLStatement] = []
+        if let pattern = erasure.emailPattern { matches += columns.map { "LOWER(\(sql: $0)) LIKE \(pattern)" } }
+        if let id = erasure.customerID, position.table == .orders { matches.append("customer_id = \(id)") }
+        if position.table == .events { matches += erasure.customerPatterns.map { "body LIKE \($0)" } }
+        guard !matches.isEmpty else { return [] }
+        var range: [SQLStatement] = ["\(unescaped: key) > \(position.key)"]
+        if let end { range.append("\(unescaped: key) <= \(end)") }
+        if let subject { range.append("subject = \(subject)") }
         return try tx.query(
-            "\(select) WHERE \(range) AND (\(conditions.joined(separator: " OR "))) ORDER BY \(key) LIMIT \(limit)",
-            arguments
+            sql: """
+                \(sql: select) WHERE \(sql: range.joined(separator: " AND ")) AND (\(sql: matches.joined(separator: " OR ")))
+                ORDER BY \(unescaped: key) LIMIT \(limit)
+                """
         )
     }
 

@@ -35,7 +35,7 @@ struct EventLog: Sendable {
     }
 
     private static func rows(_ query: Query, after: String?, count: Int, in tx: Transaction) throws -> [Row] {
-        var sql: SQLStatement = "\(unescaped: select) WHERE true"
+        var sql: SQLStatement = "\(sql: select) WHERE true"
         func add(_ condition: SQLStatement) { sql = "\(sql: sql) AND \(sql: condition)" }
         if let after { add(query.newestFirst ? "id < \(after)" : "id > \(after)") }
         if let type = query.type { add("type = \(type)") }
@@ -48,11 +48,11 @@ struct EventLog: Sendable {
 
     func event(_ id: String) async throws -> Entry? {
         try await database.read { tx in
-            try tx.queryOne("\(Self.select) WHERE id IN ($1, LOWER($1))", [.text(id)]).map { try Entry(row: $0) }
+            try tx.queryOne(sql: "\(sql: Self.select) WHERE id IN (\(id), LOWER(\(id)))").map { try Entry(row: $0) }
         }
     }
 
-    private static let select = """
+    private static let select: SQLStatement = """
         SELECT id, events.at_ms AS at_ms, type, version, source, subject, traceparent, body, outbox.event_id AS unpublished,
             (SELECT status FROM orders WHERE orders.id = events.subject) AS order_status
         FROM events LEFT JOIN outbox ON outbox.event_id = events.id
@@ -103,20 +103,19 @@ struct EventLog: Sendable {
     /// The state of an unfinished replay to a service, as `orderctl events replay` has stored it.
     func replayState(of service: String) async throws -> String? {
         try await database.read { tx in
-            try tx.queryOne("SELECT state FROM replays WHERE service = $1", [.text(service)])?.text("state")
+            try tx.queryOne(sql: "SELECT state FROM replays WHERE service = \(service)", as: String.self)
         }
     }
 
     /// - Parameter state: Nil after the replay has finished.
     func setReplayState(_ state: String?, of service: String) async throws {
         _ = try await database.write { tx in
-            guard let state else { return try tx.execute("DELETE FROM replays WHERE service = $1", [.text(service)]) }
+            guard let state else { return try tx.execute(sql: "DELETE FROM replays WHERE service = \(service)") }
             return try tx.execute(
-                """
-                INSERT INTO replays (service, state) VALUES ($1, $2)
-                ON CONFLICT (service) DO UPDATE SET state = excluded.state
-                """,
-                [.text(service), .text(state)]
+                sql: """
+                    INSERT INTO replays (service, state) VALUES (\(service), \(state))
+                    ON CONFLICT (service) DO UPDATE SET state = excluded.state
+                    """
             )
         }
     }

@@ -72,10 +72,7 @@ struct ExternalEvents: Sendable {
                 body: bytes
             )
             try outbox.append(event, in: tx)
-            try tx.enqueueInsert(
-                "INSERT INTO event_keys (key, event_id) VALUES ($1, $2)",
-                [.text(request.key), .text(event.id)]
-            )
+            try tx.enqueueInsert(sql: "INSERT INTO event_keys (key, event_id) VALUES (\(request.key), \(event.id))")
             keyed[request.key] = (event, false)
             accepted.append(event)
             return .accepted(event)

@@ -31,6 +31,8 @@ struct JourneyEntry: Hashable, Sendable {
 }
 
 extension JourneyEntry {
+    static let columns: SQLStatement = "number, service, event_type, event_id, state, attempt, at_ms, next_ms, detail"
+
     /// Returns nil if a newer version of the program wrote a state that this one does not know.
     init?(_ row: Row) throws(DatabaseError) {
         guard let state = Outcome.State(rawValue: try row.text("state")) else { return nil }
@@ -47,12 +49,15 @@ extension JourneyEntry {
         )
     }
 
-    /// The values for the table `journey`.
-    func row(of order: String) -> [SQLValue] {
-        [
-            .text(order), .integer(number), .text(service), .text(eventType), .text(eventID), .text(state.rawValue),
-            .integer(attempt), .integer(at.milliseconds), .integer(ifPresent: nextAt?.milliseconds),
-            .text(ifPresent: detail),
-        ]
+    func store(of order: String, in tx: Transaction) throws(DatabaseError) {
+        try tx.enqueueInsert(
+            sql: """
+                INSERT INTO journey (order_id, \(sql: Self.columns))
+                VALUES (\(order), \(number), \(service), \(eventType), \(eventID), \(state.rawValue), \(attempt),
+                    \(at), \(nextAt), \(detail))
+                ON CONFLICT (order_id, service, event_id, attempt, state) DO UPDATE SET
+                    number = excluded.number, at_ms = excluded.at_ms, next_ms = excluded.next_ms, detail = excluded.detail
+                """
+        )
     }
 }

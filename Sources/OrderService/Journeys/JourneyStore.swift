@@ -42,7 +42,7 @@ struct JourneyStore: Sendable {
         let orders = Array(Set(outcomes.compactMap(\.order)))
         let rows = try transaction.query(together: [
             "SELECT id FROM orders WHERE id \(in: orders)",
-            "SELECT order_id, \(unescaped: SQL.columns) FROM journey WHERE order_id \(in: orders)",
+            "SELECT order_id, \(sql: JourneyEntry.columns) FROM journey WHERE order_id \(in: orders)",
         ])
         var journeys = try rows[0].keyed(by: "id") { _ in Journey() }
         for row in rows[1] { try journeys[row.text("order_id")]?.add(row) }
@@ -57,7 +57,7 @@ struct JourneyStore: Sendable {
         // In the order of the primary key, so that SQLite changes each page once.
         for order in orders.sorted() {
             for entry in journeys[order]?.changes ?? [] {
-                try transaction.enqueueInsert(SQL.store, entry.row(of: order))
+                try entry.store(of: order, in: transaction)
             }
         }
         transaction.onCommit { [self, summary] in
@@ -95,8 +95,11 @@ struct JourneyStore: Sendable {
         limit: Int,
         in transaction: Transaction
     ) throws -> [JourneyEntry] {
-        let values: [SQLValue] = [.text(order), .integer(number), .integer(Int64(limit))]
-        return try transaction.query(SQL.entriesOfOrder, values).compactMap { try JourneyEntry($0) }
+        let select: SQLStatement = """
+            SELECT \(sql: JourneyEntry.columns) FROM journey WHERE order_id = \(order) AND number > \(number)
+            ORDER BY number LIMIT \(limit)
+            """
+        return try transaction.query(sql: select).compactMap { try JourneyEntry($0) }
     }
 
     /// The journey of an order: at most 1,000 entries, far more than services and attempts.
@@ -114,9 +117,15 @@ struct JourneyStore: Sendable {
 
     /// Deletes entries of orders that were accepted before a time, oldest first; returns how many.
     func prune(before time: Timestamp, limit: Int) async throws -> Int {
-        let firstID = UUIDv7(firstAt: time).description
-        return try await database.write { transaction in
-            try transaction.execute(SQL.prune, [.text(firstID), .integer(Int64(limit))])
+        try await database.write { transaction in
+            try transaction.execute(
+                sql: """
+                    DELETE FROM journey WHERE (order_id, service, event_id, attempt, state) IN (
+                        SELECT order_id, service, event_id, attempt, state FROM journey
+                        WHERE order_id < \(UUIDv7(firstAt: time)) ORDER BY order_id LIMIT \(limit)
+                    )
+                    """
+            )
         }
     }
 }
@@ -152,29 +161,11 @@ extension JourneyStore {
     ]
 
     /// The ids of orders with an event that failed and has not been handled since.
-    static let failingOrders = """
+    static let failingOrders: SQLStatement = """
         SELECT order_id FROM journey WHERE state IN ('retrying', 'dead-lettered') AND NOT EXISTS (
             SELECT 1 FROM journey AS handled WHERE handled.order_id = journey.order_id
                 AND handled.service = journey.service AND handled.event_type = journey.event_type
                 AND handled.state IN ('done', 'rejected')
         )
         """
-
-    private enum SQL {
-        static let columns = "number, service, event_type, event_id, state, attempt, at_ms, next_ms, detail"
-        static let store: String = """
-            INSERT INTO journey (order_id, \(columns)) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)
-            ON CONFLICT (order_id, service, event_id, attempt, state) DO UPDATE SET
-                number = excluded.number, at_ms = excluded.at_ms, next_ms = excluded.next_ms, detail = excluded.detail
-            """
-        static let entriesOfOrder = """
-            SELECT \(columns) FROM journey WHERE order_id = $1 AND number > $2 ORDER BY number LIMIT $3
-            """
-        static let prune = """
-            DELETE FROM journey WHERE (order_id, service, event_id, attempt, state) IN (
-                SELECT order_id, service, event_id, attempt, state FROM journey
-                WHERE order_id < $1 ORDER BY order_id LIMIT $2
-            )
-            """
-    }
 }

@@ -5,7 +5,7 @@ import ServiceKit
 /// first decision stays, and none replaces `canceled` or `shipped`.
 enum InventoryDecisions {
     // `NOT IN` keeps the database from searching the index on the status instead of the primary key.
-    private static let undecided: String = "status NOT IN ('reserved', 'rejected', 'canceled', 'shipped')"
+    private static let undecided: SQLStatement = "status NOT IN ('reserved', 'rejected', 'canceled', 'shipped')"
 
     /// - Parameter outbox: Publishes `order.reserved`; nil if that type is not listed.
     static func record(_ batch: OutcomeBatch, announcingIn outbox: Outbox? = nil, in tx: Transaction) throws {
@@ -64,11 +64,10 @@ enum InventoryDecisions {
     /// The event names all SKUs, so it replaces the reason from an outcome, which has at most 256 bytes.
     static func record(_ rejection: Order.Rejected, in tx: Transaction) throws {
         try tx.enqueue(
-            """
-            UPDATE orders SET status = 'rejected', status_reason = $2
-            WHERE id = $1 AND status NOT IN ('reserved', 'canceled', 'shipped')
-            """,
-            [.text(rejection.id), .text(reason(rejection.shortages.map(\.sku)))]
+            sql: """
+                UPDATE orders SET status = 'rejected', status_reason = \(reason(rejection.shortages.map(\.sku)))
+                WHERE id = \(rejection.id) AND status NOT IN ('reserved', 'canceled', 'shipped')
+                """
         )
     }
 
@@ -76,7 +75,7 @@ enum InventoryDecisions {
         try tx.enqueue(
             sql: """
                 UPDATE orders SET status = \(status.rawValue), status_reason = \(reason)
-                WHERE id \(in: ids) AND \(unescaped: undecided)
+                WHERE id \(in: ids) AND \(sql: undecided)
                 """
         )
     }

@@ -31,8 +31,10 @@ struct KeyedOrder {
     ) throws -> KeyedOrder {
         let currency = draft.requestedCurrency ?? ""
         try tx.enqueueInsert(
-            "INSERT INTO idempotency_keys (key, order_id, requested_currency) VALUES ($1, $2, $3)",
-            [.text(key.text), .text(stored.id), .text(currency)]
+            sql: """
+                INSERT INTO idempotency_keys (key, order_id, requested_currency)
+                VALUES (\(key.text), \(stored.id), \(currency))
+                """
         )
         return KeyedOrder(stored: stored, requestedCurrency: currency)
     }

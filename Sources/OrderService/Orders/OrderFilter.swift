@@ -17,33 +17,30 @@ struct OrderFilter: Sendable {
     ///
     /// It reads one index in its order, so no page sorts the rest of the result. SQLite has no statistics, so `|| ''` and
     /// `+ 0` hide all indexes but the most selective one: that of the reference, the customer, the time, or the status.
-    func query(after id: String?, count: Int, in tx: Transaction) throws -> (sql: String, arguments: [SQLValue]) {
-        var arguments: [SQLValue] = []
-        func bind(_ value: SQLValue) -> String {
-            arguments.append(value)
-            return "$\(arguments.count)"
-        }
+    func query(after id: String?, count: Int, in tx: Transaction) throws -> SQLStatement {
         let isByTime = (since ?? until) != nil && reference == nil && customerID == nil && !isFailing
-        var conditions: [String] = []
+        var conditions: [SQLStatement] = []
         if isByTime {
             let end = try position(after: id, in: tx)
-            conditions.append("(accepted_ms, orders.id) < (\(bind(.integer(end.time))), \(bind(.text(end.id))))")
-            if let since { conditions.append("accepted_ms >= \(bind(.integer(since.milliseconds)))") }
+            conditions.append("(accepted_ms, orders.id) < (\(end.time), \(end.id))")
+            if let since { conditions.append("accepted_ms >= \(since)") }
         } else {
             // "z" sorts after every id.
-            conditions.append("orders.id < \(bind(.text(id ?? "z")))")
-            if let since { conditions.append("accepted_ms + 0 >= \(bind(.integer(since.milliseconds)))") }
-            if let until { conditions.append("accepted_ms + 0 < \(bind(.integer(until.milliseconds)))") }
+            conditions.append("orders.id < \(id ?? "z")")
+            if let since { conditions.append("accepted_ms + 0 >= \(since)") }
+            if let until { conditions.append("accepted_ms + 0 < \(until)") }
         }
         var hasIndex = isByTime
         let columns = [("reference", reference), ("customer_id", customerID), ("status", status?.rawValue)]
         for case (let column, let value?) in columns {
-            conditions.append("\(column)\(hasIndex ? " || ''" : "") = \(bind(.text(value)))")
+            conditions.append("\(unescaped: column)\(sql: hasIndex ? " || ''" : "") = \(value)")
             hasIndex = true
         }
-        if isFailing { conditions.append("orders.id IN (\(JourneyStore.failingOrders))") }
-        let order = "\(isByTime ? "accepted_ms DESC, " : "")orders.id DESC LIMIT \(bind(.integer(Int64(count))))"
-        return ("\(StoredOrder.select) WHERE \(conditions.joined(separator: " AND ")) ORDER BY \(order)", arguments)
+        if isFailing { conditions.append("orders.id IN (\(sql: JourneyStore.failingOrders))") }
+        return """
+            \(sql: StoredOrder.select) WHERE \(sql: conditions.joined(separator: " AND "))
+            ORDER BY \(sql: isByTime ? "accepted_ms DESC, " : "")orders.id DESC LIMIT \(count)
+            """
     }
 
     /// The upper bound of the next page in the index of times.

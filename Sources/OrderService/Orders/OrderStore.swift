@@ -142,8 +142,10 @@ struct OrderStore: Sendable {
             }
             guard hasPlace else { return .outboxFull }
             try tx.enqueue(
-                "UPDATE orders SET status = $2, status_reason = $3 WHERE id = $1",
-                [.text(id), .text(stored.status.rawValue), .text(ifPresent: stored.statusReason)]
+                sql: """
+                    UPDATE orders SET status = \(stored.status.rawValue), status_reason = \(stored.statusReason)
+                    WHERE id = \(id)
+                    """
             )
             let eventID = UUIDv7.next(after: UUIDv7(stored.eventID))
             try outbox.append(StoredEvent(payload, id: eventID, at: now, traceParent: traceParent), in: tx)
@@ -160,8 +162,7 @@ struct OrderStore: Sendable {
     func page(limit: Int, after: UUIDv7?, filter: OrderFilter = OrderFilter()) async throws -> Page<StoredOrder> {
         try await database.read(timeout: Self.timeout) { tx in
             try Page(limit: limit, after: after?.description, element: StoredOrder.init(row:)) { after, count in
-                let (sql, arguments) = try filter.query(after: after, count: count, in: tx)
-                return try tx.query(sql, arguments)
+                try tx.query(sql: filter.query(after: after, count: count, in: tx))
             }
         }
     }

@@ -15,7 +15,7 @@ struct StoredOrder: Equatable, Sendable {
 }
 
 extension StoredOrder {
-    static let select: String = """
+    static let select: SQLStatement = """
         SELECT orders.id AS id, status, status_reason, orders.event_id AS event_id, event_version, accepted_ms,
             customer_id, reference, currency, shipping_minor, tax_minor, discount_minor, total_minor, name, email,
             phone, language, metadata, items, is_erased, is_tax_included, outbox.event_id AS unpublished
@@ -23,33 +23,28 @@ extension StoredOrder {
         """
 
     static func find(_ id: String, in tx: Transaction) throws -> StoredOrder? {
-        try tx.queryOne("\(select) WHERE orders.id = $1", [.text(id)]).map(StoredOrder.init(row:))
+        try tx.queryOne(sql: "\(sql: select) WHERE orders.id = \(id)").map(StoredOrder.init(row:))
     }
 
     /// Those of the orders that exist, by id.
     static func find(_ ids: [String], in tx: Transaction) throws -> [ExactText: StoredOrder] {
         guard !ids.isEmpty else { return [:] }
-        return try tx.query(sql: "\(unescaped: select) WHERE orders.id \(in: ids)").keyed(by: "id", StoredOrder.init)
+        return try tx.query(sql: "\(sql: select) WHERE orders.id \(in: ids)").keyed(by: "id", StoredOrder.init)
     }
 
     static func insert(_ order: Order, createdBy event: StoredEvent, in tx: Transaction) throws -> StoredOrder {
         try tx.enqueueInsert(
-            """
-            INSERT INTO orders (id, status, event_id, event_version, accepted_ms, traceparent, customer_id, reference,
-                currency, shipping_minor, tax_minor, discount_minor, total_minor, name, email, phone, language,
-                metadata, items, is_tax_included)
-            VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20)
-            """,
-            [
-                .text(order.id), .text(OrderStatus.accepted.rawValue), .text(event.id), .integer(Int64(event.version)),
-                .integer(event.at.milliseconds), .text(ifPresent: event.traceparent),
-                .text(ifPresent: order.customerID), .text(ifPresent: order.reference), .text(order.currency),
-                .integer(order.shipping.minorUnits), .integer(order.tax.minorUnits),
-                .integer(order.discount.minorUnits), .integer(order.total.minorUnits), .text(ifPresent: order.name),
-                .text(ifPresent: order.email), .text(ifPresent: order.phone), .text(ifPresent: order.language),
-                order.metadata.map { .json(JSONValue.object($0).bytes) } ?? .null, .json(Order.Item.json(order.items)),
-                .integer(order.isTaxIncluded ? 1 : 0),
-            ]
+            sql: """
+                INSERT INTO orders (id, status, event_id, event_version, accepted_ms,
+                    traceparent, customer_id, reference, currency,
+                    shipping_minor, tax_minor, is_tax_included, discount_minor, total_minor,
+                    name, email, phone, language, metadata, items)
+                VALUES (\(order.id), \(OrderStatus.accepted.rawValue), \(event.id), \(event.version), \(event.at),
+                    \(event.traceparent), \(order.customerID), \(order.reference), \(order.currency),
+                    \(order.shipping), \(order.tax), \(order.isTaxIncluded), \(order.discount), \(order.total),
+                    \(order.name), \(order.email), \(order.phone), \(order.language),
+                    \(json: order.metadata.map { JSONValue.object($0).bytes }), \(json: Order.Item.json(order.items)))
+                """
         )
         return StoredOrder(order: order, eventID: event.id)
     }

@@ -4,7 +4,7 @@ import TestSupport
 
 /// An order in the order service's database.
 struct RecordedOrder: Hashable, Sendable {
-    var facts: OrderCreated
+    var facts: ShortOrderCreated
     var eventID: String
     var acceptedAt: Timestamp
 }
@@ -25,7 +25,7 @@ extension OrderSystem {
                 let acceptedAt = Timestamp(milliseconds: try row.integer("accepted_ms"))
                 let item = try Order.Item.list(row.json("items"))[0]
                 return RecordedOrder(
-                    facts: OrderCreated(
+                    facts: ShortOrderCreated(
                         id: try row.text("id"),
                         userID: Int64(try row.text("customer_id")) ?? 0,
                         productID: Int64(item.sku) ?? 0,

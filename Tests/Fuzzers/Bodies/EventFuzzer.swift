@@ -7,8 +7,8 @@ import OrderEvents
 enum EventFuzzer {
     static func run(_ bytes: [UInt8]) throws {
         try checkJSON(bytes)
-        try check(OrderCreated.self, bytes)
-        try check(InventoryRejected.self, bytes)
+        try check(ShortOrderCreated.self, bytes)
+        try check(ShortOrderRejected.self, bytes)
         try check(OutcomeBatch.self, bytes)
         for version in 1...2 {
             try check(Order.Created.self, bytes, version: version, order: \.order)

@@ -49,7 +49,7 @@ extension Order.Shipped: Codable {
     public func encode(to encoder: any Encoder) throws { try JSONValue(json()).encode(to: encoder) }
 }
 
-extension OrderCreated: Codable {
+extension ShortOrderCreated: Codable {
     /// Reads the body of the event.
     public init(from decoder: any Decoder) throws { self = try decoder.event() }
 
@@ -57,7 +57,7 @@ extension OrderCreated: Codable {
     public func encode(to encoder: any Encoder) throws { try JSONValue(json()).encode(to: encoder) }
 }
 
-extension InventoryRejected: Codable {
+extension ShortOrderRejected: Codable {
     /// Reads the body of the event.
     public init(from decoder: any Decoder) throws { self = try decoder.event() }
 

@@ -3,7 +3,7 @@ extension Order {
     @dynamicMemberLookup
     public struct Created: EventPayload, Equatable {
         /// The CloudEvents type.
-        public static let eventType: String = OrderCreated.eventType
+        public static let eventType: String = ShortOrderCreated.eventType
         /// The newest version that this type reads.
         public static let eventVersion: Int = 2
 
@@ -26,7 +26,7 @@ extension Order {
 
         /// Reads the body of an event; unknown members are ignored.
         public init(json body: [UInt8], version: Int) throws {
-            order = try version == 1 ? Order(OrderCreated(json: body, version: 1)) : Order(JSONObject(body: body))
+            order = try version == 1 ? Order(ShortOrderCreated(json: body, version: 1)) : Order(JSONObject(body: body))
         }
 
         /// The body of the event; the same order always gives the same bytes.

@@ -2,7 +2,7 @@
 
 extension Order {
     /// Converts version 1 of `order.created` into an order with one line.
-    public init(_ short: OrderCreated) {
+    public init(_ short: ShortOrderCreated) {
         self.init(
             id: short.id,
             customerID: String(short.userID),
@@ -18,11 +18,11 @@ extension Order {
     }
 
     /// The order as version 1 of `order.created`; nil for a basket.
-    package var shortForm: OrderCreated? {
+    package var shortForm: ShortOrderCreated? {
         guard isShort, items.count == 1, let productID = Int64(items[0].sku),
             let userID = customerID.flatMap({ Int64($0) })
         else { return nil }
-        var short = OrderCreated(
+        var short = ShortOrderCreated(
             id: id,
             userID: userID,
             productID: productID,

@@ -3,7 +3,7 @@ extension Order {
     @dynamicMemberLookup
     public struct Rejected: EventPayload, Equatable {
         /// The CloudEvents type.
-        public static let eventType: String = InventoryRejected.eventType
+        public static let eventType: String = ShortOrderRejected.eventType
         /// The newest version that this type reads.
         public static let eventVersion: Int = 2
 
@@ -33,7 +33,7 @@ extension Order {
         /// Reads the body of an event; unknown members are ignored.
         public init(json body: [UInt8], version: Int) throws {
             guard version > 1 else {
-                self.init(try InventoryRejected(json: body, version: version))
+                self.init(try ShortOrderRejected(json: body, version: version))
                 return
             }
             try self.init(JSONObject(body: body))
@@ -71,9 +71,9 @@ extension Order {
             if shortages.isEmpty { throw UndecodableEvent("shortages is missing or empty") }
         }
 
-        private init(_ short: InventoryRejected) {
+        private init(_ short: ShortOrderRejected) {
             order = Order(
-                OrderCreated(
+                ShortOrderCreated(
                     id: short.orderID,
                     userID: short.userID,
                     productID: short.productID,
@@ -94,11 +94,16 @@ extension Order {
             rejectedAt = short.rejectedAt
         }
 
-        private var shortForm: InventoryRejected? {
+        private var shortForm: ShortOrderRejected? {
             guard let order = order.shortForm, let shortage = shortages.first, let time = Timestamp(rejectedAt) else {
                 return nil
             }
-            return InventoryRejected(order, productName: shortage.name, remaining: shortage.remaining, rejectedAt: time)
+            return ShortOrderRejected(
+                order,
+                productName: shortage.name,
+                remaining: shortage.remaining,
+                rejectedAt: time
+            )
         }
     }
 

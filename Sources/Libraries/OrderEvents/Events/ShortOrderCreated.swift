@@ -1,5 +1,5 @@
 /// A customer placed a short order: version 1 of `order.created`. ``Order/Created`` also reads baskets.
-public struct OrderCreated: EventPayload, Hashable {
+public struct ShortOrderCreated: EventPayload, Hashable {
     /// The CloudEvents type.
     public static let eventType = "order.created"
 

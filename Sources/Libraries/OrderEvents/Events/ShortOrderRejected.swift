@@ -1,7 +1,7 @@
 /// A short order exceeds the stock: version 1 of `inventory.rejected`. ``Order/Rejected`` also reads baskets.
 ///
 /// It contains the customer's address, so that a consumer can notify the customer without the order itself.
-public struct InventoryRejected: EventPayload, Hashable {
+public struct ShortOrderRejected: EventPayload, Hashable {
     /// The CloudEvents type.
     public static let eventType = "inventory.rejected"
 
@@ -31,7 +31,7 @@ public struct InventoryRejected: EventPayload, Hashable {
     package var isErased: Bool = false
 
     /// Creates the event for an order.
-    public init(_ order: OrderCreated, productName: String, remaining: Int64, rejectedAt: Timestamp) {
+    public init(_ order: ShortOrderCreated, productName: String, remaining: Int64, rejectedAt: Timestamp) {
         orderID = order.id
         userID = order.userID
         productID = order.productID

@@ -68,7 +68,7 @@ package struct DataRetention: Service {
         while true {
             let start = ContinuousClock.now
             let found = try await database.read(timeout: Self.timeout) { [last] transaction in
-                try transaction.query(table.select, [.text(last), .text(end)]).map { try $0.text("id") }
+                try transaction.query(unsafeSQL: table.select, [.text(last), .text(end)]).map { try $0.text("id") }
             }
             let ids = found.filter(horizon.covers)
             if !ids.isEmpty {

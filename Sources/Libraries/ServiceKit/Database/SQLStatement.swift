@@ -32,6 +32,11 @@ public struct SQLStatement: ExpressibleByStringInterpolation, Sendable {
             parts.append(.value(value.sqlValue))
         }
 
+        /// Binds JSON as text, or null for nil.
+        package mutating func appendInterpolation(json bytes: [UInt8]?) {
+            parts.append(.value(bytes.map(SQLValue.json) ?? .null))
+        }
+
         /// Adds a part of a statement, with its values.
         public mutating func appendInterpolation(sql fragment: SQLStatement) { parts += fragment.parts }
 
@@ -100,6 +105,13 @@ public struct SQLStatement: ExpressibleByStringInterpolation, Sendable {
             }
         }
         return (sql, arguments)
+    }
+}
+
+extension [SQLStatement] {
+    /// Combines parts of a statement, such as conditions with `" AND "`.
+    public func joined(separator: SQLStatement) -> SQLStatement {
+        dropFirst().reduce(first ?? "") { "\(sql: $0)\(sql: separator)\(sql: $1)" }
     }
 }
 
@@ -198,19 +210,30 @@ extension Transaction {
     @discardableResult
     public func execute(sql: SQLStatement) throws(DatabaseError) -> Int {
         guard let (text, arguments) = try sql.prepared(for: self) else { return 0 }
-        return try execute(text, arguments)
+        return try execute(unsafeSQL: text, arguments)
     }
 
     /// Runs one statement without waiting for its result. Its error is thrown by a later statement, or by the commit.
     public func enqueue(sql: SQLStatement) throws(DatabaseError) {
         guard let (text, arguments) = try sql.prepared(for: self) else { return }
-        try enqueue(text, arguments)
+        try enqueue(unsafeSQL: text, arguments)
     }
 
     /// Runs one statement, which may contain `RETURNING`, and returns all rows.
     public func query(sql: SQLStatement) throws(DatabaseError) -> [Row] {
         guard let (text, arguments) = try sql.prepared(for: self) else { return [] }
-        return try query(text, arguments)
+        return try query(unsafeSQL: text, arguments)
+    }
+
+    /// Runs one statement and returns its first row.
+    public func queryOne(sql: SQLStatement) throws(DatabaseError) -> Row? { try query(sql: sql).first }
+
+    /// Like ``enqueue(sql:)``, for an `INSERT … VALUES (…)` of one row whose values are all interpolated.
+    ///
+    /// On PostgreSQL, consecutive inserts are grouped by table, so they must not depend on each other.
+    package func enqueueInsert(sql: SQLStatement) throws(DatabaseError) {
+        guard let (text, arguments) = try sql.prepared(for: self) else { return }
+        try enqueueInsert(unsafeSQL: text, arguments)
     }
 
     /// Runs up to 50 statements, and returns the rows of each. On PostgreSQL, they share one round trip.

@@ -3,9 +3,9 @@ public import OrderEvents
 
 /// Runs SQL statements in one transaction.
 ///
-/// The methods with the label `sql:` bind interpolated values; see ``SQLStatement``. The others take text with the
-/// placeholders `$1`, `$2` and so on, in any order. Each connection keeps the statements that it has prepared, so that
-/// text should be constant.
+/// The methods with the label `sql:` bind interpolated values; see ``SQLStatement``. Those without a label take a literal
+/// with the placeholders `$1`, `$2` and so on, in any order. Those with `unsafeSQL:` take any such text, which must never
+/// contain data from an event or a request. Each connection keeps the statements that it has prepared.
 public struct Transaction {
     private let session: any SQLSession
     private let actions: CommitActions?
@@ -26,26 +26,26 @@ public struct Transaction {
     ///
     /// - Returns: The number of rows that were inserted, updated or deleted.
     @discardableResult
-    public func execute(_ sql: String, _ arguments: [SQLValue] = []) throws(DatabaseError) -> Int {
+    public func execute(unsafeSQL sql: String, _ arguments: [SQLValue] = []) throws(DatabaseError) -> Int {
         try session.execute(sql, arguments)
     }
 
     /// Runs one statement without waiting for its result. Its error is thrown by a later statement, or by the commit.
     ///
     /// On PostgreSQL, up to 100 such statements share one round trip to the server.
-    public func enqueue(_ sql: String, _ arguments: [SQLValue] = []) throws(DatabaseError) {
+    public func enqueue(unsafeSQL sql: String, _ arguments: [SQLValue] = []) throws(DatabaseError) {
         try session.enqueue(sql, arguments)
     }
 
     /// Enqueues an `INSERT … VALUES ($1, $2, …)` of one row.
     ///
     /// On PostgreSQL, consecutive inserts are grouped by table, so they must not depend on each other.
-    package func enqueueInsert(_ sql: String, _ row: [SQLValue]) throws(DatabaseError) {
+    func enqueueInsert(unsafeSQL sql: String, _ row: [SQLValue]) throws(DatabaseError) {
         try session.enqueueInsert(sql, row)
     }
 
     /// Runs one statement, which may contain `RETURNING`, and returns all rows.
-    public func query(_ sql: String, _ arguments: [SQLValue] = []) throws(DatabaseError) -> [Row] {
+    public func query(unsafeSQL sql: String, _ arguments: [SQLValue] = []) throws(DatabaseError) -> [Row] {
         try session.query(sql, arguments)
     }
 
@@ -55,7 +55,7 @@ public struct Transaction {
     }
 
     /// Runs one statement and returns its first row.
-    public func queryOne(_ sql: String, _ arguments: [SQLValue] = []) throws(DatabaseError) -> Row? {
+    public func queryOne(unsafeSQL sql: String, _ arguments: [SQLValue] = []) throws(DatabaseError) -> Row? {
         try session.query(sql, arguments).first
     }
 
@@ -70,7 +70,7 @@ public struct Transaction {
     public func timeOfMigration(_ name: String) throws(DatabaseError) -> Timestamp? {
         // In JSON, PostgreSQL writes times as RFC 3339, whatever its settings.
         let time = isPostgreSQL ? "to_json(applied_at) #>> '{}'" : "applied_at"
-        let row = try queryOne("SELECT \(time) AS applied FROM schema_migrations WHERE name = $1", [.text(name)])
+        let row = try queryOne(sql: "SELECT \(unescaped: time) AS applied FROM schema_migrations WHERE name = \(name)")
         return try Timestamp(row?.text("applied") ?? "")
     }
 
@@ -79,6 +79,29 @@ public struct Transaction {
     /// It does not run if the transaction fails. Ignored in a transaction that only reads.
     public func onCommit(_ action: @escaping @Sendable () -> Void) {
         actions?.list.append(action)
+    }
+}
+
+extension Transaction {
+    /// Like ``execute(unsafeSQL:_:)``, for a literal.
+    @discardableResult
+    public func execute(_ sql: StaticString, _ arguments: [SQLValue] = []) throws(DatabaseError) -> Int {
+        try execute(unsafeSQL: sql.description, arguments)
+    }
+
+    /// Like ``enqueue(unsafeSQL:_:)``, for a literal.
+    public func enqueue(_ sql: StaticString, _ arguments: [SQLValue] = []) throws(DatabaseError) {
+        try enqueue(unsafeSQL: sql.description, arguments)
+    }
+
+    /// Like ``query(unsafeSQL:_:)``, for a literal.
+    public func query(_ sql: StaticString, _ arguments: [SQLValue] = []) throws(DatabaseError) -> [Row] {
+        try query(unsafeSQL: sql.description, arguments)
+    }
+
+    /// Like ``queryOne(unsafeSQL:_:)``, for a literal.
+    public func queryOne(_ sql: StaticString, _ arguments: [SQLValue] = []) throws(DatabaseError) -> Row? {
+        try queryOne(unsafeSQL: sql.description, arguments)
     }
 }
 

@@ -7,7 +7,7 @@ package import OrderEvents
 /// A receipt is written in the transaction of the effect. If the event arrives again (after a crash, at another
 /// instance, or through a replay), the stored result is used and the handler does not run.
 ///
-/// The worker does this for its handlers. Only a handler of `WorkerSetup.onExternal(_:_:)` must do it itself.
+/// The worker does this for its handlers. Only a handler of `WorkerSetup.onExternalWithoutReceipt(_:_:)` must do it itself.
 public struct EventReceipts: Sendable {
     static let migrations = [
         Migration(
@@ -119,7 +119,7 @@ public struct EventReceipts: Sendable {
         }
         let sql = "INSERT INTO event_receipts (event_id, state, detail, handled_at) VALUES ($1, $2, $3, $4)"
         try transaction.enqueueInsert(
-            mayExist ? sql + " ON CONFLICT DO NOTHING" : sql,
+            unsafeSQL: mayExist ? sql + " ON CONFLICT DO NOTHING" : sql,
             [.text(eventID), .text(state.rawValue), .text(ifPresent: detail), .integer(Timestamp.now.milliseconds)]
         )
     }

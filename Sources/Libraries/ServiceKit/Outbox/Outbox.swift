@@ -106,7 +106,7 @@ package final class Outbox: Service {
         if !keepsHistory, !owner.isRegistered { try owner.register(in: transaction) }
         try Self.store(event, in: transaction)
         try transaction.enqueueInsert(
-            "INSERT INTO outbox (event_id, at_ms, owner, body_size) VALUES ($1, $2, $3, $4)",
+            unsafeSQL: "INSERT INTO outbox (event_id, at_ms, owner, body_size) VALUES ($1, $2, $3, $4)",
             [
                 .text(event.id), .integer(event.at.milliseconds), .text(owner.instance),
                 .integer(Int64(event.body.count)),
@@ -118,10 +118,10 @@ package final class Outbox: Service {
     /// Adds an event to the history without publishing it. Does nothing if the event is already stored.
     package static func store(_ event: StoredEvent, in transaction: Transaction) throws(DatabaseError) {
         try transaction.enqueueInsert(
-            """
-            INSERT INTO events (id, at_ms, type, version, source, subject, traceparent, body)
-            VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT DO NOTHING
-            """,
+            unsafeSQL: """
+                INSERT INTO events (id, at_ms, type, version, source, subject, traceparent, body)
+                VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT DO NOTHING
+                """,
             [
                 .text(event.id), .integer(event.at.milliseconds), .text(event.type), .integer(Int64(event.version)),
                 .text(event.source), .text(event.subject), .text(ifPresent: event.traceparent),

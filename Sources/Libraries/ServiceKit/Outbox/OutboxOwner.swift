@@ -30,10 +30,10 @@ final class OutboxOwner: Sendable {
         // another row instead, because the health check depends on this write.
         let id = isDisconnected ? "disconnected" : instance
         try transaction.enqueue(
-            """
-            INSERT INTO instances (id, seen_ms) VALUES ($1, \(transaction.currentTime))
-            ON CONFLICT (id) DO UPDATE SET seen_ms = excluded.seen_ms
-            """,
+            unsafeSQL: """
+                INSERT INTO instances (id, seen_ms) VALUES ($1, \(transaction.currentTime))
+                ON CONFLICT (id) DO UPDATE SET seen_ms = excluded.seen_ms
+                """,
             [.text(id)]
         )
         transaction.onCommit { [self, now = ContinuousClock.now] in registeredAt.withLock { $0 = now } }
@@ -44,7 +44,7 @@ final class OutboxOwner: Sendable {
         guard !isDisconnected else { return 0 }
         // ABS also expires rows that were written before the clock was set back.
         try transaction.enqueue(
-            "DELETE FROM instances WHERE ABS(seen_ms - \(transaction.currentTime)) > $1",
+            unsafeSQL: "DELETE FROM instances WHERE ABS(seen_ms - \(transaction.currentTime)) > $1",
             [.integer(Self.instanceTimeout)]
         )
         let registered = try transaction.query("SELECT id FROM instances").map { try $0.text("id") }

@@ -155,17 +155,17 @@ final class OutboxRelay: Sendable {
             }
             return
                 try transaction.query(
-                    """
-                    SELECT id, at_ms, type, version, source, subject, traceparent, body FROM events
-                    WHERE id IN (
-                        SELECT event_id FROM (
-                            SELECT event_id,
-                                SUM(body_size) OVER (ORDER BY event_id ROWS UNBOUNDED PRECEDING) - body_size AS earlier
-                            FROM outbox WHERE owner = $1 AND body_size <= $2 ORDER BY event_id LIMIT \(Self.batchSize)
-                        ) AS oldest WHERE earlier < \(Self.batchBytes)
-                    )
-                    ORDER BY id
-                    """,
+                    unsafeSQL: """
+                        SELECT id, at_ms, type, version, source, subject, traceparent, body FROM events
+                        WHERE id IN (
+                            SELECT event_id FROM (
+                                SELECT event_id,
+                                    SUM(body_size) OVER (ORDER BY event_id ROWS UNBOUNDED PRECEDING) - body_size AS earlier
+                                FROM outbox WHERE owner = $1 AND body_size <= $2 ORDER BY event_id LIMIT \(Self.batchSize)
+                            ) AS oldest WHERE earlier < \(Self.batchBytes)
+                        )
+                        ORDER BY id
+                        """,
                     [.text(instance), .integer(maxSize)]
                 )
                 .map { try StoredEvent(row: $0) }

@@ -22,10 +22,10 @@ package final class DurableOutcomes: Sendable {
     func store(_ result: HandlerResult, _ context: EventContext, in transaction: Transaction) throws(DatabaseError) {
         guard let (state, detail) = result.finalOutcome else { return }
         try transaction.enqueueInsert(
-            """
-            INSERT INTO unconfirmed_outcomes (event_id, subject, state, attempt, at_ms, detail)
-            VALUES ($1, $2, $3, $4, $5, $6) ON CONFLICT DO NOTHING
-            """,
+            unsafeSQL: """
+                INSERT INTO unconfirmed_outcomes (event_id, subject, state, attempt, at_ms, detail)
+                VALUES ($1, $2, $3, $4, $5, $6) ON CONFLICT DO NOTHING
+                """,
             [
                 .text(context.eventID), .text(ifPresent: context.envelope.subject), .text(state.rawValue),
                 .integer(Int64(context.attempt)), .integer(Timestamp.now.milliseconds), .text(ifPresent: detail),

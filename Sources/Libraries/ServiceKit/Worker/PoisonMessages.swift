@@ -133,7 +133,7 @@ package final class PoisonMessages: Sendable {
         await retrying(while: isCurrent) { [database] in
             try await database.read { transaction in
                 let sql = "SELECT event_id FROM possible_poison_messages WHERE event_id = $1"
-                return try transaction.queryOne(sql, [.text(eventID)]) != nil
+                return try transaction.queryOne(unsafeSQL: sql, [.text(eventID)]) != nil
             }
         }
     }

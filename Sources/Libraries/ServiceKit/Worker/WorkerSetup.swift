@@ -29,7 +29,7 @@ public final class WorkerSetup {
     public let database: Database
     /// The program's logger.
     public let logger: Logger
-    /// Lets a handler of ``onExternal(_:_:)`` wait while the database is unavailable, as other handlers do.
+    /// Lets a handler of ``onExternalWithoutReceipt(_:_:)`` wait while the database is unavailable, as other handlers do.
     public let databaseGuard: DatabaseGuard
     /// The metrics behind `/metrics`.
     public let metrics: PrometheusRegistry
@@ -217,7 +217,7 @@ public final class WorkerSetup {
     ///
     /// The event can arrive again after a crash, a lost connection or a replay. The handler must use `context.eventID`
     /// to recognize repeated deliveries.
-    public func onExternal<Event: EventPayload>(
+    public func onExternalWithoutReceipt<Event: EventPayload>(
         _ type: Event.Type,
         _ handle: @escaping @Sendable (Event, EventContext) async -> HandlerResult
     ) {
@@ -250,7 +250,7 @@ public final class WorkerSetup {
     }
 
     /// Lets `data.retention` delete from a table with a row per order or event. Events of an order that is older than
-    /// the deleted rows then become dead letters, except in ``onExternal(_:_:)``, whose handler must check this itself.
+    /// the deleted rows then become dead letters, except in ``onExternalWithoutReceipt(_:_:)``, whose handler must check this itself.
     /// Call it before the handlers are registered.
     ///
     /// - Parameter id: The column with the id of the order or event. It needs an index, and

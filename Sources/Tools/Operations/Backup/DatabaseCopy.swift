@@ -62,7 +62,7 @@ package struct DatabaseCopy {
 
     private static func batchSize(of table: String, columns: [String], in transaction: Transaction) throws -> Int {
         let size = columns.map { "COALESCE(LENGTH(\($0)), 0)" }.joined(separator: " + ")
-        let row = try transaction.queryOne("SELECT COALESCE(MAX(\(size)), 0) AS size FROM \"\(table)\"")
+        let row = try transaction.queryOne(unsafeSQL: "SELECT COALESCE(MAX(\(size)), 0) AS size FROM \"\(table)\"")
         let largest = try row?.integer("size") ?? 0
         return Int(min(maxBatchSize, maxBatchBytes / (largest + 1) + 1))
     }
@@ -87,7 +87,7 @@ package struct DatabaseCopy {
         let migrations = try await source.read { try $0.query("SELECT name FROM schema_migrations").map(\.values) }
         try await target.write { transaction in
             guard !isFinished else { return }
-            try transaction.execute(PostgreSQLDialect.advanceSequences)
+            try transaction.execute(unsafeSQL: PostgreSQLDialect.advanceSequences)
             for migration in migrations {
                 try transaction.execute("INSERT INTO schema_migrations (name) VALUES ($1)", migration)
             }
@@ -109,7 +109,7 @@ package struct DatabaseCopy {
             // A running service may have deleted rows since they were counted.
             if rows.isEmpty { break }
             try await target.write { transaction in
-                for row in rows { try transaction.enqueue(insert, Array(row.prefix(table.columns.count))) }
+                for row in rows { try transaction.enqueue(unsafeSQL: insert, Array(row.prefix(table.columns.count))) }
             }
             done += rows.count
             last = rows.last.map { Array($0.dropFirst(table.columns.count)) }
@@ -120,7 +120,10 @@ package struct DatabaseCopy {
 
     private func count(_ table: CopiedTable, in database: Database) async throws -> Int {
         try await database.read { transaction in
-            Int(try transaction.queryOne("SELECT COUNT(*) AS count FROM \"\(table.name)\"")?.integer("count") ?? 0)
+            Int(
+                try transaction.queryOne(unsafeSQL: "SELECT COUNT(*) AS count FROM \"\(table.name)\"")?.integer("count")
+                    ?? 0
+            )
         }
     }
 
@@ -129,7 +132,7 @@ package struct DatabaseCopy {
         let key = table.key.joined(separator: ", ")
         return try await source.read { transaction in
             try transaction.queryOne(
-                "SELECT \(key) FROM \"\(table.name)\" ORDER BY \(key) LIMIT 1 OFFSET $1",
+                unsafeSQL: "SELECT \(key) FROM \"\(table.name)\" ORDER BY \(key) LIMIT 1 OFFSET $1",
                 [.integer(Int64(number - 1))]
             )?
             .values
@@ -142,10 +145,10 @@ package struct DatabaseCopy {
         let condition = last == nil ? "" : "WHERE (\(key)) > \(placeholders(table.key.indices))"
         return try await source.read { transaction in
             try transaction.query(
-                """
-                SELECT \((table.columns + table.key).joined(separator: ", ")) FROM "\(table.name)"
-                \(condition) ORDER BY \(key) LIMIT \(table.batchSize)
-                """,
+                unsafeSQL: """
+                    SELECT \((table.columns + table.key).joined(separator: ", ")) FROM "\(table.name)"
+                    \(condition) ORDER BY \(key) LIMIT \(table.batchSize)
+                    """,
                 last ?? []
             )
             .map(\.values)
@@ -178,10 +181,10 @@ package struct DatabaseCopy {
         for block in stride(from: 0, to: Int(blocks), by: step) {
             let rows = try await target.read { transaction in
                 try transaction.query(
-                    """
-                    SELECT \(columns) FROM "\(table.name)"
-                    WHERE ctid >= '(\(block),0)'::tid AND ctid < '(\(block + step),0)'::tid
-                    """
+                    unsafeSQL: """
+                        SELECT \(columns) FROM "\(table.name)"
+                        WHERE ctid >= '(\(block),0)'::tid AND ctid < '(\(block + step),0)'::tid
+                        """
                 )
             }
             for row in rows { sum &+= Self.hash(row.values[...]) }

@@ -23,7 +23,7 @@ struct RestoredLog: Sendable {
     /// The next events in the order of their ids; empty at the end.
     func page(after id: String) async throws -> [Entry] {
         try await database.read { tx in
-            try tx.query(SQL.page, [.text(id)])
+            try tx.query(unsafeSQL: SQL.page, [.text(id)])
                 .map { row in
                     Entry(
                         id: try row.text("id"),

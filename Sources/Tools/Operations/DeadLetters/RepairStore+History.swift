@@ -33,7 +33,7 @@ extension RepairStore {
         while true {
             let rows = try await database.read { [last] in
                 try $0.query(
-                    "SELECT * FROM \(table) WHERE id > $1 AND id < $2 ORDER BY id LIMIT 100",
+                    unsafeSQL: "SELECT * FROM \(table) WHERE id > $1 AND id < $2 ORDER BY id LIMIT 100",
                     [.text(last), end]
                 )
             }
@@ -74,7 +74,7 @@ extension RepairStore {
                 )
             }
             let ids = ["discarded_messages": "id", "actions": "id", "replays": "id", "replay_messages": "replay_id"]
-            for (table, id) in ids { try tx.execute("DELETE FROM \(table) WHERE \(id) < $1", [oldest]) }
+            for (table, id) in ids { try tx.execute(unsafeSQL: "DELETE FROM \(table) WHERE \(id) < $1", [oldest]) }
         }
     }
 }

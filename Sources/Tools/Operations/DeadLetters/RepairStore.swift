@@ -148,7 +148,7 @@ package struct RepairStore: Sendable {
     func nextReplay() async throws -> (Replay, [ReplayMessage])? {
         try await database.read { tx in
             let running = "SELECT * FROM replays WHERE state = 'running' ORDER BY id LIMIT 1"
-            guard let replay = try tx.queryOne(running).map({ try Replay(row: $0) }) else { return nil }
+            guard let replay = try tx.queryOne(unsafeSQL: running).map({ try Replay(row: $0) }) else { return nil }
             let rows = try tx.query(sql: "SELECT * FROM replay_messages WHERE replay_id = \(replay.id) ORDER BY number")
             return (replay, try rows.map { try ReplayMessage(row: $0) })
         }

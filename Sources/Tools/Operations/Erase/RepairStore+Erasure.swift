@@ -46,9 +46,12 @@ extension RepairStore {
     func eraseQuotedAddresses(_ erasure: Erasure) async throws {
         try await database.write(timeout: .seconds(60)) { tx in
             for (table, column) in [("replays", "cause"), ("replays", "note"), ("actions", "text")] {
-                for row in try tx.query("SELECT id, \(column) FROM \(table) WHERE \(column) LIKE '%@%'") {
+                for row in try tx.query(unsafeSQL: "SELECT id, \(column) FROM \(table) WHERE \(column) LIKE '%@%'") {
                     let text = erasure.redacted(try row.text(column), isOwn: true)
-                    try tx.enqueue("UPDATE \(table) SET \(column) = $2 WHERE id = $1", [row.value("id"), .text(text)])
+                    try tx.enqueue(
+                        unsafeSQL: "UPDATE \(table) SET \(column) = $2 WHERE id = $1",
+                        [row.value("id"), .text(text)]
+                    )
                 }
             }
         }
