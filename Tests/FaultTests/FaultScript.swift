@@ -167,26 +167,8 @@ extension FaultRun {
 
     private mutating func startBrokerAgain() async throws {
         try await acceptSomeOrders()
-        try await startBroker()
+        try await system.broker.startAgain()
         try await acceptSomeOrders()
-    }
-
-    /// Limits the orders that are placed while the broker starts. Otherwise, the slowest machine would get the largest
-    /// backlog.
-    private func startBroker() async throws {
-        try await withThrowingTaskGroup(of: Bool.self) { [load, broker = system.broker] group in
-            group.addTask {
-                try await broker.startAgain()
-                return true
-            }
-            group.addTask {
-                try await load.accept(10 * FaultSettings.rate)
-                return false
-            }
-            defer { group.cancelAll() }
-            let hasStarted = try await group.next()
-            if hasStarted == false { try await load.pause { try await group.waitForAll() } }
-        }
     }
 
     /// Deletes queues or exchanges while no event is in them, because deleting a queue also deletes its messages.
@@ -267,7 +249,7 @@ extension FaultRun {
                 continue
             }
             if isKill { await system.broker.node.kill() } else { await system.broker.node.stop() }
-            try await startBroker()
+            try await system.broker.startAgain()
         }
         for program in system.programs { try await program.waitUntilReady() }
         try await acceptSomeOrders()
