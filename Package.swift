@@ -14,14 +14,6 @@ let warnings: [SwiftSetting] =
 let crashPoints: [SwiftSetting] =
     Context.environment["ORDER_EVENTS_CRASH_POINTS"] == nil ? [] : [.define("CRASH_POINTS")]
 
-/// Set by `Config/bench` and `Config/soak`, which build the program in Tests/Laboratory.
-let hasLaboratory = Context.environment["ORDER_EVENTS_LABORATORY"] != nil
-
-/// Set by `Config/fuzz` to the path of libFuzzer. Without it, the fuzz targets are tests that run over the saved inputs.
-let fuzzerLibrary = Context.environment["ORDER_EVENTS_FUZZER_LIBRARY"]
-let instrumentation: [SwiftSetting] =
-    fuzzerLibrary == nil ? [] : [.unsafeFlags(["-sanitize=fuzzer,address", "-enable-testing"])]
-
 let settings: [SwiftSetting] =
     [
         .swiftLanguageMode(.v6),
@@ -30,7 +22,7 @@ let settings: [SwiftSetting] =
         .enableUpcomingFeature("MemberImportVisibility"),
         .enableUpcomingFeature("NonisolatedNonsendingByDefault"),
         .strictMemorySafety(),
-    ] + warnings + instrumentation
+    ] + warnings
 
 let arguments = Target.Dependency.product(name: "ArgumentParser", package: "swift-argument-parser")
 let coreMetrics = Target.Dependency.product(name: "CoreMetrics", package: "swift-metrics")
@@ -44,7 +36,6 @@ let logging = Target.Dependency.product(name: "Logging", package: "swift-log")
 let metrics = Target.Dependency.product(name: "Metrics", package: "swift-metrics")
 let mustache = Target.Dependency.product(name: "Mustache", package: "swift-mustache")
 let nioCore = Target.Dependency.product(name: "NIOCore", package: "swift-nio")
-let nioEmbedded = Target.Dependency.product(name: "NIOEmbedded", package: "swift-nio")
 let nioHTTP1 = Target.Dependency.product(name: "NIOHTTP1", package: "swift-nio")
 let nioPosix = Target.Dependency.product(name: "NIOPosix", package: "swift-nio")
 let signals = Target.Dependency.product(name: "UnixSignals", package: "swift-service-lifecycle")
@@ -62,112 +53,37 @@ func systemLibrary(_ name: String, pkgConfig: String, package: String) -> Target
     .systemLibrary(name: name, path: "Sources/Support/\(name)", pkgConfig: pkgConfig, providers: [.apt([package])])
 }
 
-func program(
-    _ name: String,
-    path: String? = nil,
-    _ dependencies: [Target.Dependency],
-    exclude: [String] = [],
-    packageAccess: Bool = true,
-    settings: [SwiftSetting] = settings
-) -> Target {
-    guard fuzzerLibrary != nil else {
-        return .executableTarget(
-            name: name,
-            dependencies: dependencies,
-            path: path,
-            exclude: exclude,
-            packageAccess: packageAccess,
-            swiftSettings: settings
-        )
-    }
-    // The fuzzer links the programs and has a `main` of its own.
-    let renamed = ["-Xfrontend", "-entry-point-function-name", "-Xfrontend", "\(name)_main"]
-    return .target(
-        name: name,
-        dependencies: dependencies,
-        path: path,
-        exclude: exclude,
-        packageAccess: packageAccess,
-        swiftSettings: settings + [.unsafeFlags(["-parse-as-library"] + renamed)]
-    )
-}
-
 /// A worker can use only the public API of the libraries, like a service in a package of its own. Inventory and
 /// notification also depend on modules of `Sources/Support`, which other packages cannot import.
 func worker(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
-    program(name, ["OrderEvents", "ServiceKit"] + dependencies, packageAccess: false)
-}
-
-func tests(_ name: String, _ dependencies: [Target.Dependency]) -> Target {
-    .testTarget(name: name, dependencies: dependencies + ["TestSupport"], swiftSettings: settings)
-}
-
-/// Built as in a user's package: with the public API and the default settings.
-func readmeService(of release: String) -> Target {
     .executableTarget(
-        name: "ReadmeService\(release)",
-        dependencies: ["OrderEvents", "ServiceKit"],
-        path: "Tests/CompatibilityTests/Releases/\(release)/ReadmeService",
-        packageAccess: false
+        name: name,
+        dependencies: ["OrderEvents", "ServiceKit"] + dependencies,
+        packageAccess: false,
+        swiftSettings: settings
     )
 }
 
-func fuzzers(_ dependencies: [Target.Dependency]) -> Target {
-    guard let fuzzerLibrary else {
-        return .testTarget(
-            name: "FuzzerTests",
-            dependencies: dependencies + ["TestSupport"],
-            path: "Tests/Fuzzers",
-            exclude: ["Corpus", "Program", "leaks.txt"],
-            sources: ["Bodies", "CorpusTests.swift"],
-            swiftSettings: settings
-        )
-    }
-    return .executableTarget(
-        name: "Fuzz",
-        dependencies: dependencies,
-        path: "Tests/Fuzzers",
-        exclude: ["Corpus", "CorpusTests.swift", "leaks.txt"],
-        sources: ["Bodies", "Program"],
-        swiftSettings: settings,
-        linkerSettings: [.unsafeFlags(["-sanitize=address", fuzzerLibrary, "-lstdc++"])]
-    )
-}
-
-let products: [Product] = [
-    // For services in packages of their own.
-    .library(name: "Curl", targets: ["Curl"]),
-    .library(name: "OrderEvents", targets: ["OrderEvents"]),
-    .library(name: "RabbitMQ", targets: ["RabbitMQ"]),
-    .library(name: "ServiceKit", targets: ["ServiceKit"]),
-    .library(name: "ServiceKitTesting", targets: ["ServiceKitTesting"]),
-    .executable(name: "order-service", targets: ["OrderService"]),
-    .executable(name: "notification-worker", targets: ["NotificationWorker"]),
-    .executable(name: "inventory-worker", targets: ["InventoryWorker"]),
-    .executable(name: "analytics-worker", targets: ["AnalyticsWorker"]),
-    .executable(name: "webhooks-worker", targets: ["WebhooksWorker"]),
-    .executable(name: "loyalty-worker", targets: ["LoyaltyWorker"]),
-    .executable(name: "fulfillment-worker", targets: ["FulfillmentWorker"]),
-    .executable(name: "orderctl", targets: ["OrderCtl"]),
-]
-
-/// Load generators and the soak test. Without TestSupport, because swift-testing has no static library.
-let laboratory = Target.executableTarget(
-    name: "Laboratory",
-    dependencies: [
-        "Curl", "OrderEvents", "OrderPlan", "RabbitMQ", "ServiceKit", arguments, logging, nioCore, nioHTTP1, nioPosix,
-        signals,
-        subprocess, system,
-    ],
-    path: "Tests/Laboratory",
-    exclude: ["hosts.py"],
-    swiftSettings: settings
-)
+// MARK: - Libraries and programs
 
 let package = Package(
     name: "order-events",
-    platforms: [.macOS(.v15)],
-    products: fuzzerLibrary == nil ? products : [],
+    products: [
+        // For services in packages of their own.
+        .library(name: "Curl", targets: ["Curl"]),
+        .library(name: "OrderEvents", targets: ["OrderEvents"]),
+        .library(name: "RabbitMQ", targets: ["RabbitMQ"]),
+        .library(name: "ServiceKit", targets: ["ServiceKit"]),
+        .library(name: "ServiceKitTesting", targets: ["ServiceKitTesting"]),
+        .executable(name: "order-service", targets: ["OrderService"]),
+        .executable(name: "notification-worker", targets: ["NotificationWorker"]),
+        .executable(name: "inventory-worker", targets: ["InventoryWorker"]),
+        .executable(name: "analytics-worker", targets: ["AnalyticsWorker"]),
+        .executable(name: "webhooks-worker", targets: ["WebhooksWorker"]),
+        .executable(name: "loyalty-worker", targets: ["LoyaltyWorker"]),
+        .executable(name: "fulfillment-worker", targets: ["FulfillmentWorker"]),
+        .executable(name: "orderctl", targets: ["OrderCtl"]),
+    ],
     // Accepted for build scripts of earlier releases.
     traits: [.trait(name: "TLS", description: "Has no effect. For HTTPS, run a reverse proxy.")],
     dependencies: [
@@ -240,14 +156,14 @@ let package = Package(
             ]
         ),
 
-        program(
-            "OrderService",
-            [
+        .executableTarget(
+            name: "OrderService",
+            dependencies: [
                 "CrashPoints", "DefaultFiles", "OrderEvents", "RabbitMQ", "ServiceKit", hummingbird, lifecycle, logging,
                 metrics, tracing,
             ],
             exclude: ["asyncapi.yaml", "openapi.yaml"],
-            settings: settings + crashPoints
+            swiftSettings: settings + crashPoints
         ),
         worker(
             "NotificationWorker",
@@ -261,22 +177,13 @@ let package = Package(
         worker("WebhooksWorker", ["Curl", "RabbitMQ"]),
         worker("LoyaltyWorker"),
         worker("FulfillmentWorker", ["Curl"]),
-        program(
-            "OrderCtl",
-            path: "Sources/Tools/OrderCtl",
-            [
+        .executableTarget(
+            name: "OrderCtl",
+            dependencies: [
                 "BrokerNode", "Curl", "Dashboard", "DataFiles", "DefaultFiles", "LocalSystem", "Operations",
                 "OrderEvents", "ProductCatalog", "RabbitMQ", "ServiceKit", arguments, signals, system,
-            ]
-        ),
-
-        .target(name: "OrderPlan", dependencies: ["Curl"], path: "Tests/OrderPlan", swiftSettings: settings),
-        .target(
-            name: "TestSupport",
-            dependencies: [
-                "BrokerNode", "Curl", "OrderPlan", "RabbitMQ", "ServiceKit", logging, nioCore, nioPosix, system,
             ],
-            path: "Tests/TestSupport",
+            path: "Sources/Tools/OrderCtl",
             swiftSettings: settings
         ),
         .executableTarget(
@@ -286,75 +193,164 @@ let package = Package(
             packageAccess: false,
             swiftSettings: settings
         ),
-        fuzzers([
-            "Curl", "NotificationWorker", "Operations", "OrderCtl", "OrderEvents", "OrderService", "RabbitMQ",
-            "DataFiles", "ServiceKit", "SMTP", system,
-        ]),
-        tests("RabbitMQTests", ["RabbitMQ", deque]),
-        tests("OrderEventsTests", ["OrderEvents"]),
-        tests(
-            "ServiceKitTests",
-            [
-                "CrashPoints", "Operations", "OrderEvents", "RabbitMQ", "ServiceKit", coreMetrics, hummingbird,
-                inMemoryLogging, lifecycle, logging, nioCore, system, tracing,
-            ]
-        ),
-        tests(
-            "ServiceKitTestingTests",
-            [
-                "Examples", "FulfillmentWorker", "LoyaltyWorker", "OrderEvents", "ServiceKit",
-                "ServiceKitTesting", hummingbird, metrics,
-            ]
-        ),
-        tests("CurlTests", ["Curl", "SMTP"]),
-        tests(
-            "OrderServiceTests",
-            [
-                "Curl", "DefaultFiles", "OrderEvents", "OrderService", "RabbitMQ", "ServiceKit", hummingbird,
-                inMemoryLogging, lifecycle, logging, yams,
-            ]
-        ),
-        tests(
-            "WorkerTests",
-            [
-                "AnalyticsWorker", "Curl", "InventoryWorker", "LoyaltyWorker", "NotificationWorker", "OrderEvents",
-                "OrderService", "ProductCatalog", "RabbitMQ", "ServiceKit", "ServiceKitTesting", "SMTP",
-                "DataFiles", "WebhooksWorker",
-                lifecycle, logging, system,
-            ]
-        ),
-        tests(
-            "OrderCtlTests",
-            [
-                "BrokerNode", "Dashboard", "LocalSystem", "Operations", "OrderCtl", "OrderEvents", "ProductCatalog",
-                "RabbitMQ", "ServiceKit", arguments, system,
-            ]
-        ),
-        tests(
-            "BrokerTests",
-            ["BrokerNode", "Curl", "Operations", "OrderEvents", "RabbitMQ", "ServiceKit", lifecycle, logging, system]
-        ),
-        tests(
-            "FaultTests",
-            ["BrokerNode", "Curl", "OrderEvents", "OrderPlan", "RabbitMQ", "ServiceKit", logging, system]
-        ),
-        tests(
-            "EndToEndTests",
-            [
-                "BrokerNode", "Curl", "Operations", "OrderEvents", "OrderPlan", "RabbitMQ", "ServiceKit", "SMTP",
-                logging, system,
-            ]
-        ),
-        .testTarget(
-            name: "CompatibilityTests",
-            dependencies: [
-                "AnalyticsWorker", "BrokerNode", "InventoryWorker", "NotificationWorker", "OrderCtl", "OrderService",
-                "ServiceKit", "TestSupport", system,
-            ],
-            exclude: ["Releases", "Scripts"],
-            swiftSettings: settings
-        ),
-        readmeService(of: "3c00dd2"),
-        readmeService(of: "34981c8"),
-    ] + (hasLaboratory ? [laboratory] : [])
+    ]
 )
+
+// MARK: - Tests
+
+func tests(_ name: String, _ dependencies: [Target.Dependency]) -> Target {
+    .testTarget(name: name, dependencies: dependencies + ["TestSupport"], swiftSettings: settings)
+}
+
+/// Built as in a user's package: with the public API and the default settings.
+func readmeService(of release: String) -> Target {
+    .executableTarget(
+        name: "ReadmeService\(release)",
+        dependencies: ["OrderEvents", "ServiceKit"],
+        path: "Tests/CompatibilityTests/Releases/\(release)/ReadmeService",
+        packageAccess: false
+    )
+}
+
+let fuzzedModules: [Target.Dependency] = [
+    "Curl", "NotificationWorker", "Operations", "OrderCtl", "OrderEvents", "OrderService", "RabbitMQ", "DataFiles",
+    "ServiceKit", "SMTP", system,
+]
+
+package.targets += [
+    .target(name: "OrderPlan", dependencies: ["Curl"], path: "Tests/OrderPlan", swiftSettings: settings),
+    .target(
+        name: "TestSupport",
+        dependencies: [
+            "BrokerNode", "Curl", "OrderPlan", "RabbitMQ", "ServiceKit", logging, nioCore, nioPosix, system,
+        ],
+        path: "Tests/TestSupport",
+        swiftSettings: settings
+    ),
+    tests("RabbitMQTests", ["RabbitMQ", deque]),
+    tests("OrderEventsTests", ["OrderEvents"]),
+    tests(
+        "ServiceKitTests",
+        [
+            "CrashPoints", "Operations", "OrderEvents", "RabbitMQ", "ServiceKit", coreMetrics, hummingbird,
+            inMemoryLogging, lifecycle, logging, nioCore, system, tracing,
+        ]
+    ),
+    tests(
+        "ServiceKitTestingTests",
+        [
+            "Examples", "FulfillmentWorker", "LoyaltyWorker", "OrderEvents", "ServiceKit",
+            "ServiceKitTesting", hummingbird, metrics,
+        ]
+    ),
+    tests("CurlTests", ["Curl", "SMTP"]),
+    tests(
+        "OrderServiceTests",
+        [
+            "Curl", "DefaultFiles", "OrderEvents", "OrderService", "RabbitMQ", "ServiceKit", hummingbird,
+            inMemoryLogging, lifecycle, logging, yams,
+        ]
+    ),
+    tests(
+        "WorkerTests",
+        [
+            "AnalyticsWorker", "Curl", "InventoryWorker", "LoyaltyWorker", "NotificationWorker", "OrderEvents",
+            "OrderService", "ProductCatalog", "RabbitMQ", "ServiceKit", "ServiceKitTesting", "SMTP",
+            "DataFiles", "WebhooksWorker",
+            lifecycle, logging, system,
+        ]
+    ),
+    tests(
+        "OrderCtlTests",
+        [
+            "BrokerNode", "Dashboard", "LocalSystem", "Operations", "OrderCtl", "OrderEvents", "ProductCatalog",
+            "RabbitMQ", "ServiceKit", arguments, system,
+        ]
+    ),
+    tests(
+        "BrokerTests",
+        ["BrokerNode", "Curl", "Operations", "OrderEvents", "RabbitMQ", "ServiceKit", lifecycle, logging, system]
+    ),
+    tests(
+        "FaultTests",
+        ["BrokerNode", "Curl", "OrderEvents", "OrderPlan", "RabbitMQ", "ServiceKit", logging, system]
+    ),
+    tests(
+        "EndToEndTests",
+        [
+            "BrokerNode", "Curl", "Operations", "OrderEvents", "OrderPlan", "RabbitMQ", "ServiceKit", "SMTP",
+            logging, system,
+        ]
+    ),
+    .testTarget(
+        name: "CompatibilityTests",
+        dependencies: [
+            "AnalyticsWorker", "BrokerNode", "InventoryWorker", "NotificationWorker", "OrderCtl", "OrderService",
+            "ServiceKit", "TestSupport", system,
+        ],
+        exclude: ["Releases", "Scripts"],
+        swiftSettings: settings
+    ),
+    readmeService(of: "3c00dd2"),
+    readmeService(of: "34981c8"),
+    // Runs the fuzz tests over their saved inputs.
+    .testTarget(
+        name: "FuzzerTests",
+        dependencies: fuzzedModules + ["TestSupport"],
+        path: "Tests/Fuzzers",
+        exclude: ["Corpus", "Program", "leaks.txt"],
+        sources: ["Bodies", "CorpusTests.swift"],
+        swiftSettings: settings
+    ),
+]
+
+// MARK: - Builds of the scripts in Config
+
+// Load generators and the soak test, for `Config/bench` and `Config/soak`. They do not use TestSupport, because
+// swift-testing has no static library.
+if Context.environment["ORDER_EVENTS_LABORATORY"] != nil {
+    package.targets.append(
+        .executableTarget(
+            name: "Laboratory",
+            dependencies: [
+                "Curl", "OrderEvents", "OrderPlan", "RabbitMQ", "ServiceKit", arguments, logging, nioCore, nioHTTP1,
+                nioPosix, signals, subprocess, system,
+            ],
+            path: "Tests/Laboratory",
+            exclude: ["hosts.py"],
+            swiftSettings: settings
+        )
+    )
+}
+
+// `Config/fuzz` sets this to the path of libFuzzer. The fuzz tests become a program with a `main` of its own, so the
+// programs that it links become libraries.
+if let fuzzerLibrary = Context.environment["ORDER_EVENTS_FUZZER_LIBRARY"] {
+    let programs = package.products.flatMap { ($0 as? Product.Executable)?.targets ?? [] }
+    package.products = []
+    package.targets.removeAll { $0.name == "FuzzerTests" }
+    package.targets.append(
+        .executableTarget(
+            name: "Fuzz",
+            dependencies: fuzzedModules,
+            path: "Tests/Fuzzers",
+            exclude: ["Corpus", "CorpusTests.swift", "leaks.txt"],
+            sources: ["Bodies", "Program"],
+            swiftSettings: settings,
+            linkerSettings: [.unsafeFlags(["-sanitize=address", fuzzerLibrary, "-lstdc++"])]
+        )
+    )
+    package.targets = package.targets.map { target in
+        target.swiftSettings?.append(.unsafeFlags(["-sanitize=fuzzer,address", "-enable-testing"]))
+        guard programs.contains(target.name) else { return target }
+        let renamed = ["-Xfrontend", "-entry-point-function-name", "-Xfrontend", "\(target.name)_main"]
+        return .target(
+            name: target.name,
+            dependencies: target.dependencies,
+            path: target.path,
+            exclude: target.exclude,
+            packageAccess: target.packageAccess,
+            swiftSettings: (target.swiftSettings ?? []) + [.unsafeFlags(["-parse-as-library"] + renamed)]
+        )
+    }
+}
