@@ -306,6 +306,22 @@ package.targets += [
 
 // MARK: - Builds of the scripts in Config
 
+// `swift build` builds either one product or all targets, so `Config/run` and the release build remove the targets that
+// no program needs.
+if Context.environment["ORDER_EVENTS_PROGRAMS_ONLY"] != nil {
+    let unneeded = ["Examples", "ServiceKitTesting"]
+    package.products.removeAll { unneeded.contains($0.name) }
+    package.targets.removeAll { $0.isTest || $0.path?.hasPrefix("Tests/") == true || unneeded.contains($0.name) }
+}
+
+// `Config/build` disables the index store, but SwiftPM cannot build tests without an index of the test targets.
+if let store = Context.environment["ORDER_EVENTS_TEST_INDEX"] {
+    let index = SwiftSetting.unsafeFlags(["-index-store-path", store, "-index-ignore-system-modules"])
+    for target in package.targets where target.isTest {
+        target.swiftSettings = (target.swiftSettings ?? []) + [index]
+    }
+}
+
 // Load generators and the soak test, for `Config/bench` and `Config/soak`. They do not use TestSupport, because
 // swift-testing has no static library.
 if Context.environment["ORDER_EVENTS_LABORATORY"] != nil {

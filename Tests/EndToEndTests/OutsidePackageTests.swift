@@ -37,8 +37,8 @@ struct OutsidePackageTests {
         // Uses the modules that were built for the tests; `swift test` holds the lock of their folder.
         let scratch = PackageLayout.root.appending(".build")
         let built = try await ProgramUnderTest.run(
-            "/usr/bin/env",
-            ["swift", "build", "--ignore-lock", "--scratch-path", scratch.string],
+            PackageLayout.configuration.appending("build").string,
+            ["--package-path", package.string, "--ignore-lock", "--scratch-path", scratch.string],
             environment: ProcessInfo.processInfo.environment.filter { $0.key.hasPrefix("ORDER_EVENTS_") },
             in: package,
             within: .seconds(840)
