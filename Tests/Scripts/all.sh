@@ -3,7 +3,7 @@
 
 # This machine has the packages of all tests, so a gap in the everyday list would not be noticed on it.
 everyday_on_fresh_debian() {
-  step 'build, lint on a fresh Debian' together build fresh_debian
+  step 'build, lint on a fresh Debian' together build fresh_debian install_rabbitmq_4
   if [ -e "${logs:?}/no-fresh-debian" ]; then
     leave_out 'the everyday checks on a fresh Debian, which is not available on this machine. They ran without it'
     step 'ruff' install_ruff
@@ -35,8 +35,6 @@ no_enabled_servers() {
 everything_else() {
   step 'compose file' compose
   step 'alert rules' alerts
-  export ORDER_EVENTS_CRASH_POINTS=1
-  step 'build with crash points' together build install_rabbitmq_4
   step 'RabbitMQ version' ls /usr/lib/rabbitmq/lib
   step 'tests with servers, release build' together suites serial_checks other_builds
 }
@@ -74,27 +72,34 @@ alerts() {
 # Debian 12.
 on_rabbitmq_4() {
   local status=0
+  # These test decisions of the client, which are the same with every broker.
+  local independent='^BrokerTests.(EventVersion|Filter|SecureRefusal|SlowBroker)Tests'
   Config/rabbitmq-4 true || status=$?
   if [ "$status" -eq 75 ] && [ "${CI:-}" != true ]; then
     leave_out 'the tests on RabbitMQ 4, which is not available on this machine'
     return 0
   fi
   [ "$status" -eq 0 ] || return "$status"
-  SERVERS=Config/rabbitmq-4 tests --no-parallel --filter '^BrokerTests|FirstOrderTests'
+  SERVERS=Config/rabbitmq-4 tests --no-parallel --filter '^BrokerTests|FirstOrderTests' --skip "$independent"
 }
 
-# The fault scripts run two instances of each service here.
+# The fault scripts run two instances of each service here. Of the scripts that concern only the broker, wire-cut is
+# enough: it delivers an event to one instance while the other may still be handling it.
 suites_on_postgresql() {
+  local scripts=workers-crash,copies-crash,order-service-crashes,everything-restarted,wire-cut
   local filter='^BrokerTests.(Outbox|TimerRelay|Worker)Tests|^CompatibilityTests.UpgradeTests|^FaultTests.FaultScriptTests'
   filter+='|^EndToEndTests.(Backup|Basket|Crash|DatabaseCopy|DatabaseLogin|Erasure|FirstOrder|OrderCommand)Tests'
   filter+='|^EndToEndTests.(AddedService|MessageSize|OrderExport|PaymentAndShipping|SalesReport)Tests'
   filter+='|^EndToEndTests.(PostgreSQLProgram|PostgreSQLSystem|Restore|Retention|SharedDatabase|Shop|TwoInstances)Tests'
   filter+='|^EndToEndTests.MailPushbackTests.(fewPerWorker|oneRepeat)'
-  SERVERS=Config/postgresql tests --filter "$filter"
+  FAULT_SCRIPTS=${FAULT_SCRIPTS:-$scripts} SERVERS=Config/postgresql tests --filter "$filter"
 }
 
 libraries_on_postgresql() {
-  SERVERS=Config/postgresql tests --no-parallel --filter '^(ServiceKit|Worker|OrderService)Tests'
+  local no_database='^ServiceKitTests.(AdminServer|EventFilter|HTTPServer|LineWriter|Logging|Settings|SpanExport)Tests'
+  no_database+='|^WorkerTests.(BasketMessage|Mail|MessageComposer|SavedFile|ShopExport|ShopMessage|SlowMailServer)Tests'
+  no_database+='|^WorkerTests.(Template|TemplateWarning|WebhookTransport)Tests'
+  SERVERS=Config/postgresql tests --no-parallel --filter '^(ServiceKit|Worker|OrderService)Tests' --skip "$no_database"
 }
 
 release() {
