@@ -56,10 +56,10 @@ suites() {
   suites_on_postgresql && return "$status"
 }
 
-serial_checks() { on_rabbitmq_4 && libraries_on_postgresql && Config/commands && soak; }
+serial_checks() { on_rabbitmq_4 && libraries_on_postgresql && timed Config/commands && timed soak; }
 
 # Both builds use the folder .build, so they cannot run at the same time.
-other_builds() { release && tests --filter OutsidePackageTests; }
+other_builds() { timed release && tests --filter OutsidePackageTests; }
 
 soak() { .build/debug/Laboratory soak --minutes 1; }
 

@@ -3,7 +3,7 @@
 # The function of a step must check each of its commands, because `set -e` has no effect in it.
 
 logs=$(mktemp -d -t order-events-test.XXXXXX)
-touch "$logs"/{summary,left-out,none.tests}
+touch "$logs"/{summary,suites,left-out,none.tests}
 current_step=
 trap summarize EXIT
 trap 'exit 130' INT
@@ -52,9 +52,12 @@ each_result() { sed -u '/^◇/d'; }
 # Shows results as they arrive, through the function in SHOW if it is set. A filter that selects nothing fails, so that
 # a renamed suite is noticed.
 tests() {
-  local log
+  local log status=0
   log=$(mktemp -p "$logs" XXXXXX.tests)
-  if ! NO_COLOR=1 test_program "$@" 2>&1 | tee "$log" | "${SHOW:-progress}"; then
+  touch "$log.times"
+  NO_COLOR=1 SUITE_TIMES=$log.times test_program "$@" 2>&1 | tee "$log" | "${SHOW:-progress}" || status=1
+  suite_times "$log" >>"$logs/suites"
+  if [ "$status" -ne 0 ]; then
     grep -aq '^✘ Test run with ' "$log" || {
       echo 'The test program crashed or did not start. Its last output:'
       grep -avE '^(◇|✔|➜)' "$log" | tail -n 200
@@ -62,6 +65,24 @@ tests() {
     return 1
   fi
   grep -aq '^✔ Test run with [1-9]' "$log" || { echo "No test ran with: $*" >&2 && return 1; }
+}
+
+# Suites with servers record their own times, without their wait for a turn; see `ThrottleTrait`.
+suite_times() {
+  local seconds name
+  if [ -s "$1.times" ]; then
+    cat "$1.times"
+  else
+    sed -nE 's/^[^ ]+ Suite (.*) (passed|failed) after ([0-9]+)\.[0-9]+ seconds.*/\3 \1/p' "$1"
+  fi | while read -r seconds name; do
+    printf '%5d s  %s%s\n' "$seconds" "$name" "${SERVERS:+ (${SERVERS#Config/})}"
+  done
+}
+
+# Lists a command among the times of the suites.
+timed() {
+  local started=$SECONDS
+  "$@" && printf '%5d s  %s\n' $((SECONDS - started)) "$*" >>"$logs/suites"
 }
 
 # Runs functions at the same time, because tests with servers wait most of the time. Each is called a lane.
@@ -98,6 +119,10 @@ summarize() {
   local status=$? numbers
   numbers="$(count '^[^ ]+ Test .* passed after [0-9.]+ seconds') passed"
   numbers+=", $(count '^✘ Test .* failed after [0-9.]+ seconds') failed, $(count '^➜ Test .* skipped') skipped"
+  if [ -n "${shows_suite_times:-}" ]; then
+    printf '\n== time of each suite (several run at the same time)\n'
+    sort -n "$logs/suites"
+  fi
   echo
   printf '%5d s  in total\n' "$SECONDS" | cat "$logs/summary" - "$logs/left-out"
   if [ "$status" -eq 0 ]; then

@@ -1,3 +1,5 @@
+import FoundationEssentials
+import SystemPackage
 package import Testing
 
 /// Limits the number of tasks that do something at the same time.
@@ -49,8 +51,20 @@ package struct ThrottleTrait: SuiteTrait, TestTrait, TestScoping {
     ) async throws {
         guard !Self.hasTurn else { return try await function() }
         try await Self.suites.run(hasPriority: hasPriority) {
+            let started = ContinuousClock.now
+            defer { Self.record(started.duration(to: .now), of: test) }
             try await Self.$hasTurn.withValue(true) { try await function() }
         }
+    }
+
+    /// Adds a line to the file `SUITE_TIMES` of `Config/test`. The time that swift-testing reports includes the wait.
+    private static func record(_ duration: Duration, of test: Test) {
+        guard let path = ProcessInfo.processInfo.environment["SUITE_TIMES"],
+            let file = try? FileDescriptor.open(FilePath(path), .writeOnly, options: [.append])
+        else { return }
+        let line: String = "\(duration.components.seconds) \(test.id)\n"
+        _ = try? file.writeAll(Array(line.utf8))
+        try? file.close()
     }
 }
 
