@@ -1,4 +1,5 @@
 import FoundationEssentials
+import ProductCatalog
 import ServiceKit
 import TestSupport
 import Testing
@@ -28,15 +29,23 @@ struct DashboardSafetyTests {
         arguments: [
             ("NOTIFICATION_TRANSPORT", "log", true), ("NOTIFICATION_TRANSPORT", "file", true),
             ("NOTIFICATION_TRANSPORT", "smtp", false), ("NOTIFICATION_SMS_TRANSPORT", "webhook", false),
-            ("CATALOG_FILE", "\(PackageLayout.configuration)/customers.csv", false), ("CATALOG_FILE", "sample", true),
+            ("CATALOG_FILE", PackageLayout.customers, false),
         ]
     )
     func exampleOrders(variable: String, value: String, areHarmless: Bool) {
         var environment = [
             "CONFIG_DIRECTORY": "\(PackageLayout.configuration)",
-            "CATALOG_FILE": "\(PackageLayout.configuration)/catalog.csv",
+            "CATALOG_FILE": PackageLayout.catalog,
         ]
         environment[variable] = value
         #expect(ExampleOrders.areHarmless(environment: environment) == areHarmless)
+    }
+
+    @Test("the built-in catalog permits example orders, unless it was built from an edited file")
+    func builtInCatalog() throws {
+        let sample = try Data(contentsOf: URL(filePath: PackageLayout.catalog))
+        let isUnchanged: Bool = Catalog.sampleText == [UInt8](sample)
+        let environment = ["CONFIG_DIRECTORY": "\(PackageLayout.configuration)", "CATALOG_FILE": "sample"]
+        #expect(ExampleOrders.areHarmless(environment: environment) == isUnchanged)
     }
 }

@@ -33,10 +33,18 @@ no_enabled_servers() {
 }
 
 everything_else() {
+  step 'sample data' sample_data
   step 'compose file' compose
   step 'alert rules' alerts
   step 'RabbitMQ version' ls /usr/lib/rabbitmq/lib
   step 'tests with servers, release build' together suites serial_checks other_builds
+}
+
+# The release build contains the catalog, and the manual shows its products.
+sample_data() {
+  cmp {Config,Tests/SampleData}/catalog.csv && cmp {Config,Tests/SampleData}/customers.csv && return
+  echo 'Config/test all checks the shipped samples: the CSV files in Config must equal those in Tests/SampleData.' >&2
+  return 1
 }
 
 # Docker cannot build one image name in several services at the same time.

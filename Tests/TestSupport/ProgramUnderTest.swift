@@ -21,7 +21,8 @@ package final class ProgramUnderTest: Sendable {
 
     /// Starts a program of this package, such as `order-service`, or any program by its absolute path.
     ///
-    /// It inherits only `PATH`, `HOME` and `LANG` from the test's environment.
+    /// It inherits only `PATH`, `HOME` and `LANG` from the test's environment. With the configuration of the checkout,
+    /// it uses the catalog and the customers of the tests.
     package static func start(
         _ name: String,
         _ arguments: [String] = [],
@@ -35,6 +36,13 @@ package final class ProgramUnderTest: Sendable {
         }
         // A worker without a broker must not join a system that the developer runs in the checkout.
         if name.hasSuffix("-worker"), directory == PackageLayout.root { inherited["UP_DIRECTORY"] = "/nonexistent" }
+        // A worker that joins a running system gets the files of that system.
+        let joinsSystem = name.hasSuffix("-worker") && environment["UP_DIRECTORY"] != nil
+        let configuration = environment["CONFIG_DIRECTORY"] ?? directory.appending("Config").string
+        if configuration == PackageLayout.configuration.string, !joinsSystem {
+            inherited["CATALOG_FILE"] = PackageLayout.catalog
+            inherited["CUSTOMERS_FILE"] = PackageLayout.customers
+        }
         let process = try await ChildProcess.start(
             ChildCommand(
                 executable: PackageLayout.programs.pushing(FilePath(name)),

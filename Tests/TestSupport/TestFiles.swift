@@ -15,6 +15,10 @@ package enum PackageLayout {
 
     package static var configuration: FilePath { root.appending("Config") }
 
+    // Tests use copies of the sample data, because a shop edits the files in Config.
+    package static var catalog: String { "\(root)/Tests/SampleData/catalog.csv" }
+    package static var customers: String { "\(root)/Tests/SampleData/customers.csv" }
+
     /// The folder of the test bundle, which also contains the programs.
     package static let programs: FilePath = {
         let link = try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe")

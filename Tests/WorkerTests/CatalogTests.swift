@@ -84,8 +84,7 @@ struct CatalogTests {
 
     @Test("the shipped catalog has at least ten products, and product 1 is a laptop with a stock of 50")
     func shippedFile() throws {
-        let file = shipped("catalog.csv")
-        let products = try Catalog.load(file)
+        let products = try Catalog.load(PackageLayout.catalog)
         #expect(products.count >= 10)
         #expect(products.first == CatalogProduct(sku: "1", name: "Laptop", stock: 50))
     }

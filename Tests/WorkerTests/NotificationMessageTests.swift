@@ -172,7 +172,7 @@ struct CustomerDirectoryTests {
 
     @Test("the shipped file is valid")
     func shippedFile() throws {
-        let customers = try CustomerDirectory(file: shipped("customers.csv"), languages: ["de", "en"])
+        let customers = try CustomerDirectory(file: PackageLayout.customers, languages: ["de", "en"])
         #expect(customers["1002"]?.name == "Jürgen Größe")
         #expect(customers["1003"]?.channel == .sms)
         #expect(customers["123"] == nil)
