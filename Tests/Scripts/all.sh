@@ -34,6 +34,7 @@ no_enabled_servers() {
 
 everything_else() {
   step 'sample data' sample_data
+  step 'API reference' Config/api-reference
   step 'compose file' compose
   step 'alert rules' alerts
   step 'RabbitMQ version' ls /usr/lib/rabbitmq/lib
