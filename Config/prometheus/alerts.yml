@@ -1,4 +1,4 @@
-# Each alert has a runbook in Sources/Documentation.docc/Reference/Alerts.md.
+# Each alert has a runbook in Sources/Manual/Reference/Alerts.md.
 groups:
   - name: order-events
     rules:

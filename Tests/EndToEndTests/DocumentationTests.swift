@@ -89,8 +89,8 @@ struct DocumentationTests {
                 #expect(try DocumentationPage(target).anchors.contains(parts[1]), "\(path) links to \(link.1)")
             }
         }
-        let start = try DocumentationPage.read("\(DocumentationPage.folder)/Documentation.md")
-        for page in pages where !page.hasSuffix("/Documentation.md") {
+        let start = try DocumentationPage.read("\(DocumentationPage.folder)/README.md")
+        for page in pages where !page.hasSuffix("/README.md") {
             let link = page.dropFirst(DocumentationPage.folder.count + 1)
             #expect(start.contains("](\(link))"), "the start page has no link to \(link)")
         }

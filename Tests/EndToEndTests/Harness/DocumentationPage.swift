@@ -4,7 +4,7 @@ import TestSupport
 
 /// The README or a page of the documentation.
 struct DocumentationPage: Sendable {
-    static let folder = "Sources/Documentation.docc"
+    static let folder = "Sources/Manual"
 
     /// The text between two fences.
     struct Block: Sendable {
