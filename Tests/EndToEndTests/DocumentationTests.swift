@@ -51,10 +51,20 @@ struct DocumentationTests {
         }
     }
 
-    @Test("the service in the README is the one that is built, and Package.swift contains the lines that are shown")
+    /// `OutsidePackageTests` builds and runs the README's code itself.
+    @Test("the service in the README has the handler and the table of loyalty-worker")
+    func readmeService() throws {
+        let code: String = try #require(DocumentationPage().blocks.first { $0.language == "swift" }).text
+        let loyalty: String = try DocumentationPage.read("Sources/LoyaltyWorker/LoyaltyWorker.swift")
+            .replacing("Loyalty", with: "Rewards").replacing("loyalty", with: "rewards")
+        let migrations: Range<String.Index> = try #require(code.firstRange(of: "/// Each migration"))
+        #expect(loyalty.hasPrefix(String(code[..<migrations.lowerBound])))
+        func tables(in text: String) -> [Substring] { text.matches(of: /CREATE TABLE [^;"]+/).map(\.output) }
+        #expect(tables(in: code) == Array(tables(in: loyalty).suffix(1)))
+    }
+
+    @Test("the test in the guide is the one that runs, and Package.swift contains the lines that are shown")
     func example() throws {
-        let code = try #require(DocumentationPage().blocks.first { $0.language == "swift" }).text
-        #expect(try code + "\n" == DocumentationPage.read("Sources/LoyaltyWorker/LoyaltyWorker.swift"))
         let test = try #require(Self.page("Guides/Services").blocks.first { $0.text.contains("@Test") }).text
         #expect(try test + "\n" == DocumentationPage.read("Tests/ServiceKitTestingTests/LoyaltyWorkerTests.swift"))
         let manifest = try DocumentationPage.read("Package.swift").split(separator: "\n")

@@ -50,17 +50,17 @@ struct OutsidePackageTests {
         let worker = scratch.appending("debug/RewardsWorker").string
         let environment = [
             "RABBITMQ_URL": system.broker.url, "ADMIN_PORT": "0",
-            "DATABASE_URL": "sqlite:\(system.databasePath(of: "loyalty"))",
+            "DATABASE_URL": "sqlite:\(system.databasePath(of: "rewards"))",
         ]
         try await ProgramUnderTest.with(worker, environment: environment) { worker in
-            _ = try await worker.line(containing: "loyalty-worker consume")
+            _ = try await worker.line(containing: "rewards-worker consume")
             let order = """
                 {"id":"order-1","user_id":7,"product_id":1,"quantity":3,"price":1,"total":3,\
                 "currency":"USD","created_at":"2026-01-02T03:04:05.678Z"}
                 """
             try await system.host.publish(order, properties: ["message_id": "event-1", "type": "order.created"])
             try await eventually("user 7 has three points") {
-                try await system.number("SELECT points AS x FROM points WHERE user_id = 7", of: "loyalty")
+                try await system.number("SELECT points AS x FROM points WHERE user_id = '7'", of: "rewards")
                     == 3
             }
         }
