@@ -58,27 +58,29 @@ struct Notifier: Sendable {
     }
 
     func notify(about event: CustomerEvent, eventID: String) async -> HandlerResult {
-        await databaseGuard.run {
-            if let result = try await choice.skip(eventID, event) {
-                count(.skipped)
-                return result
+        await databaseGuard.run { try await handle(event, eventID: eventID) }
+    }
+
+    private func handle(_ event: CustomerEvent, eventID: String) async throws -> HandlerResult {
+        if let result = try await choice.skip(eventID, event) {
+            count(.skipped)
+            return result
+        }
+        if let reason = event.reasonForNoMessage { return try await skip(event, eventID: eventID, because: reason) }
+        // The currency is part of the text.
+        guard event.order.currency.isCurrencyCode else {
+            return .deadLetter("currency must be three capital letters")
+        }
+        let message = composer.message(about: event, eventID: eventID)
+        let outlet = outlets[message.channel]
+        if message.address == nil, message.customerID == nil || outlet.transport.needsAddress {
+            switch try await claim(eventID, for: event) {
+            case .granted(let claim): return try await finishWithoutAddress(message, claim)
+            case .refused(let result): return result
             }
-            if let reason = event.reasonForNoMessage { return try await skip(event, eventID: eventID, because: reason) }
-            // The currency is part of the text.
-            guard event.order.currency.isCurrencyCode else {
-                return .deadLetter("currency must be three capital letters")
-            }
-            let message = composer.message(about: event, eventID: eventID)
-            let outlet = outlets[message.channel]
-            if message.address == nil, message.customerID == nil || outlet.transport.needsAddress {
-                switch try await claim(eventID, for: event) {
-                case .granted(let claim): return try await finishWithoutAddress(message, claim)
-                case .refused(let result): return result
-                }
-            }
-            return try await outlet.run(eventID) {
-                try await attempt(message, about: event, through: outlet, until: $0)
-            }
+        }
+        return try await outlet.run(eventID) {
+            try await attempt(message, about: event, through: outlet, until: $0)
         }
     }
 
@@ -88,13 +90,10 @@ struct Notifier: Sendable {
         through outlet: Outlet,
         until deadline: ContinuousClock.Instant
     ) async throws -> SendResult {
-        let (eventID, connections) = (message.eventID, outlet.pushback?.connections)
         let isProbe = outlet.breaker.outage != nil
         if Task.isShuttingDownGracefully { return .finished(.inconclusive(.release)) }
-        if let result = await outlet.pushback?.acquireConnection(for: eventID, until: deadline) {
-            return .finished(.inconclusive(result))
-        }
-        var connection = connections
+        let connection: ConnectionSlot? = outlet.pushback.map { ConnectionSlot($0, message.eventID, until: deadline) }
+        if let result = await connection?.acquire() { return .finished(.inconclusive(result)) }
         defer { connection?.release() }
         // If the breaker has opened during the wait, the event waits for the breaker.
         if !isProbe, let outage = outlet.breaker.outage {
@@ -102,19 +101,11 @@ struct Notifier: Sendable {
         }
         if let result = await outlet.rate?.wait(until: deadline) { return .finished(.inconclusive(result)) }
         if let result = await outlet.totalRate?.wait(until: deadline) { return .finished(.inconclusive(result)) }
-        // Other messages can use the connection while this one waits for another message about its order.
-        let permission = try await claim(eventID, for: event) { pause in
-            connection.take()?.release()
-            try? await Task.sleep(for: pause)
-            let result = await outlet.pushback?.acquireConnection(for: eventID, until: deadline)
-            if result == nil { connection = connections }
-            return result
-        }
-        switch permission {
+        switch try await claim(message.eventID, for: event, holding: connection) {
         case .granted(let claim) where Task.isShuttingDownGracefully:
             try await claims.release(claim, mayHaveBeenSent: false)
             return .finished(.inconclusive(.release))
-        case .granted(let claim): return await send(message, claim, through: outlet) { connection.take()?.release() }
+        case .granted(let claim): return await send(message, claim, through: outlet, holding: connection)
         case .refused(let result): return .finished(.inconclusive(result))
         }
     }
@@ -135,20 +126,19 @@ struct Notifier: Sendable {
         case refused(HandlerResult)
     }
 
-    /// - Parameter wait: Waits before another attempt; returns a result instead if there should be none.
+    /// Other messages can use the connection while this one waits for another message about its order.
     private func claim(
         _ eventID: String,
         for event: CustomerEvent,
-        wait: (Duration) async -> HandlerResult? = { pause in
-            try? await Task.sleep(for: pause)
-            return nil
-        }
+        holding connection: ConnectionSlot? = nil
     ) async throws -> Permission {
         var claimResult = try await claims.claim(eventID, for: event)
         // The other delivery of this event, or the confirmation of this order, is usually finished within a second.
         for milliseconds in [50, 200, 750] {
             guard case .claimedElsewhere = claimResult else { break }
-            if let result = await wait(.milliseconds(milliseconds)) { return .refused(result) }
+            connection?.release()
+            try? await Task.sleep(for: .milliseconds(milliseconds))
+            if let result = await connection?.acquire() { return .refused(result) }
             claimResult = try await claims.claim(eventID, for: event)
         }
         switch claimResult {
@@ -185,7 +175,7 @@ struct Notifier: Sendable {
         _ message: Message,
         _ claim: NotificationClaims.Claim,
         through outlet: Outlet,
-        onDelivery: () -> Void
+        holding connection: ConnectionSlot?
     ) async -> SendResult {
         if claim.isRepeat {
             count(.repeated)
@@ -195,7 +185,7 @@ struct Notifier: Sendable {
 
         let (claim, error) = await deliver(message, claim, through: outlet)
         if let error { return await release(claim, after: error) }
-        onDelivery()
+        connection?.release()
         CrashPoint.reached(.messageSent)
         count(.sent)
         logger.announce(message.announcement)
@@ -267,5 +257,32 @@ struct Notifier: Sendable {
 
     private func count(_ outcome: Outcome) {
         counters[outcome]?.increment()
+    }
+}
+
+/// One event's place in the ``ConnectionLimit`` of a transport.
+private final class ConnectionSlot {
+    private let pushback: Pushback
+    private let eventID: String
+    private let deadline: ContinuousClock.Instant
+    private var isHeld: Bool = false
+
+    init(_ pushback: Pushback, _ eventID: String, until deadline: ContinuousClock.Instant) {
+        self.pushback = pushback
+        self.eventID = eventID
+        self.deadline = deadline
+    }
+
+    /// Waits for a free connection; returns a result instead if the event should not wait for it.
+    func acquire() async -> HandlerResult? {
+        let result: HandlerResult? = await pushback.acquireConnection(for: eventID, until: deadline)
+        isHeld = result == nil
+        return result
+    }
+
+    /// May be called repeatedly.
+    func release() {
+        if isHeld { pushback.connections.release() }
+        isHeld = false
     }
 }
