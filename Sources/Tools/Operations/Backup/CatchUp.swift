@@ -49,9 +49,9 @@ package struct CatchUp: Sendable {
             repairs.addDeadLetters(letters)
             try await count(log.addingDecisions(to: letters))
         }
-        // The instances that held these claims no longer exist, so their messages need not wait.
-        _ = try await databases[StandardService.notification.name]?
-            .write { try $0.execute("UPDATE notification_claims SET expires_at = 0") }
+        for (service, database) in databases {
+            try await RestoredWorker(service: service, database: database).expireClaims()
+        }
         let withQueues = manifest.services.filter { $0.deadLetters != nil }.map(\.name)
         let workers = databases.filter { withQueues.contains($0.key) }
         var expected: [String: HandledTypes] = [:]
@@ -212,19 +212,17 @@ private struct Reconciliation {
         _ receipts: [String: HandlerResult],
         _ send: CatchUp.Send
     ) async throws {
-        guard let inventory = workers[Self.inventory] else { return }
+        guard let inventory = workers[Self.inventory].map(RestoredInventory.init) else { return }
         let rejected = orders.filter { $0.status == .rejected || receipts[$0.id]?.finalOutcome?.state == .rejected }
         let logged = try await log.ordersWithRejection(among: rejected.map(\.subject))
         for entry in rejected where !logged.contains(entry.subject) {
             let cause = repairs.lastCopy(of: entry.id, for: Self.inventory)
             let id = UUIDv7(derivedFrom: cause, for: Order.Rejected.eventType)
-            let isInOutbox = try await inventory.read {
-                try $0.queryOne("SELECT 1 AS one FROM outbox WHERE event_id = $1", [.text(id.description)]) != nil
-            }
+            let isInOutbox: Bool = try await inventory.isInOutbox(id)
             guard !isInOutbox, let created = try await log.events([entry.id])[entry.id] else { continue }
             let order = try Order.Created(json: created.body, version: created.version).order
             let reason = receipts[entry.id]?.finalOutcome?.detail ?? entry.statusReason ?? ""
-            let shortages = try await inventory.read { try Self.shortages(of: order, reason: reason, in: $0) }
+            let shortages = try await inventory.shortages(of: order, reason: reason)
             let event = try Self.event(Order.Rejected(order, shortages: shortages, rejectedAt: .now), id: id)
             var services = [Topology.orderServiceName]
             for service in workers.keys where service != Self.inventory && !repairs.isSetAside(event.id, for: service) {
@@ -232,22 +230,6 @@ private struct Reconciliation {
                 if try await self.receipts(for: [event.id], of: service).isEmpty { services.append(service) }
             }
             try await send(services.map { event.message(exchange: "", routingKey: $0) })
-        }
-    }
-
-    /// The reason names the SKUs of a basket. The stock at the time of the rejection is unknown, but it was too low.
-    private static func shortages(of order: Order, reason: String, in tx: Transaction) throws -> [Order.Shortage] {
-        let named = order.products.filter { "\(reason),".contains(" \($0.sku),") }
-        let products = named.isEmpty ? order.products : named
-        let rows = try tx.query(sql: "SELECT sku, name, stock FROM stock WHERE sku \(in: products.map(\.sku))")
-            .keyed(by: "sku") { $0 }
-        return try products.map { product in
-            Order.Shortage(
-                sku: product.sku,
-                name: try rows[product.sku]?.text("name") ?? product.sku,
-                quantity: product.quantity,
-                remaining: min(try rows[product.sku]?.integer("stock") ?? 0, Int64(product.quantity - 1))
-            )
         }
     }
 

@@ -6,6 +6,12 @@ struct RestoredWorker: Sendable {
     let service: String
     let database: Database
 
+    /// The instances that held notification's claims no longer exist, so their messages need not wait.
+    func expireClaims() async throws {
+        guard service == StandardService.notification.name else { return }
+        _ = try await database.write { try $0.execute(sql: "UPDATE notification_claims SET expires_at = 0") }
+    }
+
     /// Resets the timers that were in the broker, except for dead letters and discarded ones.
     ///
     /// - Returns: The number of timers that are due.
