@@ -35,6 +35,8 @@ public struct DatabaseError: Error, Hashable, Sendable {
     public let operation: Operation
     /// One line for the log, without argument values or credentials.
     public let detail: String
+    /// PostgreSQL's error code.
+    var sqlState: String?
 
     public init(_ kind: Kind, during operation: Operation, _ detail: String) {
         self.kind = kind
@@ -50,6 +52,16 @@ public struct DatabaseError: Error, Hashable, Sendable {
         case .constraint, .closed, .unsupported, .misuse: false
         }
     }
+}
+
+extension DatabaseError {
+    /// Compares the kind, the operation and the detail.
+    public static func == (left: DatabaseError, right: DatabaseError) -> Bool {
+        (left.kind, left.operation, left.detail) == (right.kind, right.operation, right.detail)
+    }
+
+    /// Hashes the detail.
+    public func hash(into hasher: inout Hasher) { hasher.combine(detail) }
 }
 
 extension DatabaseError: CustomStringConvertible {

@@ -51,7 +51,10 @@ extension Migration {
 
     /// The error of one of its statements, with its name.
     func failure(_ error: DatabaseError) -> DatabaseError {
-        DatabaseError(error.kind, during: .migrate, "the migration \(name) failed: \(error.detail)")
+        let detail: String = "the migration \(name) failed: \(error.detail)"
+        var failure: DatabaseError = DatabaseError(error.kind, during: .migrate, detail)
+        failure.sqlState = error.sqlState
+        return failure
     }
 
     /// Makes PostgreSQL compare the indexed text columns of tables as bytes, as SQLite does. Paging needs this order of

@@ -49,7 +49,7 @@ extension SQLValue {
 extension DatabaseError {
     /// Whether PostgreSQL reported an error code that begins with one of these.
     package func hasSQLState(_ prefixes: String...) -> Bool {
-        prefixes.contains { detail.contains("(SQLSTATE \($0)") }
+        prefixes.contains { sqlState?.hasPrefix($0) == true }
     }
 
     /// https://www.postgresql.org/docs/current/errcodes-appendix.html
@@ -82,5 +82,6 @@ extension DatabaseError {
                 }
             }
         self.init(kind, during: operation, "\(message) (SQLSTATE \(state))")
+        sqlState = state
     }
 }
