@@ -3,7 +3,7 @@ public import OrderEvents
 extension Order {
     /// A new order with one line, and an id of its own. Change its properties for other cases.
     ///
-    /// - Parameter customerID: Nil for a guest.
+    /// For a guest, pass nil as `customerID`.
     public static func example(
         customerID: String? = "123",
         sku: String = "LAMP-1",
@@ -26,7 +26,7 @@ extension Order {
 extension Order.Created {
     /// The event of a new order with one line.
     ///
-    /// - Parameter customerID: Nil for a guest.
+    /// For a guest, pass nil as `customerID`.
     public static func example(
         customerID: String? = "123",
         sku: String = "LAMP-1",

@@ -6,7 +6,9 @@ import NIOCore
 public enum TestServer {
     /// Serves the routes on a free port of 127.0.0.1 while the body runs.
     ///
-    /// - Parameter body: Receives the server's address, such as `http://127.0.0.1:40123`.
+    /// - Parameters:
+    ///   - router: The routes to serve.
+    ///   - body: Receives the server's address, such as `http://127.0.0.1:40123`.
     /// - Throws: The error of the body, or the reason why the server cannot start.
     public static func run<Result>(
         _ router: Router<BasicRequestContext>,

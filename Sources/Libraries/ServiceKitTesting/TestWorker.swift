@@ -30,6 +30,7 @@ public final class TestWorker: Sendable {
     /// Runs the migrations and the `setUp` function of a program. Neither the environment nor a settings file is read.
     ///
     /// - Parameters:
+    ///   - program: The service to test.
     ///   - settings: Values by key, such as `["carrier.url": "http://127.0.0.1:9000"]`. Without `database.url`, the
     ///     database is a SQLite file that is deleted with this object.
     ///   - repeatsWrites: Whether each transaction runs twice, with a rollback in between. That can happen in
@@ -75,6 +76,7 @@ public final class TestWorker: Sendable {
     /// Encodes an event, passes it to its handler, and returns the result. Nothing is retried.
     ///
     /// - Parameters:
+    ///   - event: The event to handle.
     ///   - id: Use the same id again to test a repeated delivery.
     ///   - attempt: What `EventContext.attempt` returns, from 1.
     /// - Throws: `UndecodableEvent` if the worker has no handler for the event, or cannot decode it.
@@ -128,7 +130,7 @@ public final class TestWorker: Sendable {
     /// Calls a route with the operator's API key. `/health/ready` has only the service's own checks, and `/metrics` only
     /// the metrics that it has created with `WorkerSetup.metrics`.
     ///
-    /// - Parameter json: The body of the request.
+    /// `json` is the body of the request.
     public func request(_ path: String, method: String = "GET", json: String? = nil) async throws -> Response {
         guard let method = HTTPRequest.Method(method) else { throw HTTPProblem(.badRequest, "Invalid method.") }
         let headers: HTTPFields = json == nil ? [:] : [.contentType: "application/json"]

@@ -35,6 +35,7 @@ public final class BatchedWrite<Item: Sendable, Output: Sendable>: Sendable {
     /// Describes the write. A batch has at most 256 items.
     ///
     /// - Parameters:
+    ///   - database: The database to write to.
     ///   - size: The approximate number of bytes of an item; a batch ends after 1 MiB.
     ///   - keys: Locks only these keys instead of the whole service. No two items of a batch then share a key.
     ///   - body: Returns one output for each item, in the same order. The rules of `Database.write` apply, except that

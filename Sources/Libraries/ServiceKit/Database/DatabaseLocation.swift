@@ -9,7 +9,7 @@ public enum DatabaseLocation: Hashable, Sendable {
 
     /// Reads `sqlite:<path>` or `postgres://…`.
     ///
-    /// - Parameter schema: The PostgreSQL schema for the tables of the service.
+    /// On PostgreSQL, the tables of the service are in `schema`.
     /// - Throws: `unsupported`; the detail does not repeat the text.
     public static func parse(_ text: String, schema: String) throws(DatabaseError) -> DatabaseLocation {
         // A secret that is read from a file often ends with a line break.

@@ -27,7 +27,7 @@ public struct FieldReader {
 
     /// Reads a member. An optional member that is null or an empty string counts as missing.
     ///
-    /// - Parameter convert: Returns nil if the value breaks the rule.
+    /// `convert` returns nil if the value breaks the rule.
     public mutating func value<Value>(
         _ name: String,
         isRequired: Bool = false,

@@ -26,7 +26,7 @@ public struct HTTPProblem: Error, HTTPResponseError {
 
     /// Describes an error response.
     ///
-    /// - Parameter detail: One or more sentences for the client.
+    /// `detail` is one or more sentences for the client.
     public init(_ status: HTTPResponse.Status, _ detail: String, headers: HTTPFields = [:]) {
         self.status = status
         self.detail = detail

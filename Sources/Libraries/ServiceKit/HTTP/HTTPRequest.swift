@@ -9,6 +9,7 @@ extension Request {
     ///   - limit: The maximum size in bytes.
     ///   - isOptional: Whether an empty body needs no `Content-Type`.
     ///   - timeout: The maximum time until its last byte. If a client sends nothing, the server closes the connection.
+    ///   - respond: Receives the whole body.
     /// - Throws: ``HTTPProblem`` if the body is too large, too slow or not labeled as JSON, or if that memory is used up.
     public func withJSONBody(
         limit: Int = 1 << 20,

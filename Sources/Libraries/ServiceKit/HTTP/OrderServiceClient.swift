@@ -45,7 +45,7 @@ public struct OrderServiceClient: Sendable {
 
     /// Calls `POST /orders/{id}/cancel`.
     ///
-    /// - Parameter type: A type in `event.types`. If the order has such an event, it is not canceled.
+    /// If the order has an event of `type`, which must be in `event.types`, it is not canceled.
     public func cancel(
         _ orderID: String,
         reason: String? = nil,

@@ -10,7 +10,7 @@ public struct QueryReader {
 
     /// Begins to read the query of a request.
     ///
-    /// - Parameter plusIsSpace: Whether `+` is a space, as most HTTP libraries write it. Times need the plus sign.
+    /// With `plusIsSpace`, `+` is a space, as most HTTP libraries write it. Times need the plus sign.
     public init(_ request: Request, plusIsSpace: Bool = false) {
         parameters = (plusIsSpace ? URI(request.uri.string.replacing("+", with: "%20")) : request.uri).queryParameters
     }
@@ -23,6 +23,7 @@ public struct QueryReader {
     /// Reads the first value that is not empty: HTML forms and URL templates send `after=` for no value.
     ///
     /// - Parameters:
+    ///   - name: The query parameter.
     ///   - rule: What the value must be, for the client.
     ///   - parse: Returns nil if the value is invalid.
     public mutating func value<Value>(
@@ -56,7 +57,7 @@ public struct QueryReader {
 
     /// Reads a time, a local date, or a duration before now.
     ///
-    /// - Parameter isEnd: Whether a date means the end of that day.
+    /// With `isEnd`, a date means the end of that day.
     public mutating func time(_ name: String, isEnd: Bool) -> Timestamp? {
         // A space can only be the plus sign of an offset.
         value(name, Timestamp.argumentRule) { Timestamp($0.replacing(" ", with: "+"), before: .now, isEnd: isEnd) }

@@ -106,8 +106,10 @@ public struct EventReceipts: Sendable {
     /// Records that an event was applied.
     ///
     /// - Parameters:
+    ///   - eventID: The id of the event.
     ///   - result: `done` or `rejected`.
     ///   - mayExist: Keeps an earlier receipt instead of failing.
+    ///   - transaction: The transaction of the event's effect.
     public static func insert(
         _ eventID: String,
         _ result: HandlerResult,

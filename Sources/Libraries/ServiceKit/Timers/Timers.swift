@@ -97,6 +97,7 @@ extension Transaction {
     /// `orderctl` does not expect it in `event.types`.
     ///
     /// - Parameters:
+    ///   - event: What the handler receives.
     ///   - time: At most 3,650 days ahead. A time in the past means now.
     ///   - key: One line of 1 to 255 bytes. It is also the subject, if the event has none.
     /// - Throws: `DatabaseError` if the timer cannot be stored, if a limit is exceeded, or if its JSON is over 256 KiB.

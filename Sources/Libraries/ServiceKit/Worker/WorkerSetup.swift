@@ -63,8 +63,10 @@ public final class WorkerSetup {
     ///
     /// No other handler of the service writes at the same time, in any instance.
     ///
-    /// - Parameter handle: Must not block, and may run more than once before the commit. Use `Transaction.onCommit` for
-    ///   logging and counting.
+    /// - Parameters:
+    ///   - type: The events to handle.
+    ///   - handle: Must not block, and may run more than once before the commit. Use `Transaction.onCommit` for
+    ///     logging and counting.
     public func on<Event: EventPayload>(
         _ type: Event.Type,
         _ handle: @escaping @Sendable (Event, Transaction) throws -> HandlerResult
@@ -78,6 +80,7 @@ public final class WorkerSetup {
     /// Handlers without a key still run alone.
     ///
     /// - Parameters:
+    ///   - type: The events to handle.
     ///   - key: Names the data that the handler reads and writes, such as a customer. For nil, only repeated deliveries
     ///     of the event wait for each other.
     ///   - handle: As in ``on(_:_:)``. It can run on several threads at the same time.
@@ -106,8 +109,10 @@ public final class WorkerSetup {
     /// rolled back and the handler runs again, without that event and then with it alone. After an error, the handler runs with each half of the batch,
     /// until the error concerns one event.
     ///
-    /// - Parameter handle: Returns one result for each event, in the same order. Must not block, and may run more than
-    ///   once before the commit.
+    /// - Parameters:
+    ///   - type: The events to handle.
+    ///   - handle: Returns one result for each event, in the same order. Must not block, and may run more than
+    ///     once before the commit.
     public func onBatch<Event: EventPayload>(
         _ type: Event.Type,
         _ handle: @escaping @Sendable ([BatchedEvent<Event>], Transaction) throws -> [HandlerResult]
@@ -136,6 +141,7 @@ public final class WorkerSetup {
     /// SIGTERM, no further handler starts.
     ///
     /// - Parameters:
+    ///   - type: The events to handle.
     ///   - timeout: After this time, the handler is cancelled and the event is retried. Keep it below five minutes,
     ///     because RabbitMQ closes the channel of a worker that holds a message for 30.
     ///   - breaker: Opens after several timeouts or ``ServerUnavailable`` errors in a row. Events then wait, and use up
@@ -166,8 +172,8 @@ public final class WorkerSetup {
 
     /// Like ``onExternal(_:timeout:breaker:limit:_:)``, for a handler that reads `context.envelope` itself.
     ///
-    /// - Parameter types: Nil for all types that have no other handler. The body can have any version, and need not be
-    ///   JSON.
+    /// If `types` is nil, it receives all types that have no other handler. The body can have any version, and need not
+    /// be JSON.
     public func onAnyExternal(
         types: [String]? = nil,
         timeout: Duration,
@@ -201,6 +207,7 @@ public final class WorkerSetup {
     ///
     /// - Parameters:
     ///   - name: One word for the server, in the log, the health checks and the metric `circuit_breaker_open`.
+    ///   - policy: When the breaker opens, and for how long.
     ///   - addsHealthCheck: False if the service reports `CircuitBreaker.outage` in a check of its own, or not at all.
     public func circuitBreaker(
         _ name: String,
@@ -253,8 +260,10 @@ public final class WorkerSetup {
     /// the deleted rows then become dead letters, except in ``onExternalWithoutReceipt(_:_:)``, whose handler must check this itself.
     /// Call it before the handlers are registered.
     ///
-    /// - Parameter id: The column with the id of the order or event. It needs an index, and
-    ///   `Migration.comparingBytes(_:in:)`.
+    /// - Parameters:
+    ///   - table: The name of the table.
+    ///   - id: The column with the id of the order or event. It needs an index, and
+    ///     `Migration.comparingBytes(_:in:)`.
     public func expireOrders(in table: String, id: String) {
         if !handlers.isEmpty { mistakes.append("call expireOrders before the handlers are registered") }
         expiringTables.append(DataRetention.Table(table, id: id))
