@@ -2,7 +2,7 @@ import OrderEvents
 import ServiceKit
 
 /// An event about which customers receive a message.
-enum CustomerEvent: Sendable {
+indirect enum CustomerEvent: Sendable {
     case created(Order.Created)
     case reserved(Order.Reserved)
     case rejected(Order.Rejected)

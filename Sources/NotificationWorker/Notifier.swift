@@ -16,7 +16,7 @@ import Tracing
 /// A message is sent twice only if the program crashes, or its database fails, between the last steps, or if the server
 /// does not respond after it has received the message. Both copies have the same id: the email's `Message-ID`, the
 /// webhook's `Idempotency-Key`, the name of the file.
-struct Notifier: Sendable {
+final class Notifier: Sendable {
     private let composer: MessageComposer
     private let outlets: Outlets
     private let claims: NotificationClaims
@@ -214,7 +214,7 @@ struct Notifier: Sendable {
     ) async -> (NotificationClaims.Claim, TransportError?) {
         guard let pushback = outlet.pushback else { return (claim, await trace(message, through: outlet.transport)) }
         return await withTaskGroup(of: NotificationClaims.Claim.self) { renewal in
-            renewal.addTask { await claims.keep(claim) }
+            renewal.addTask { [claims] in await claims.keep(claim) }
             let error = await pushback.observe(message.eventID, to: message.address ?? "") {
                 await trace(message, through: outlet.transport)
             }

@@ -176,14 +176,14 @@ struct RetryTests {
                             handlers.running.withLock { $0.isAlone = false }
                         }
                     } else {
-                        await messages.runConcurrently {
-                            handlers.running.withLock { running in
-                                if running.isAlone { running.overlaps += 1 }
-                                running.now += 1
-                            }
-                            await Task.yield()
-                            handlers.running.withLock { $0.now -= 1 }
+                        await messages.beginConcurrentRun()
+                        handlers.running.withLock { running in
+                            if running.isAlone { running.overlaps += 1 }
+                            running.now += 1
                         }
+                        await Task.yield()
+                        handlers.running.withLock { $0.now -= 1 }
+                        messages.endConcurrentRun()
                     }
                 }
             }

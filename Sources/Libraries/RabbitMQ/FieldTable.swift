@@ -27,7 +27,7 @@ public struct FieldTable: Hashable, Sendable {
 
     /// The value of `name`; setting `nil` removes all entries with this name.
     public subscript(name: String) -> FieldValue? {
-        get { entries.first { $0.name == name }?.value }
+        get { entries.indices.first { entries[$0].name == name }.map { entries[$0].value } }
         set {
             guard let newValue else { return removeAll { $0 == name } }
             if let index = entries.firstIndex(where: { $0.name == name }) {

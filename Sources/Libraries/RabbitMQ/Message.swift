@@ -93,9 +93,15 @@ public struct Delivery: Hashable, Sendable {
     /// The routing key with which it was published.
     public let routingKey: String
     /// The properties.
-    public package(set) var properties: MessageProperties
+    public package(set) var properties: MessageProperties {
+        get { shared.value }
+        set { shared = SharedProperties(newValue) }
+    }
     /// The body.
     public let body: [UInt8]
+
+    package private(set) var shared: SharedProperties
+    package var headers: FieldTable { shared.value.headers }
 
     /// Creates a delivery.
     public init(
@@ -110,7 +116,7 @@ public struct Delivery: Hashable, Sendable {
         self.wasRedelivered = wasRedelivered
         self.exchange = exchange
         self.routingKey = routingKey
-        self.properties = properties
+        shared = SharedProperties(properties)
         self.body = body
     }
 }

@@ -6,7 +6,7 @@ import ServiceKit
 /// Orders are written in batches by one writer at a time, across all instances, so that their ids are in the order of
 /// the commits. Paging relies on that.
 struct OrderStore: Sendable {
-    enum Placement: Equatable, Sendable {
+    indirect enum Placement: Equatable, Sendable {
         /// A new order; it is on disk together with its event.
         case accepted(StoredOrder)
         /// The order that was created earlier with the same key and the same content.

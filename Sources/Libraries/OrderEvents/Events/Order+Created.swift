@@ -16,6 +16,7 @@ extension Order {
         }
 
         /// A property of the order, such as `items` or `total`.
+        @inlinable
         public subscript<Value>(dynamicMember property: KeyPath<Order, Value>) -> Value { order[keyPath: property] }
 
         /// The id of the order.

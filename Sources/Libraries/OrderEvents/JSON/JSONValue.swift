@@ -44,7 +44,7 @@ public struct JSONObject: Equatable, Sendable {
     /// The first member with this name. `JSONDecoder` uses the first one, too: a filter and a handler must see the same
     /// event.
     public subscript(name: String) -> JSONValue? {
-        members.first { $0.name == name }?.value
+        members.indices.first { members[$0].name == name }.map { members[$0].value }
     }
 
     /// Compares members and their order.

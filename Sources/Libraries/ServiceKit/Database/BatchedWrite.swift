@@ -10,7 +10,20 @@ public final class BatchedWrite<Item: Sendable, Output: Sendable>: Sendable {
         let isSuspect: [Bool]
     }
 
-    private typealias Entry = (item: Item, reply: Reply<Output>)
+    /// A class, because generic code copies a struct or a tuple slowly.
+    private final class Entry: Sendable {
+        let item: Item
+        let size: Int
+        let keys: [String]
+        let reply: Reply<Output>
+
+        init(_ item: Item, size: Int, keys: [String], reply: Reply<Output>) {
+            self.item = item
+            self.size = size
+            self.keys = keys
+            self.reply = reply
+        }
+    }
 
     private struct State {
         var waiting: [Entry] = []
@@ -55,9 +68,10 @@ public final class BatchedWrite<Item: Sendable, Output: Sendable>: Sendable {
     /// Writes an item, and returns its output after the commit is on disk. Throws like `Database.write`.
     public func write(_ item: Item, timeout: Duration? = nil) async throws -> Output {
         try await database.reply(within: timeout, or: .writeTimeout) { reply in
+            let entry = Entry(item, size: size(item), keys: keys?(item) ?? [], reply: reply)
             let wasRunning: Bool? = state.withLock { state in
                 guard state.waiting.count < Self.waitingLimit else { return nil }
-                state.waiting.append((item, reply))
+                state.waiting.append(entry)
                 return exchange(&state.isRunning, with: true)
             }
             if wasRunning == nil { reply.fail(with: .tooManyWrites(Self.waitingLimit)) }
@@ -66,13 +80,13 @@ public final class BatchedWrite<Item: Sendable, Output: Sendable>: Sendable {
     }
 
     private func start() {
-        guard let keys else { return enqueue(.exclusive) }
+        guard keys != nil else { return enqueue(.exclusive) }
         // Unstructured because the batch belongs to no single caller.
         Task {
             await gatherItems()
             // SQLite ignores the lock, so its batch can still grow while it waits for the writer.
             if case .sqlite = database.location { return enqueue(.exclusive) }
-            enqueue(.keys(batch().flatMap { keys($0.item) }))
+            enqueue(.keys(batch().flatMap { $0.keys }))
         }
     }
 
@@ -91,7 +105,7 @@ public final class BatchedWrite<Item: Sendable, Output: Sendable>: Sendable {
     /// until then.
     private func enqueue(_ lock: WriteLock) {
         let write = PendingWrite(lock) { [self] transaction in
-            let items = batch().map(\.item)
+            let items = batch().map { $0.item }
             let outputs = try body(items, transaction)
             guard outputs.count == items.count else { throw DatabaseError.wrongCount(outputs.count, for: items.count) }
             return outputs
@@ -115,13 +129,13 @@ public final class BatchedWrite<Item: Sendable, Output: Sendable>: Sendable {
         var (bytes, taken) = (0, Set<String>())
         for entry in waiting {
             let isFull = batch.count == Self.itemLimit || bytes >= Self.byteLimit
-            guard !isFull, case let keys = keys?(entry.item) ?? [], taken.isDisjoint(with: keys) else {
+            guard !isFull, taken.isDisjoint(with: entry.keys) else {
                 rest.append(entry)
                 continue
             }
             batch.append(entry)
-            bytes += size(entry.item)
-            taken.formUnion(keys)
+            bytes += entry.size
+            taken.formUnion(entry.keys)
         }
         waiting = rest
         return batch
@@ -133,7 +147,7 @@ public final class BatchedWrite<Item: Sendable, Output: Sendable>: Sendable {
         switch result {
         case .success(let (outputs, actions)):
             for action in actions { action() }
-            for (entry, output) in zip(batch, outputs) { _ = entry.reply.resume(with: .success(output)) }
+            for index in batch.indices { _ = batch[index].reply.resume(with: .success(outputs[index])) }
         case .failure(let error as Suspects):
             let entries = zip(batch, error.isSuspect)
             retries =

@@ -4,7 +4,7 @@ extension Delivery {
     /// Removes the retry headers if the message was copied from a dead-letter queue by hand, so that it gets the full
     /// retry schedule.
     func restartingRetries() -> Delivery {
-        guard RetryHeaders.isCopiedDeadLetter(properties.headers) else { return self }
+        guard RetryHeaders.isCopiedDeadLetter(headers) else { return self }
         var delivery = self
         RetryHeaders.removeAll(from: &delivery.properties.headers)
         return delivery

@@ -19,37 +19,39 @@ public struct EventEnvelope: Hashable, Sendable {
     /// Failed attempts so far.
     public let attempts: Int
     /// All properties and headers of the message.
-    public let properties: MessageProperties
+    public var properties: MessageProperties { shared.value }
     /// The body as it arrived.
     public let body: [UInt8]
 
     /// The service that published it, for example `/order-service`.
-    public var source: String? { properties.attribute("source") }
+    public var source: String? { properties.attribute(.source) }
     /// The object that the event concerns, for example the order's id.
-    public var subject: String? { properties.subject }
+    public let subject: String?
     /// The time of the event in RFC 3339 format.
-    public var time: String? { properties.attribute("time") }
+    public var time: String? { properties.attribute(.time) }
     /// The W3C trace context.
     public var traceparent: String? { Self.checked(properties.headers["traceparent"]?.text) }
     /// Whether an operator replayed the event to this service only.
     public var isReplayed: Bool { properties.headers[EventHeaders.replayed] == .bool(true) }
     /// Whether the service has sent the event to itself.
-    var isTimer: Bool { properties.headers[EventHeaders.timer] == .bool(true) }
+    let isTimer: Bool
+    private let shared: SharedProperties
 
     /// Reads a message.
     ///
     /// - Throws: `UndecodableEvent` if it has no usable id, type or version.
     package init(_ delivery: Delivery) throws(UndecodableEvent) {
-        let structured = StructuredEvent(delivery.properties, body: delivery.body)
-        (properties, body) = try structured?.inBinaryMode(delivery.properties) ?? (delivery.properties, delivery.body)
-        let headers = properties.headers
-        func required(_ property: String?, _ name: String) throws(UndecodableEvent) -> String {
+        let binary = try StructuredEvent(delivery.shared.value, body: delivery.body)?.inBinaryMode(delivery.properties)
+        (shared, body) = binary.map { (SharedProperties($0), $1) } ?? (delivery.shared, delivery.body)
+        let headers = shared.value.headers
+        func required(_ property: String?, _ attribute: EventAttribute) throws(UndecodableEvent) -> String {
+            let name: String = attribute.name
             guard
-                let text = Self.nonEmpty(headers["cloudEvents_\(name)"]?.text)
-                    ?? Self.nonEmpty(headers["cloudEvents:\(name)"]?.text) ?? Self.nonEmpty(property)
+                let text = Self.nonEmpty(headers[attribute.header]?.text)
+                    ?? Self.nonEmpty(headers[attribute.alternativeHeader]?.text) ?? Self.nonEmpty(property)
             else {
                 throw UndecodableEvent(
-                    "the message has no \(name) (\(name == "id" ? "message_id" : name) or cloudEvents_\(name))"
+                    "the message has no \(name) (\(name == "id" ? "message_id" : name) or \(attribute.header))"
                 )
             }
             // Different ids must not become equal in a database that ends text at a NUL, or when invalid UTF-8 is
@@ -61,10 +63,12 @@ public struct EventEnvelope: Hashable, Sendable {
             }
             return text
         }
-        id = try required(properties.messageID, "id")
-        type = try required(properties.type, "type")
+        id = try required(shared.value.messageID, .id)
+        type = try required(shared.value.type, .type)
         version = try Self.version(headers)
         attempts = RetryHeaders.attempts(in: headers)
+        subject = shared.value.subject
+        isTimer = headers[EventHeaders.timer] == .bool(true)
     }
 
     private static let attributeLimit = 255
@@ -87,18 +91,17 @@ public struct EventEnvelope: Hashable, Sendable {
 
 extension MessageProperties {
     /// The subject of the event, even if the message is invalid in other ways.
-    package var subject: String? { attribute("subject") ?? EventEnvelope.checked(correlationID) }
+    package var subject: String? { attribute(.subject) ?? EventEnvelope.checked(correlationID) }
 
     /// The id and the type of the event as in ``EventEnvelope``, even if the message is invalid in other ways.
     package func event(body: [UInt8]) -> (id: String?, type: String?) {
         let binary = (try? StructuredEvent(self, body: body)?.inBinaryMode(self))?.0 ?? self
-        return (binary.attribute("id") ?? binary.messageID, binary.attribute("type") ?? binary.type)
+        return (binary.attribute(.id) ?? binary.messageID, binary.attribute(.type) ?? binary.type)
     }
 
-    /// A CloudEvents attribute, with either of the two prefixes.
-    func attribute(_ name: String) -> String? {
-        EventEnvelope.checked(headers["cloudEvents_\(name)"]?.text)
-            ?? EventEnvelope.checked(headers["cloudEvents:\(name)"]?.text)
+    func attribute(_ attribute: EventAttribute) -> String? {
+        EventEnvelope.checked(headers[attribute.header]?.text)
+            ?? EventEnvelope.checked(headers[attribute.alternativeHeader]?.text)
     }
 }
 

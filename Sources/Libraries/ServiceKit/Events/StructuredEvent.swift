@@ -11,7 +11,8 @@ package struct StructuredEvent {
 
     /// Nil if the message is not in structured mode.
     package init?(_ properties: MessageProperties, body: [UInt8]) {
-        guard properties.contentType?.lowercased().hasPrefix("application/cloudevents") == true,
+        guard properties.contentType != "application/json",
+            properties.contentType?.lowercased().hasPrefix("application/cloudevents") == true,
             let object = try? JSONValue(body).object, object["specversion"] != nil
         else { return nil }
         self.object = object

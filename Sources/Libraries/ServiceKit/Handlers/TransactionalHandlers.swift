@@ -20,10 +20,10 @@ struct TransactionalHandlers: Sendable {
         key: (@Sendable (Event) -> String?)? = nil,
         _ handle: @escaping @Sendable (Event, Transaction, EventContext) throws -> HandlerResult
     ) -> EventHandler {
-        handler(type) { event, context in
+        EventHandler(type) { event, context in
             // The id of the event protects its receipt, also if the key of a repeated event differs.
             let lock: WriteLock = key.map { .keys([context.eventID, $0(event)].compactMap(\.self)) } ?? .exclusive
-            return try await applyOnce(event, context, lock: lock) { try handle(event, $0, context) }
+            return await commit { try await applyOnce(event, context, lock: lock) { try handle(event, $0, context) } }
         }
     }
 
@@ -51,50 +51,61 @@ struct TransactionalHandlers: Sendable {
         durableOutcomes: DurableOutcomes? = nil,
         _ handle: @escaping @Sendable ([BatchedEvent<Event>], Transaction) throws -> [HandlerResult]
     ) -> EventHandler {
-        let batches = Batches<Event>(database, size: \.context.envelope.body.count) { items, transaction in
-            let outputs = try apply(items, in: transaction, handle)
-            for (item, output) in zip(items, outputs) {
-                try durableOutcomes?.store(output.value, item.context, in: transaction)
+        let batches: Batches = batches(durableOutcomes) { new, transaction in
+            let events: [BatchedEvent<Event>] = new.compactMap { event, own in
+                (event.payload as? Event).map { BatchedEvent(payload: $0, context: event.context, transaction: own) }
             }
-            return outputs
+            return try handle(events, transaction)
         }
-        return handler(type) { event, context in
-            let (result, actions) = try await batches.write((event, context))
+        return EventHandler(type) { await write(DecodedEvent($0, $1), in: batches) }
+    }
+
+    private typealias Batches = BatchedWrite<DecodedEvent, Committed<HandlerResult>>
+    /// Receives each new event with a transaction for its own actions and events.
+    private typealias BatchHandler = @Sendable ([(DecodedEvent, Transaction)], Transaction) throws -> [HandlerResult]
+
+    private func write(_ event: DecodedEvent, in batches: Batches) async -> HandlerResult {
+        await commit {
+            let (result, actions) = try await batches.write(event)
             for action in actions { action() }
             return result
         }
     }
 
-    private typealias Item<Event> = (event: Event, context: EventContext)
-    private typealias Batches<Event: Sendable> = BatchedWrite<Item<Event>, Committed<HandlerResult>>
+    private func batches(_ durableOutcomes: DurableOutcomes?, _ handle: @escaping BatchHandler) -> Batches {
+        Batches(database, size: \.context.envelope.body.count) { events, transaction in
+            let outputs = try apply(events, in: transaction, handle)
+            for (event, output) in zip(events, outputs) {
+                try durableOutcomes?.store(output.value, event.context, in: transaction)
+            }
+            return outputs
+        }
+    }
 
     /// Passes the events without a receipt to the handler, each only once, and stores their receipts.
-    private func apply<Event: EventPayload>(
-        _ items: [Item<Event>],
+    private func apply(
+        _ batch: [DecodedEvent],
         in transaction: Transaction,
-        _ handle: ([BatchedEvent<Event>], Transaction) throws -> [HandlerResult]
+        _ handle: BatchHandler
     ) throws -> [Committed<HandlerResult>] {
-        try Timers.remove(items.map(\.context.envelope), in: transaction)
-        var results = try settledResults(of: items, in: transaction)
-        let actions = items.map { _ in CommitActions() }
+        try Timers.remove(batch.map(\.context.envelope), in: transaction)
+        var results = try settledResults(of: batch, in: transaction)
+        let actions = batch.map { _ in CommitActions() }
         var seen = Set(results.keys)
-        var events: [BatchedEvent<Event>] = []
-        for (item, actions) in zip(items, actions) where seen.insert(ExactText(item.context.eventID)).inserted {
-            let own = publishing(item.context, in: transaction.collecting(actions))
-            events.append(BatchedEvent(payload: item.event, context: item.context, transaction: own))
+        var events: [(DecodedEvent, Transaction)] = []
+        for (event, actions) in zip(batch, actions) where seen.insert(ExactText(event.id)).inserted {
+            events.append((event, publishing(event.context, in: transaction.collecting(actions))))
         }
         let new = try events.isEmpty ? [] : handle(events, transaction)
         guard new.count == events.count else { throw DatabaseError.wrongCount(new.count, for: events.count) }
-        for (event, result) in zip(events, new) { results[event.context.eventID] = result }
-        let all = items.compactMap { results[$0.context.eventID] }
+        let receipts = zip(events.map(\.0.id), new)
+        for (id, result) in receipts { results[id] = result }
+        let all = batch.compactMap { results[$0.id] }
         // The writes for one event cannot be undone separately, and they may have caused the failure of another.
         guard new.allSatisfy(\.keepsEffect) else {
-            throw all.count == 1
-                ? Rollback(result: all[0]) : Batches<Event>.Suspects(isSuspect: all.map { !$0.keepsEffect })
+            throw all.count == 1 ? Rollback(result: all[0]) : Batches.Suspects(isSuspect: all.map { !$0.keepsEffect })
         }
-        for (event, result) in zip(events, new) {
-            try EventReceipts.insert(event.context.eventID, result, in: transaction)
-        }
+        for (id, result) in receipts { try EventReceipts.insert(id, result, in: transaction) }
         return zip(all, actions).map { ($0, $1.list) }
     }
 
@@ -104,35 +115,28 @@ struct TransactionalHandlers: Sendable {
         _ context: EventContext,
         in transaction: Transaction
     ) throws -> HandlerResult? {
-        try settledResults(of: [(event, context)], in: transaction).values.first
+        try settledResults(of: [DecodedEvent(event, context)], in: transaction).values.first
     }
 
-    private func settledResults<Event: EventPayload>(
-        of items: [Item<Event>],
+    private func settledResults(
+        of events: [DecodedEvent],
         in transaction: Transaction
     ) throws -> [ExactText: HandlerResult] {
-        let events: [(id: String, order: String?)] = items.map { event, context in
-            guard hasRowsPerOrder else { return (context.eventID, nil) }
-            // The body of an event such as a payment may not name its order. A timer outlives the retention.
-            let isOnlyInEnvelope = event.subject.isEmpty && !context.envelope.isTimer
-            return (context.eventID, isOnlyInEnvelope ? context.envelope.subject : event.subject)
-        }
-        return try EventReceipts.settledResults(of: events, in: transaction)
+        try EventReceipts.settledResults(
+            of: events.map { ($0.id, hasRowsPerOrder ? $0.orderID : nil) },
+            in: transaction
+        )
     }
 
-    private func handler<Event: EventPayload>(
-        _ type: Event.Type,
-        _ write: @escaping @Sendable (Event, EventContext) async throws -> HandlerResult
-    ) -> EventHandler {
-        EventHandler(type) { event, context in
-            await databaseGuard.run {
-                do {
-                    let result = try await write(event, context)
-                    CrashPoint.reached(.effectCommitted)
-                    return result
-                } catch let rollback as Rollback {
-                    return rollback.result
-                }
+    /// Runs a write, repeatedly while the database is unavailable.
+    private func commit(_ write: @Sendable () async throws -> HandlerResult) async -> HandlerResult {
+        await databaseGuard.run {
+            do {
+                let result = try await write()
+                CrashPoint.reached(.effectCommitted)
+                return result
+            } catch let rollback as Rollback {
+                return rollback.result
             }
         }
     }
@@ -152,6 +156,25 @@ extension Transaction {
     public func deadLetterKeepingWrites(_ reason: String) -> HandlerResult {
         publishing?.keepsWrites.store(true, ordering: .relaxed)
         return .deadLetter(reason)
+    }
+}
+
+/// An event of any type. Code that is generic over a service's own types cannot be specialized in this library, which
+/// `Config/bench cost` shows as copies and lookups of metadata.
+private final class DecodedEvent: Sendable {
+    let payload: any EventPayload
+    let context: EventContext
+
+    init(_ payload: any EventPayload, _ context: EventContext) {
+        self.payload = payload
+        self.context = context
+    }
+
+    var id: String { context.eventID }
+
+    /// The body of an event such as a payment may not name its order. A timer outlives the retention.
+    var orderID: String? {
+        payload.subject.isEmpty && !context.envelope.isTimer ? context.envelope.subject : payload.subject
     }
 }
 

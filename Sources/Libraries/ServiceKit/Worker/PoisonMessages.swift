@@ -32,11 +32,11 @@ package final class PoisonMessages: Sendable {
 
     /// The number of returns. Versions of RabbitMQ differ in whether a first delivery has the header.
     static func returns(of delivery: Delivery) -> Int {
-        Int(clamping: max(0, delivery.properties.headers["x-delivery-count"]?.integer ?? 0))
+        Int(clamping: max(0, delivery.headers["x-delivery-count"]?.integer ?? 0))
     }
 
     static func isSuspect(_ delivery: Delivery) -> Bool {
-        returns(of: delivery) >= suspiciousReturns || delivery.properties.headers[RetryHeaders.crashes] != nil
+        returns(of: delivery) >= suspiciousReturns || delivery.headers[RetryHeaders.crashes] != nil
     }
 
     private struct State {
@@ -62,14 +62,16 @@ package final class PoisonMessages: Sendable {
         )
     }
 
-    /// Runs a handler while others run, but not while a possible poison message is handled.
-    func runConcurrently(_ handle: () async -> Void) async {
+    /// Waits while a possible poison message is handled. Call ``endConcurrentRun()`` after the handler.
+    func beginConcurrentRun() async {
         await enter { state in
             guard !state.isExclusive, state.waitingForExclusive == 0 else { return false }
             state.running += 1
             return true
         }
-        await handle()
+    }
+
+    func endConcurrentRun() {
         leave { $0.running -= 1 }
         isolationLog.succeeded()
     }

@@ -176,9 +176,10 @@ package final class Worker: Service {
             return report(event, .skipped)
         }
         if PoisonMessages.isSuspect(delivery) { return await processPossiblePoisonMessage(delivery, event) }
-        await poisonMessages.runConcurrently {
-            await settle(delivery, event, after: runHandler(delivery, event))
-        }
+        await poisonMessages.beginConcurrentRun()
+        let run: HandlerRun = await runHandler(delivery, event)
+        await settle(delivery, event, after: run)
+        poisonMessages.endConcurrentRun()
     }
 
     private enum HandlerRun {
@@ -439,7 +440,7 @@ package final class Worker: Service {
         var copy = delivery.copy(exchange: service.failures, routingKey: ServiceTopology.retryKey)
         // With this header, the copy remains a possible poison message. Otherwise, copies that crash the worker while
         // they are handled together would use up the returns of the messages behind them.
-        let crashes = RetryHeaders.crashes(in: delivery.properties.headers)
+        let crashes = RetryHeaders.crashes(in: delivery.headers)
         copy.properties.headers[RetryHeaders.crashes] = .int64(Int64(crashes))
         guard await replace(delivery, event, with: copy) else { return }
         metrics.count(.republished)
@@ -452,7 +453,7 @@ package final class Worker: Service {
     /// Counts a crash of the worker as a failed attempt.
     private func recordCrash(_ delivery: Delivery, _ event: EventEnvelope) async {
         let attempts = event.attempts + 1
-        let crashes = RetryHeaders.crashes(in: delivery.properties.headers) + 1
+        let crashes = RetryHeaders.crashes(in: delivery.headers) + 1
         let error = "the worker crashed \(crashes == 1 ? "once" : "\(crashes) times") while handling only this event"
         let delay = settings.retry.delay(afterAttempts: attempts)
         if delay == nil, crashes >= PoisonMessages.minimumCrashes {

@@ -84,7 +84,8 @@ final class WorkerMetrics: Sendable {
     }
 
     func begin(_ delivery: Delivery) {
-        inProgress.withLock { $0[delivery.tag] = Self.time(of: delivery.properties) }
+        let time: Int64 = Self.time(of: delivery.shared.value)
+        inProgress.withLock { $0[delivery.tag] = time }
     }
 
     func end(_ delivery: Delivery) {
@@ -108,7 +109,7 @@ final class WorkerMetrics: Sendable {
     /// A replayed event counts as new.
     private static func time(of properties: MessageProperties) -> Int64 {
         guard properties.headers[EventHeaders.replayed] == nil,
-            let time = properties.attribute("time").flatMap({ Timestamp($0) })
+            let time = properties.attribute(.time).flatMap({ Timestamp($0) })
         else { return Timestamp.now.milliseconds }
         return time.milliseconds
     }
