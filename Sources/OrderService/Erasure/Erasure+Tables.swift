@@ -20,8 +20,9 @@ extension Erasure {
             guard let body = try row.json("body"), case let erased = applied(to: body, isOwn: isOwn),
                 erased != body || erasedSubject != subject
             else { continue }
+            let text: String = String(decoding: erased.bytes, as: UTF8.self)
             let (id, subject): (String, String) = (try row.text("id"), erasedSubject.singleLine(limit: 255))
-            try tx.enqueue(sql: "UPDATE events SET body = \(json: erased.bytes), subject = \(subject) WHERE id = \(id)")
+            try tx.enqueue(sql: "UPDATE events SET body = \(text), subject = \(subject) WHERE id = \(id)")
             try tx.enqueue(sql: "UPDATE event_keys SET is_erased = 1 WHERE event_id = \(id)")
             count += 1
         }
@@ -37,8 +38,8 @@ extension Erasure {
             sql: """
                 UPDATE orders SET customer_id = \(order.customerID), reference = \(order.reference), name = \(order.name),
                     email = \(order.email), phone = \(order.phone), language = \(order.language),
-                    metadata = \(json: order.metadata.map { JSONValue.object($0).bytes }),
-                    items = \(json: Order.Item.json(order.items)), status_reason = \(reason), is_erased = \(order.isErased)
+                    metadata = \(order.storedMetadata),
+                    items = \(order.storedItems), status_reason = \(reason), is_erased = \(order.isErased)
                 WHERE id = \(order.id)
                 """
         )

@@ -72,7 +72,7 @@ struct ExternalEvents: Sendable {
                 body: bytes
             )
             try outbox.append(event, in: tx)
-            try tx.enqueueInsert(sql: "INSERT INTO event_keys (key, event_id) VALUES (\(request.key), \(event.id))")
+            try tx.enqueueInsert(sql: "INSERT INTO event_keys (key, event_id) \(rows: [[request.key, event.id]])")
             keyed[request.key] = (event, false)
             accepted.append(event)
             return .accepted(event)

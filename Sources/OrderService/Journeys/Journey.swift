@@ -10,9 +10,10 @@ struct Journey {
     /// The entries that are new or have changed.
     var changes: [JourneyEntry] { entries.filter { $0.number > lastStoredNumber } }
 
-    /// Adds a stored entry.
+    /// Adds a stored entry. The row of an order without entries has no number.
     mutating func add(_ row: Row) throws {
-        lastStoredNumber = max(lastStoredNumber, try row.integer("number"))
+        guard let number = try row.integerIfPresent("number") else { return }
+        lastStoredNumber = max(lastStoredNumber, number)
         lastNumber = lastStoredNumber
         if let entry = try JourneyEntry(row) { entries.append(entry) }
     }

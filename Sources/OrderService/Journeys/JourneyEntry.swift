@@ -49,15 +49,8 @@ extension JourneyEntry {
         )
     }
 
-    func store(of order: String, in tx: Transaction) throws(DatabaseError) {
-        try tx.enqueueInsert(
-            sql: """
-                INSERT INTO journey (order_id, \(sql: Self.columns))
-                VALUES (\(order), \(number), \(service), \(eventType), \(eventID), \(state.rawValue), \(attempt),
-                    \(at), \(nextAt), \(detail))
-                ON CONFLICT (order_id, service, event_id, attempt, state) DO UPDATE SET
-                    number = excluded.number, at_ms = excluded.at_ms, next_ms = excluded.next_ms, detail = excluded.detail
-                """
-        )
+    /// The id of the order, and the values of ``columns``.
+    func row(of order: String) -> [any SQLConvertible] {
+        [order, number, service, eventType, eventID, state.rawValue, attempt, at, nextAt, detail]
     }
 }

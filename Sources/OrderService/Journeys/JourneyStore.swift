@@ -36,36 +36,50 @@ struct JourneyStore: Sendable {
     /// Stores the outcomes of several messages with one read and one write. A repeated outcome changes nothing.
     @discardableResult
     func record(_ batches: [OutcomeBatch], in transaction: Transaction) throws -> Summary {
-        let outcomes = batches.flatMap { batch in
-            batch.outcomes.map { (order: $0.subject.flatMap { UUIDv7($0) }?.description, batch.service, $0) }
-        }
-        let orders = Array(Set(outcomes.compactMap(\.order)))
-        let rows = try transaction.query(together: [
-            "SELECT id FROM orders WHERE id \(in: orders)",
-            "SELECT order_id, \(sql: JourneyEntry.columns) FROM journey WHERE order_id \(in: orders)",
-        ])
-        var journeys = try rows[0].keyed(by: "id") { _ in Journey() }
-        for row in rows[1] { try journeys[row.text("order_id")]?.add(row) }
-        var summary = Summary()
-        for (order, service, outcome) in outcomes {
-            switch order.flatMap({ journeys[$0]?.record(outcome, of: service) }) {
-            case true?: summary.kept += 1
-            case false?: summary.known += 1
-            case nil: summary.foreign += 1
+        var outcomes: [UUIDv7: [(service: String, outcome: Outcome)]] = [:]
+        for batch in batches {
+            for outcome in batch.outcomes {
+                guard let order = outcome.subject.flatMap({ UUIDv7($0) }) else { continue }
+                outcomes[order, default: []].append((batch.service, outcome))
             }
         }
         // In the order of the primary key, so that SQLite changes each page once.
-        for order in orders.sorted() {
-            for entry in journeys[order]?.changes ?? [] {
-                try entry.store(of: order, in: transaction)
+        let orders: [UUIDv7] = outcomes.keys.sorted()
+        let ids: [String] = orders.map(\.description)
+        var journeys: [String: Journey] = try Self.journeys(of: ids, in: transaction)
+        var summary = Summary()
+        var rows: [[any SQLConvertible]] = []
+        for (order, id) in zip(orders, ids) {
+            guard var journey = journeys.removeValue(forKey: id) else { continue }
+            for (service, outcome) in outcomes[order] ?? [] {
+                if journey.record(outcome, of: service) { summary.kept += 1 } else { summary.known += 1 }
             }
+            for entry in journey.changes { rows.append(entry.row(of: id)) }
         }
+        summary.foreign = batches.reduce(0) { $0 + $1.outcomes.count } - summary.kept - summary.known
+        try transaction.enqueueInsert(
+            sql: """
+                INSERT INTO journey (order_id, \(sql: JourneyEntry.columns)) \(rows: rows)
+                ON CONFLICT (order_id, service, event_id, attempt, state) DO UPDATE SET
+                    number = excluded.number, at_ms = excluded.at_ms, next_ms = excluded.next_ms, detail = excluded.detail
+                """
+        )
         transaction.onCommit { [self, summary] in
             kept.increment(by: summary.kept)
             known.increment(by: summary.known)
             foreign.increment(by: summary.foreign)
         }
         return summary
+    }
+
+    /// The journeys of those orders that exist.
+    private static func journeys(of orders: [String], in transaction: Transaction) throws -> [String: Journey] {
+        let select: SQLStatement = """
+            SELECT id, \(sql: JourneyEntry.columns)
+            FROM (SELECT id FROM orders WHERE id \(in: orders)) AS found LEFT JOIN journey ON order_id = id
+            """
+        return try transaction.query(sql: select)
+            .reduce(into: [:]) { try $0[$1.text("id"), default: Journey()].add($1) }
     }
 
     /// Adds an entry of the order service for each event, so that a journey also shows one that no worker handles.

@@ -33,7 +33,7 @@ struct KeyedOrder {
         try tx.enqueueInsert(
             sql: """
                 INSERT INTO idempotency_keys (key, order_id, requested_currency)
-                VALUES (\(key.text), \(stored.id), \(currency))
+                \(rows: [[key.text, stored.id, currency]])
                 """
         )
         return KeyedOrder(stored: stored, requestedCurrency: currency)

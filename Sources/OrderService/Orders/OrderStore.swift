@@ -84,7 +84,8 @@ struct OrderStore: Sendable {
 
     private static func place(_ requests: [Request], _ outbox: Outbox, in tx: Transaction) throws -> [Placement] {
         var (keyed, newest) = try KeyedOrder.find(requests.compactMap(\.key?.text), in: tx)
-        return try requests.map { draft, key, traceParent in
+        var new: [(Order, StoredEvent)] = []
+        let placements: [Placement] = try requests.map { draft, key, traceParent in
             if let key, let earlier = keyed[key.text] { return earlier.placement(of: draft) }
             var order = draft.order
             // Another instance may have a later clock. Ids of one process always increase.
@@ -92,11 +93,14 @@ struct OrderStore: Sendable {
             let now = Timestamp.now
             order.createdAt = now.text
             let event = try StoredEvent(Order.Created(order), id: .next(), at: now, traceParent: traceParent)
-            let stored = try StoredOrder.insert(order, createdBy: event, in: tx)
+            let stored = StoredOrder(order: order, eventID: event.id)
+            new.append((order, event))
             try outbox.append(event, in: tx)
             if let key { keyed[key.text] = try KeyedOrder.insert(stored, key: key, of: draft, in: tx) }
             return .accepted(stored)
         }
+        try StoredOrder.insert(new, in: tx)
+        return placements
     }
 
     /// Stores the status `canceled` and the event `order.canceled` in one transaction.

@@ -32,21 +32,24 @@ extension StoredOrder {
         return try tx.query(sql: "\(sql: select) WHERE orders.id \(in: ids)").keyed(by: "id", StoredOrder.init)
     }
 
-    static func insert(_ order: Order, createdBy event: StoredEvent, in tx: Transaction) throws -> StoredOrder {
+    /// - Parameter orders: New orders, each with the `order.created` that its row refers to.
+    static func insert(_ orders: [(Order, StoredEvent)], in tx: Transaction) throws {
+        let rows: [[any SQLConvertible]] = orders.map { order, event in
+            [
+                order.id, OrderStatus.accepted.rawValue, event.id, event.version, event.at, event.traceparent,
+                order.customerID, order.reference, order.name, order.email, order.phone, order.language,
+                order.currency, order.shipping, order.tax, order.isTaxIncluded, order.discount, order.total,
+                order.storedMetadata, order.storedItems,
+            ]
+        }
         try tx.enqueueInsert(
             sql: """
-                INSERT INTO orders (id, status, event_id, event_version, accepted_ms,
-                    traceparent, customer_id, reference, currency,
-                    shipping_minor, tax_minor, is_tax_included, discount_minor, total_minor,
-                    name, email, phone, language, metadata, items)
-                VALUES (\(order.id), \(OrderStatus.accepted.rawValue), \(event.id), \(event.version), \(event.at),
-                    \(event.traceparent), \(order.customerID), \(order.reference), \(order.currency),
-                    \(order.shipping), \(order.tax), \(order.isTaxIncluded), \(order.discount), \(order.total),
-                    \(order.name), \(order.email), \(order.phone), \(order.language),
-                    \(json: order.metadata.map { JSONValue.object($0).bytes }), \(json: Order.Item.json(order.items)))
+                INSERT INTO orders (id, status, event_id, event_version, accepted_ms, traceparent,
+                    customer_id, reference, name, email, phone, language,
+                    currency, shipping_minor, tax_minor, is_tax_included, discount_minor, total_minor,
+                    metadata, items) \(rows: rows)
                 """
         )
-        return StoredOrder(order: order, eventID: event.id)
     }
 
     /// Reads a row of ``select``.
@@ -79,4 +82,9 @@ extension StoredOrder {
             isPublished: try row.textIfPresent("unpublished") == nil
         )
     }
+}
+
+extension Order {
+    var storedItems: String { String(decoding: Item.json(items), as: UTF8.self) }
+    var storedMetadata: String? { metadata.map { String(decoding: JSONValue.object($0).bytes, as: UTF8.self) } }
 }

@@ -12,7 +12,7 @@ public struct SQLStatement: ExpressibleByStringInterpolation, Sendable {
         case value(SQLValue)
         case textList([String])
         case integerList([Int64])
-        case rows(Result<RowList, DatabaseError>)
+        case rows([[SQLValue]])
     }
 
     /// Collects the parts of a literal.
@@ -30,11 +30,6 @@ public struct SQLStatement: ExpressibleByStringInterpolation, Sendable {
         /// Binds a value, or null for nil. Do not put it in quotes.
         public mutating func appendInterpolation(_ value: (some SQLConvertible)?) {
             parts.append(.value(value.sqlValue))
-        }
-
-        /// Binds JSON as text, or null for nil.
-        package mutating func appendInterpolation(json bytes: [UInt8]?) {
-            parts.append(.value(bytes.map(SQLValue.json) ?? .null))
         }
 
         /// Adds a part of a statement, with its values.
@@ -58,14 +53,14 @@ public struct SQLStatement: ExpressibleByStringInterpolation, Sendable {
         /// - Parameter rows: Rows of the same length. Each column has either text or integers, and may have nil. In a
         ///   subquery, `CAST` such a column: if all its values are nil, PostgreSQL treats it as text.
         public mutating func appendInterpolation(rows: [[any SQLConvertible]]) {
-            parts.append(.rows(Result { () throws(DatabaseError) in try RowList(rows) }))
+            parts.append(.rows(rows.map { $0.map(\.sqlValue) }))
         }
 
         /// Adds text as it is, such as the name of a table. It must never come from an event or a request.
         public mutating func appendInterpolation(unescaped text: String) { appendLiteral(text) }
     }
 
-    private let parts: [Part]
+    fileprivate let parts: [Part]
 
     /// A statement without values.
     public init(stringLiteral text: String) { parts = [.text(text)] }
@@ -98,8 +93,8 @@ public struct SQLStatement: ExpressibleByStringInterpolation, Sendable {
             case .value(let value): sql += try bind(value)
             case .textList(let values): sql += try isListed(bind(.list(values)), as: "text")
             case .integerList(let values): sql += try isListed(bind(.text("\(values)")), as: "bigint")
-            case .rows(let result):
-                let rows = try result.get()
+            case .rows(let values):
+                let rows = try RowList(values)
                 guard !rows.isEmpty else { return nil }
                 sql += rows.select(from: try bind(rows.json), isPostgreSQL: transaction.isPostgreSQL)
             }
@@ -126,7 +121,7 @@ private struct RowList {
 
     var isEmpty: Bool { columns.isEmpty }
 
-    init(_ rows: [[any SQLConvertible]]) throws(DatabaseError) {
+    init(_ rows: [[SQLValue]]) throws(DatabaseError) {
         var columns = [Column](repeating: .null, count: rows.first?.count ?? 0)
         var (isUniform, hasNUL) = (rows.allSatisfy { $0.count == columns.count }, false)
         var writer = JSONWriter()
@@ -134,7 +129,7 @@ private struct RowList {
             for row in rows where isUniform {
                 writer.array { writer in
                     for (index, value) in row.enumerated() {
-                        switch (value.sqlValue, columns[index]) {
+                        switch (value, columns[index]) {
                         case (.null, _): writer.value(JSONValue.null)
                         case (.text(let text), .null), (.text(let text), .text):
                             columns[index] = .text
@@ -228,12 +223,22 @@ extension Transaction {
     /// Runs one statement and returns its first row.
     public func queryOne(sql: SQLStatement) throws(DatabaseError) -> Row? { try query(sql: sql).first }
 
-    /// Like ``enqueue(sql:)``, for an `INSERT … VALUES (…)` of one row whose values are all interpolated.
+    /// Like ``enqueue(sql:)``, for an `INSERT` whose only values are `\(rows:)`. It binds each row instead of sending
+    /// JSON, which a database reads slowly if the rows are wide.
     ///
     /// On PostgreSQL, consecutive inserts are grouped by table, so they must not depend on each other.
     package func enqueueInsert(sql: SQLStatement) throws(DatabaseError) {
-        guard let (text, arguments) = try sql.prepared(for: self) else { return }
-        try enqueueInsert(unsafeSQL: text, arguments)
+        var (text, rows): (String, [[SQLValue]]) = ("", [])
+        for part in sql.parts {
+            switch part {
+            case .text(let literal): text += literal
+            case .rows(let values):
+                rows = values
+                text += "VALUES \(placeholders(values.first?.indices ?? 0..<0))"
+            default: throw DatabaseError(.misuse, during: .statement, "an insert of rows cannot have other values")
+            }
+        }
+        for row in rows { try enqueueInsert(unsafeSQL: text, row) }
     }
 
     /// Runs up to 50 statements, and returns the rows of each. On PostgreSQL, they share one round trip.

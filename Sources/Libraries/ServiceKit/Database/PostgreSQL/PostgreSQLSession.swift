@@ -157,7 +157,7 @@ final class PostgreSQLSession: WritingSession {
         guard rows.count > 1, let columns = rows.first?.count else { return sql }
         if let known = insertTexts[sql]?[rows.count] { return known }
         let lists = (0..<rows.count).map { row in placeholders(row * columns..<(row + 1) * columns) }
-        let text = sql.replacing(/\(\s*\$1[\s,$0-9]*\)/, with: lists.joined(separator: ", "))
+        let text = sql.replacing(lists[0], with: lists.joined(separator: ", "))
         insertTexts[sql, default: [:]][rows.count] = text
         return text
     }
