@@ -15,7 +15,6 @@ struct MessageComposer: Sendable {
     let onlySMS: Bool
     /// Whether customers without a channel receive a text message if they have only a telephone number.
     let usesSMS: Bool
-    var needsHTML: Bool
     var shop: Shop = Shop()
 
     /// What an operator has chosen, instead of what the order and the customer directory contain.
@@ -37,7 +36,7 @@ struct MessageComposer: Sendable {
         let channel = choices.channel ?? (onlySMS ? .sms : customer?.channel ?? (prefersSMS ? .sms : .email))
 
         let template = templates.template(event.kind, channel, languages: [language, defaultLanguage])
-        func values(for destination: TemplateValues.Destination) -> TemplateValues {
+        let values: @Sendable (TemplateValues.Destination) -> TemplateValues = { [shop] destination in
             TemplateValues(event: event, name: name, language: template.language, shop: shop, destination: destination)
         }
         return Message(
@@ -48,11 +47,11 @@ struct MessageComposer: Sendable {
             address: channel == .email ? email : phone,
             name: name,
             language: template.language,
-            subject: template.render(\.subject, values(for: .text)) ?? "",
-            text: template.render(\.text, values(for: .text)) ?? "",
-            html: needsHTML ? template.render(\.html, values(for: .html)) : nil,
+            subject: template.render(\.subject, values(.text)) ?? "",
+            text: template.render(\.text, values(.text)) ?? "",
+            html: template.render(\.html, values(.html)),
             composedAt: .now,
-            announcement: Self.announcement(template, values(for: .log))
+            announcement: Self.announcement(template, values(.log))
         )
     }
 
@@ -112,7 +111,6 @@ extension MessageComposer {
             defaultLanguage: settings.language,
             onlySMS: settings.onlySMS,
             usesSMS: settings.usesWebhook,
-            needsHTML: settings.transport != .log,
             shop: settings.shop
         )
     }

@@ -46,8 +46,6 @@ struct MessageRequest: Sendable {
     /// with `--check-settings`, so it needs neither a broker nor a database.
     static func render(file: String, with composer: MessageComposer) throws {
         let request: MessageRequest = try MessageRequest(Array(Data(contentsOf: URL(filePath: file))))
-        var composer: MessageComposer = composer
-        composer.needsHTML = true
         let message: Message = composer.message(about: request.event, eventID: "", choices: request.choices)
         let json: [UInt8] = JSONWriter.object { writer in
             writer.member("language", message.language)

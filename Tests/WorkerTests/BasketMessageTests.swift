@@ -29,8 +29,7 @@ struct BasketMessageTests {
             ]),
             defaultLanguage: defaultLanguage,
             onlySMS: sms,
-            usesSMS: sms,
-            needsHTML: true
+            usesSMS: sms
         )
         return CustomerEvent.all(about: order).map { composer.message(about: $0.event, eventID: $0.id) }
     }

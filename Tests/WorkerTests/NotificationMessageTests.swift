@@ -11,16 +11,14 @@ struct MessageComposerTests {
     private func composer(
         _ customer: Customer? = nil,
         onlySMS: Bool = false,
-        usesSMS: Bool = true,
-        needsHTML: Bool = true
+        usesSMS: Bool = true
     ) throws -> MessageComposer {
         MessageComposer(
             templates: try Templates(directory: shipped("templates")),
             customers: CustomerDirectory(customer.map { ["123": $0] } ?? [:]),
             defaultLanguage: "en",
             onlySMS: onlySMS,
-            usesSMS: usesSMS,
-            needsHTML: needsHTML
+            usesSMS: usesSMS
         )
     }
 
@@ -68,12 +66,11 @@ struct MessageComposerTests {
         #expect(try compose(composer(onlySMS: true)).channel == .sms)
     }
 
-    @Test("without HTML, an email has the same text")
-    func withoutHTML() throws {
-        let (message, plain) = (try compose(composer()), try compose(composer(needsHTML: false)))
+    @Test("an email has the amount in its text and in its HTML")
+    func bothParts() throws {
+        let message = try compose(composer())
         #expect(message.html?.contains("<strong>$1999.98</strong>") == true)
-        #expect(plain.html == nil)
-        #expect(plain.text == message.text)
+        #expect(message.text.contains("$1999.98"))
     }
 
     @Test("every template exists in every language and uses only known values")

@@ -63,8 +63,7 @@ struct NotifierTests {
                 customers: customers,
                 defaultLanguage: "en",
                 onlySMS: false,
-                usesSMS: false,
-                needsHTML: true
+                usesSMS: false
             ),
             outlets: Outlets(email: outlet, sms: outlet),
             claims: try claims(),

@@ -161,8 +161,7 @@ struct OrderLifeMessageTests {
             customers: CustomerDirectory([:]),
             defaultLanguage: "fr",
             onlySMS: sms,
-            usesSMS: sms,
-            needsHTML: true
+            usesSMS: sms
         )
         return composer.message(about: .shipped(shipment), eventID: "e1")
     }

@@ -31,7 +31,6 @@ struct TemplateRig {
             defaultLanguage: "en",
             onlySMS: sms,
             usesSMS: sms,
-            needsHTML: true,
             shop: Shop(values: shop)
         )
     }

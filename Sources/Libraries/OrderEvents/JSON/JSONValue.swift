@@ -154,8 +154,8 @@ private struct JSONParser {
         try open(depth)
         var object = JSONObject()
         if take(UInt8(ascii: "}")) { return object }
-        // The events of this package have about ten members.
-        if depth == 1 { object.members.reserveCapacity(12) }
+        // The events of this package have about ten members, and their lines four.
+        object.members.reserveCapacity(depth == 1 ? 12 : 4)
         repeat {
             skipWhitespace()
             guard next == UInt8(ascii: "\"") else { throw unexpectedByte() }

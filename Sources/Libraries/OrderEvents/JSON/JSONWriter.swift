@@ -122,10 +122,9 @@ public struct JSONWriter: Sendable {
         }
         begin()
         bytes.append(UInt8(ascii: "\""))
-        let start = bytes.count
-        bytes.append(contentsOf: text.utf8)
-        if bytes[start...].contains(where: needsEscape) {
-            bytes.removeSubrange(start...)
+        if !text.containsByte(where: needsEscape) {
+            bytes.append(contentsOf: text.utf8)
+        } else {
             for byte in text.utf8 {
                 if byte < 0x20 {
                     bytes.append(contentsOf: (byte < 0x10 ? "\\u000" : "\\u00").utf8)

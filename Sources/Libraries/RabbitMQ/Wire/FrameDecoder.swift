@@ -296,6 +296,8 @@ struct FieldReader {
     private mutating func table(depth: Int) throws(RabbitMQError) -> FieldTable {
         let contents = try longField()
         var entries: [FieldTable.Entry] = []
+        // The number of headers of an event.
+        if depth == 0 { entries.reserveCapacity(10) }
         var reader = self
         (reader.offset, reader.end) = (contents.lowerBound, contents.upperBound)
         while reader.offset < reader.end {
@@ -334,8 +336,9 @@ struct FieldReader {
         case "T": return .timestamp(try integer())
         case "S":
             let octets = bytes[try longField()]
-            return String(validating: octets, as: UTF8.self).map(FieldValue.string)
-                ?? .rawString(Array(octets))
+            let text = String(decoding: octets, as: UTF8.self)
+            return text.utf8Span.isKnownASCII || text.utf8.elementsEqual(octets)
+                ? .string(text) : .rawString(Array(octets))
         case "x": return .bytes(Array(bytes[try longField()]))
         case "A" where depth < Self.maxNestingDepth: return .array(try array(depth: depth + 1))
         case "F" where depth < Self.maxNestingDepth: return .table(try table(depth: depth + 1))

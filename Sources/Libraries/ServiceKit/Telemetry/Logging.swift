@@ -146,7 +146,7 @@ package struct ProgramLogHandler: LogHandler {
     /// The members that come first in a JSON line.
     ///
     /// Metadata with the same name is prefixed with `field.`.
-    private static let standardMembers: Set<String> = ["time", "level", "logger", "message"]
+    private static let standardMembers: [String] = ["time", "level", "logger", "message"]
 
     package init(
         label: String,
@@ -188,7 +188,7 @@ package struct ProgramLogHandler: LogHandler {
         case .json:
             if let announcement {
                 fields[Logger.announcementKey] = nil
-                fields = announcement.fields.merging(fields) { own, _ in own }
+                fields = fields.isEmpty ? announcement.fields : announcement.fields.merging(fields) { own, _ in own }
             }
             line = jsonLine(event, fields)
         }
@@ -231,41 +231,35 @@ package struct ProgramLogHandler: LogHandler {
             json.member("logger", label)
             json.member("message", event.message.description)
             for (name, value) in fields.sorted(by: { $0.key < $1.key }) {
-                let name = Self.standardMembers.contains(name) ? "field." + name : name
-                if case .string(let text) = value {
-                    json.member(name, text)
-                } else {
-                    json.member(name, json: Self.json(value))
-                }
+                json.member(Self.standardMembers.contains(name) ? "field." + name : name, LogValue(value: value))
             }
         }
         // Below 0x7F, JSONWriter has already escaped all unsafe characters.
-        if json.bytes.allSatisfy({ $0 < 0x7F }) { return json.bytes }
+        if json.bytes.reduce(0, max) < 0x7F { return json.bytes }
         return Array(LogText.escapedJSON(json.bytes).utf8)
     }
+}
 
-    /// Numbers and Booleans keep their type; everything else becomes a string.
-    private static func json(_ value: Logger.MetadataValue) -> [UInt8] {
-        var json = JSONWriter()
+/// Numbers and Booleans keep their type; everything else becomes a string.
+private struct LogValue: JSONWritable {
+    let value: Logger.MetadataValue
+
+    func writeJSON(to json: inout JSONWriter) {
         switch value {
         case .string(let text): json.value(text)
-        // First, because the general cast below is slow.
-        case .stringConvertible(let value as Int64): return Array("\(value)".utf8)
-        case .stringConvertible(let value as any BinaryInteger): return Array("\(value)".utf8)
-        case .stringConvertible(let value as Double) where value.isFinite: return Array("\(value)".utf8)
-        case .stringConvertible(let value as Bool): return Array("\(value)".utf8)
-        case .stringConvertible(let value): json.value("\(value)")
-        case .array(let values):
-            json.array { json in
-                for value in values { json.value(json: Self.json(value)) }
-            }
+        case .stringConvertible(let value):
+            // The usual types come first, because casts are slow.
+            let isLiteral: Bool =
+                type(of: value) == Int.self || type(of: value) == Int64.self || value is any BinaryInteger
+                || value is Bool || (value as? Double)?.isFinite == true
+            json.value(isLiteral ? JSONValue.number(value.description) : .string("\(value)"))
+        case .array(let values): json.array { json in for value in values { json.value(LogValue(value: value)) } }
         case .dictionary(let members):
             json.object { json in
                 for (name, value) in members.sorted(by: { $0.key < $1.key }) {
-                    json.member(name, json: Self.json(value))
+                    json.member(name, LogValue(value: value))
                 }
             }
         }
-        return json.bytes
     }
 }
