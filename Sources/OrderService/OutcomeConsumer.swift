@@ -37,7 +37,11 @@ struct OutcomeConsumer: Sendable {
 
     func handlers(_ types: EventTypes, _ databaseGuard: DatabaseGuard) -> [EventHandler] {
         let external = ExternalEvents(database, outbox: outbox, journeys: journeys)
-        let outcomes = BatchedWrite<OutcomeBatch, HandlerResult>(database, size: { $0.outcomes.count * 1_000 }) {
+        // A batch ends after 512 outcomes, because a new order can wait for one batch.
+        let outcomes = BatchedWrite<OutcomeBatch, HandlerResult>(
+            inBackgroundOf: database,
+            size: { $0.outcomes.count * 2_048 }
+        ) {
             try record($0, types, in: $1)
         }
         let builtIn: [EventHandler] = [

@@ -30,6 +30,39 @@ struct GroupCommitTests {
         #expect(try await database.names().count == 200)
     }
 
+    @Test("a background batch lets waiting writes commit first, but not twice in a row")
+    func background() async throws {
+        let rig = try DatabaseRig()
+        let database = rig.database
+        let (runs, before) = (Journal(), database.commitCount)
+        let (first, second) = (Latch(), Latch())
+        let batches = BatchedWrite<Int, Int>(inBackgroundOf: database, size: { _ in 0 }) { items, _ in
+            runs.note(0)
+            return items.map { _ in database.commitCount - before }
+        }
+        @Sendable func write(_ number: Int, until latch: Latch? = nil) async throws {
+            try await database.write { _ in
+                runs.note(number)
+                latch?.wait()
+            }
+        }
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            group.addImmediateTask { try await write(1, until: first) }
+            try await eventually("the first write runs") { runs.entries == [1] }
+            group.addImmediateTask {
+                let earlierCommits = try await batches.write(0)
+                #expect(earlierCommits == 2)
+            }
+            group.addImmediateTask { try await write(2, until: second) }
+            first.open()
+            try await eventually("the second write runs") { runs.entries.contains(2) }
+            group.addImmediateTask { try await write(3) }
+            second.open()
+            try await group.waitForAll()
+        }
+        #expect(runs.entries == [1, 2, 0, 3])
+    }
+
     @Test("a body that throws is rolled back without affecting the others")
     func rollback() async throws {
         let rig = try DatabaseRig()

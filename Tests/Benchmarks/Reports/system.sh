@@ -81,10 +81,10 @@ end_workers() {
 
 is_published() { curl -fs "$order_service/metrics" | grep -qE '^outbox_pending 0(\.0)?$'; }
 
-# Waits until the outbox and both queues are empty. Events that are being handled, at most the prefetch, do not count.
+# Waits until the outbox and all queues are empty. Events that are being handled, at most the prefetch, do not count.
 settle() {
   await 60 system is_published
-  run "$work/settled" "$work/yardstick" empty --queues inventory,notification
+  run "$work/settled" "$work/yardstick" empty --queues inventory,notification,order-service
 }
 
 begin_redis() {

@@ -40,6 +40,7 @@ public final class BatchedWrite<Item: Sendable, Output: Sendable>: Sendable {
     private static var waitingLimit: Int { 10_000 }
 
     private let database: Database
+    private let isBackground: Bool
     private let size: @Sendable (Item) -> Int
     private let keys: (@Sendable (Item) -> [String])?
     private let body: @Sendable ([Item], Transaction) throws -> [Output]
@@ -63,6 +64,20 @@ public final class BatchedWrite<Item: Sendable, Output: Sendable>: Sendable {
         self.size = size
         self.keys = keys
         self.body = body
+        isBackground = false
+    }
+
+    /// Describes a write for which no client waits. Each batch lets the other waiting writes commit first.
+    package init(
+        inBackgroundOf database: Database,
+        size: @escaping @Sendable (Item) -> Int,
+        _ body: @escaping @Sendable ([Item], Transaction) throws -> [Output]
+    ) {
+        self.database = database
+        self.size = size
+        self.body = body
+        keys = nil
+        isBackground = true
     }
 
     /// Writes an item, and returns its output after the commit is on disk. Throws like `Database.write`.
@@ -104,7 +119,7 @@ public final class BatchedWrite<Item: Sendable, Output: Sendable>: Sendable {
     /// Unless the lock needs its keys, the batch is formed after the lock is taken, and includes the items that arrive
     /// until then.
     private func enqueue(_ lock: WriteLock) {
-        let write = PendingWrite(lock) { [self] transaction in
+        let write = PendingWrite(lock, isBackground: isBackground) { [self] transaction in
             let items = batch().map { $0.item }
             let outputs = try body(items, transaction)
             guard outputs.count == items.count else { throw DatabaseError.wrongCount(outputs.count, for: items.count) }

@@ -25,6 +25,7 @@ private final class RepeatedWrite: PendingWork {
     }
 
     var lock: WriteLock { write.lock }
+    var isBackground: Bool { write.isBackground }
 
     func run(on session: any SQLSession) -> (any Error)? {
         if (try? session.execute("SAVEPOINT first_run", [])) != nil {
