@@ -49,10 +49,10 @@ final class Notifier: Sendable {
         self.databaseGuard = databaseGuard
         self.logger = logger
         counters = Outcome.allCases.reduce(into: [:]) { counters, outcome in
-            counters[outcome] = Counter(
-                label: "notification_mails_total",
-                dimensions: [("outcome", outcome.rawValue)],
-                factory: metrics
+            counters[outcome] = metrics.counter(
+                "notification_mails_total",
+                help: "Emails and text messages by outcome.",
+                labels: ["outcome": outcome.rawValue]
             )
         }
     }

@@ -126,7 +126,7 @@ struct OutboxTests {
             let future = Timestamp(milliseconds: Timestamp.now.milliseconds + minutes * 60_000)
             try await crashed.append(ids(0..<5), at: future)
             _ = try await instance.database.write { transaction in
-                try transaction.execute("UPDATE instances SET seen_ms = $1", [.integer(future.milliseconds)])
+                try transaction.execute(unsafeSQL: "UPDATE instances SET seen_ms = $1", [.integer(future.milliseconds)])
             }
             #expect(try await published(5) == ids(0..<5))
         }
@@ -154,7 +154,7 @@ struct OutboxTests {
             try await instance.database.write { transaction in
                 try Outbox.store(Self.event("unknown", at: .now), in: transaction)
                 try transaction.execute(
-                    "INSERT INTO outbox (event_id, at_ms, owner) SELECT 'unknown', seen_ms, id FROM instances"
+                    sql: "INSERT INTO outbox (event_id, at_ms, owner) SELECT 'unknown', seen_ms, id FROM instances"
                 )
             }
             #expect(try await published(1) == ["unknown"])

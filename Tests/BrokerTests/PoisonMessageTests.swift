@@ -28,12 +28,15 @@ struct PoisonMessageTests {
     /// Records a crash: a worker started the event alone and did not finish it.
     private func recordCrash(of eventID: String, _ rig: WorkerRig) async throws {
         try await rig.database.write { transaction in
-            _ = try transaction.execute("INSERT INTO possible_poison_messages (event_id) VALUES ($1)", [.text(eventID)])
+            _ = try transaction.execute(
+                unsafeSQL: "INSERT INTO possible_poison_messages (event_id) VALUES ($1)",
+                [.text(eventID)]
+            )
         }
     }
 
     private func recordedCrashes(_ rig: WorkerRig) async throws -> Int {
-        try await rig.database.read { try $0.query("SELECT event_id FROM possible_poison_messages").count }
+        try await rig.database.read { try $0.query(sql: "SELECT event_id FROM possible_poison_messages").count }
     }
 
     @Test("after three returns, events are handled one at a time; new events then run concurrently again")

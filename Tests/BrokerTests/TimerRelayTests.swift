@@ -60,7 +60,7 @@ struct TimerRelayTests {
         try await databases[0]
             .write { tx in
                 for number in 0..<600 { try tx.schedule(Probe(number: number), at: due(number), key: "\(number)") }
-                try tx.enqueue("UPDATE event_timers SET send_ms = send_ms + 2000 WHERE key = '0'")
+                try tx.enqueue(sql: "UPDATE event_timers SET send_ms = send_ms + 2000 WHERE key = '0'")
             }
         try await rig.run {
             try await running(workers[0], workers[1], workers[2]) {

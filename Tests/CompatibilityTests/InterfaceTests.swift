@@ -22,6 +22,11 @@ struct InterfaceTests {
         try await release.check("declarations")
     }
 
+    @Test("forms that lack a guarantee compile with a warning that names the replacement, and safe ones without")
+    func deprecations() async throws {
+        try await Release(name: "34981c8").check("deprecations")
+    }
+
     @Test("no released migration is changed or removed", arguments: Release.recorded)
     func migrations(release: Release) throws {
         let lists = [

@@ -94,7 +94,7 @@ struct AnalyticsTests {
             // Open the gate also if the lock fails.
             defer { isLocked.open() }
             try await database.write { transaction in
-                _ = try transaction.execute("DELETE FROM event_receipts WHERE event_id = ''")
+                _ = try transaction.execute(sql: "DELETE FROM event_receipts WHERE event_id = ''")
                 isLocked.open()
                 // Shorter than the workers' lock timeout.
                 _ = isOver.wait(timeout: .now() + 3)

@@ -64,7 +64,9 @@ struct DatabaseCopyTests {
     private static func count(_ location: DatabaseLocation) async throws -> Int {
         let database = try Database.open(location, migrations: [])
         defer { database.close() }
-        return try await database.read { Int(try $0.queryOne("SELECT COUNT(*) AS n FROM orders")?.integer("n") ?? 0) }
+        return try await database.read {
+            Int(try $0.queryOne(sql: "SELECT COUNT(*) AS n FROM orders")?.integer("n") ?? 0)
+        }
     }
 
     private func withService(_ database: String, _ body: (String) async throws -> Void) async throws {

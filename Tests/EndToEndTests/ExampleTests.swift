@@ -64,7 +64,7 @@ struct ExampleTests {
             defer { invoices.close() }
             try await eventually("only the basket that is still wanted has an open invoice") {
                 let rows = try await invoices.read {
-                    try $0.query("SELECT order_id || ' ' || state AS x FROM invoices")
+                    try $0.query(sql: "SELECT order_id || ' ' || state AS x FROM invoices")
                 }
                 return try Set(rows.map { try $0.text("x") })
                     .isSuperset(of: ["early void", "late void", "rejected void", "kept open"])

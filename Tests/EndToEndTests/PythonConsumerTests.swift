@@ -102,7 +102,7 @@ struct PythonConsumerTests {
         let database = try Database.open(.sqlite(path: folder.text(of: "shipping.db")), migrations: [])
         defer { database.close() }
         return try await database.read { transaction in
-            Set(try transaction.query("SELECT order_id FROM parcels").map { try $0.text("order_id") })
+            Set(try transaction.query(sql: "SELECT order_id FROM parcels").map { try $0.text("order_id") })
         }
     }
 }

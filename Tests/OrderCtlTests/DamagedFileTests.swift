@@ -17,8 +17,8 @@ struct DamagedFileTests {
         let old = try Data(contentsOf: file)
         let database = try Database.open(location, migrations: [table])
         let page = try await database.write { tx in
-            try tx.execute("UPDATE notes SET text = 'new'")
-            return try tx.query("SELECT rootpage FROM sqlite_master WHERE type = 'index'")[0].integer("rootpage")
+            try tx.execute(sql: "UPDATE notes SET text = 'new'")
+            return try tx.query(sql: "SELECT rootpage FROM sqlite_master WHERE type = 'index'")[0].integer("rootpage")
         }
         database.close()
         var bytes = try Data(contentsOf: file)

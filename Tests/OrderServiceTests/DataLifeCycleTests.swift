@@ -108,7 +108,7 @@ struct DataLifeCycleTests {
     @Test("a failure to delete old events is logged as an error")
     func failingRetention() async throws {
         let (rig, log) = (try await OrderRig(), InMemoryLogHandler())
-        _ = try await rig.database.write { try $0.execute("DROP TABLE journey") }
+        _ = try await rig.database.write { try $0.execute(sql: "DROP TABLE journey") }
         let logger = Logger(label: "test") { _ in log }
         let retention = Retention(
             events: rig.log,

@@ -163,7 +163,7 @@ struct JourneyTests {
         let rig = try await Rig()
         try await rig.report(Step(.retrying, 1, at: 1_000), Step(.done, 2, at: 2_000))
         _ = try await rig.orders.database.write {
-            try $0.execute("UPDATE journey SET state = 'pondering' WHERE state = 'retrying'")
+            try $0.execute(sql: "UPDATE journey SET state = 'pondering' WHERE state = 'retrying'")
         }
         #expect(try await rig.journey == [Step(.done, 2, at: 2_000)])
         let response = try await rig.orders.send(.get, "/orders/\(rig.order.id)")

@@ -18,7 +18,8 @@ struct OrderPeriodTests {
             for (index, id) in ids.enumerated() {
                 let (time, status) = (start + Int64(index / 3) * 1_000, index % 2 == 0 ? "reserved" : "accepted")
                 _ = try tx.execute(
-                    "UPDATE orders SET accepted_ms = $2, status = $3, customer_id = $4, reference = $5 WHERE id = $1",
+                    unsafeSQL:
+                        "UPDATE orders SET accepted_ms = $2, status = $3, customer_id = $4, reference = $5 WHERE id = $1",
                     [.text(id), .integer(time), .text(status), .text("\(index % 5 + 1)"), .text("R\(index % 7)")]
                 )
             }
@@ -72,7 +73,7 @@ struct OrderPeriodTests {
             // In a write, PostgreSQL uses indexes even for an empty table.
             let plan = try await rig.database.write { tx in
                 let query = try filter.query(after: nil, count: 64, in: tx)
-                if isPostgreSQL { _ = try tx.execute("SET LOCAL enable_bitmapscan = off") }
+                if isPostgreSQL { _ = try tx.execute(sql: "SET LOCAL enable_bitmapscan = off") }
                 let rows = try tx.query(sql: "EXPLAIN \(sql: isPostgreSQL ? "" : "QUERY PLAN") \(sql: query)")
                 return "\(rows.map(\.values))"
             }

@@ -195,7 +195,7 @@ struct OrderRig {
 
     /// Does what the outbox does when the broker has confirmed all events.
     func confirmEvents() async throws {
-        _ = try await database.write { try $0.execute("DELETE FROM outbox") }
+        _ = try await database.write { try $0.execute(sql: "DELETE FROM outbox") }
     }
 }
 

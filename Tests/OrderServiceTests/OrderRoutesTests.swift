@@ -54,11 +54,11 @@ struct OrderRoutesTests {
         let ahead = UUIDv7(firstAt: Timestamp(milliseconds: now + 365 * 86_400_000))
         _ = try await rig.database.write { transaction in
             try transaction.execute(
-                """
-                INSERT INTO orders (id, status, event_id, event_version, accepted_ms, customer_id, currency,
-                    total_minor, items)
-                VALUES ($1, 'accepted', 'event', 1, 1, '1', 'USD', 100, '[{"sku":"1","quantity":1,"price":1}]')
-                """,
+                unsafeSQL: """
+                    INSERT INTO orders (id, status, event_id, event_version, accepted_ms, customer_id, currency,
+                        total_minor, items)
+                    VALUES ($1, 'accepted', 'event', 1, 1, '1', 'USD', 100, '[{"sku":"1","quantity":1,"price":1}]')
+                    """,
                 [.text(ahead.description)]
             )
         }
@@ -361,7 +361,7 @@ struct OrderRoutesTests {
     @Test("a full or closed database results in 503, and no order is partially stored", .sqliteOnly)
     func databaseGone() async throws {
         let rig = try await OrderRig()
-        _ = try await rig.database.write { try $0.query("PRAGMA max_page_count = 1") }
+        _ = try await rig.database.write { try $0.query(sql: "PRAGMA max_page_count = 1") }
         var accepted: Int64 = 0
         for _ in 0..<200 {
             let response = try await rig.post(OrderRig.good)

@@ -35,7 +35,7 @@ struct OrderSchemaDescriptionTests {
         for body in [Self.basket] + document.matches(of: /value: (\{.*\})/).map({ String($0.1) }) {
             let placed = try await rig.post(body)
             let path = try #require(placed.headers[.location], "\(placed.body)")
-            _ = try await rig.database.write { try $0.execute("UPDATE orders SET is_erased = 1") }
+            _ = try await rig.database.write { try $0.execute(sql: "UPDATE orders SET is_erased = 1") }
             let canceled = try await rig.post(#"{"reason":"late"}"#, path: "\(path)/cancel")
             orders += [
                 try JSONValue(Array(placed.body.utf8)).object?["order"], try JSONValue(Array(canceled.body.utf8)),

@@ -27,8 +27,8 @@ struct ShippingTests {
 
         try await rig.confirmEvents()
         try await rig.database.write { tx in
-            try tx.enqueue("DELETE FROM events")
-            try tx.enqueue("UPDATE orders SET status = 'accepted'")
+            try tx.enqueue(sql: "DELETE FROM events")
+            try tx.enqueue(sql: "UPDATE orders SET status = 'accepted'")
         }
         try await rig.decide(.done, [orders[3]])
         #expect(try await rig.events("order.reserved").map(\.id) == [events[0].id])

@@ -37,7 +37,7 @@ struct ShopInputTests {
         let rig = try await OrderRig()
         let key: HTTPFields = [.idempotencyKey: "k"]
         let placed = try await rig.post(basket(#""tax":1"#), headers: key)
-        _ = try await rig.database.write { try $0.execute("UPDATE orders SET is_tax_included = NULL") }
+        _ = try await rig.database.write { try $0.execute(sql: "UPDATE orders SET is_tax_included = NULL") }
         let same = basket(#""tax":1,"tax_included":false,"metadata":[]"#, quantity: #""2""#)
         #expect(try await rig.post(same, headers: key).body == placed.body)
     }

@@ -220,7 +220,7 @@ struct DatabaseGuardTests {
     func waiting() async throws {
         let rig = try DatabaseRig()
         let databaseGuard = databaseGuard()
-        _ = try await rig.database.write { try $0.query("PRAGMA max_page_count = 1") }
+        _ = try await rig.database.write { try $0.query(sql: "PRAGMA max_page_count = 1") }
         let results = try await withThrowingTaskGroup(of: HandlerResult.self) { group in
             for number in 0..<20 {
                 group.addTask {
@@ -235,7 +235,7 @@ struct DatabaseGuardTests {
                 return reason.hasPrefix("events wait: database error (full)")
             }
             #expect(log.entries.map { "\($0.message)" } == ["Database unavailable: events wait in the queue"])
-            _ = try await rig.database.write { try $0.query("PRAGMA max_page_count = 100000") }
+            _ = try await rig.database.write { try $0.query(sql: "PRAGMA max_page_count = 100000") }
             return try await group.reduce(into: []) { $0.append($1) }
         }
         // Those that failed before the breaker opened are postponed.

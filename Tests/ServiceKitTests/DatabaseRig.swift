@@ -32,13 +32,13 @@ extension Database {
     func add(_ name: String, _ amount: Int64 = 1) async throws {
         _ = try await write { transaction in
             try transaction.execute(
-                "INSERT INTO items (name, amount) VALUES ($1, $2)",
+                unsafeSQL: "INSERT INTO items (name, amount) VALUES ($1, $2)",
                 [.text(name), .integer(amount)]
             )
         }
     }
 
     func names() async throws -> [String] {
-        try await read { try $0.query("SELECT name FROM items ORDER BY name").map { try $0.text("name") } }
+        try await read { try $0.query(sql: "SELECT name FROM items ORDER BY name").map { try $0.text("name") } }
     }
 }

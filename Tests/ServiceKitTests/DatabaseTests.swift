@@ -15,7 +15,7 @@ struct DatabaseTests {
         }
         // 2 is FULL: https://www.sqlite.org/pragma.html#pragma_synchronous
         #expect(pragmas == [[.integer(2)], [.integer(1)]])
-        let journal = try await database.read { try $0.queryOne("PRAGMA journal_mode")?.values }
+        let journal = try await database.read { try $0.queryOne(sql: "PRAGMA journal_mode")?.values }
         #expect(journal == [.text("wal")])
     }
 
@@ -23,8 +23,8 @@ struct DatabaseTests {
     func closeRemovesLog() async throws {
         let directory = try TemporaryDirectory("database")
         let database = try Database.open(.sqlite(path: directory.text(of: "test.db")), migrations: [])
-        try await database.write { _ = try $0.execute("CREATE TABLE items (name TEXT)") }
-        _ = try await database.read { try $0.query("SELECT name FROM items") }
+        try await database.write { _ = try $0.execute(sql: "CREATE TABLE items (name TEXT)") }
+        _ = try await database.read { try $0.query(sql: "SELECT name FROM items") }
         database.close()
         #expect(try FileManager.default.contentsOfDirectory(atPath: directory.text) == ["test.db"])
     }
@@ -36,11 +36,11 @@ struct DatabaseTests {
         let error = await #expect(throws: DatabaseError.self) { try await rig.database.add("a\u{0}b") }
         #expect(error?.kind == .constraint)
         let names = try await rig.database.read { transaction in
-            try transaction.query("SELECT name FROM items").map { try $0.text("name") }
+            try transaction.query(sql: "SELECT name FROM items").map { try $0.text("name") }
         }
         #expect(names == ["a"])
         await #expect(throws: DatabaseError.self) {
-            try await rig.database.read { try $0.queryOne("SELECT $1 AS x", [.text("a\u{0}")]) }
+            try await rig.database.read { try $0.queryOne(unsafeSQL: "SELECT $1 AS x", [.text("a\u{0}")]) }
         }
     }
 
@@ -52,13 +52,16 @@ struct DatabaseTests {
         for size in sizes {
             try await rig.database.write { transaction in
                 for number in 0..<size {
-                    try transaction.enqueue("INSERT INTO items (name) VALUES ($1)", [.text("\(size)-\(number)")])
+                    try transaction.enqueue(
+                        unsafeSQL: "INSERT INTO items (name) VALUES ($1)",
+                        [.text("\(size)-\(number)")]
+                    )
                 }
-                try transaction.execute("UPDATE items SET amount = amount + 1 WHERE name = 'counter'")
+                try transaction.execute(sql: "UPDATE items SET amount = amount + 1 WHERE name = 'counter'")
             }
         }
         let amount = try await rig.database.read {
-            try $0.queryOne("SELECT amount FROM items WHERE name = 'counter'")?.integer("amount")
+            try $0.queryOne(sql: "SELECT amount FROM items WHERE name = 'counter'")?.integer("amount")
         }
         #expect(amount == Int64(sizes.count))
     }
@@ -72,7 +75,7 @@ struct DatabaseTests {
             for row in rows {
                 try transaction.enqueueInsert(unsafeSQL: "INSERT INTO items (name, amount) VALUES ($1, $2)", row)
             }
-            return try transaction.query("SELECT name, amount FROM items ORDER BY name").map(\.values)
+            return try transaction.query(sql: "SELECT name, amount FROM items ORDER BY name").map(\.values)
         }
         #expect(stored == rows)
     }
@@ -150,7 +153,7 @@ struct DatabaseTests {
         ]
         #expect(throws: DatabaseError.self) { try rig.reopened(broken) }
         let tables = try await rig.database.read {
-            try $0.query("SELECT name FROM sqlite_master WHERE name = 'half'")
+            try $0.query(sql: "SELECT name FROM sqlite_master WHERE name = 'half'")
         }
         #expect(tables.isEmpty)
     }
@@ -160,7 +163,7 @@ struct DatabaseTests {
         let rig = try DatabaseRig()
         let row = try await rig.database
             .read { transaction in
-                try transaction.queryOne("SELECT $2 AS b, $1 AS a, $2 || '$1' AS c", ["first", "second"])
+                try transaction.queryOne(unsafeSQL: "SELECT $2 AS b, $1 AS a, $2 || '$1' AS c", ["first", "second"])
             }
         #expect(row?.values == [.text("second"), .text("first"), .text("second$1")])
     }
@@ -185,7 +188,7 @@ struct DatabaseTests {
         ]
         let rig = try DatabaseRig()
         let row = try await rig.database
-            .read { try $0.queryOne("SELECT $1, $2, $3, $4, $5", values) }
+            .read { try $0.queryOne(unsafeSQL: "SELECT $1, $2, $3, $4, $5", values) }
         #expect(row?.values == values)
     }
 
@@ -193,7 +196,7 @@ struct DatabaseTests {
     func rows() async throws {
         let rig = try DatabaseRig()
         let row = try #require(
-            try await rig.database.read { try $0.queryOne("SELECT 'x' AS a, NULL AS b") }
+            try await rig.database.read { try $0.queryOne(sql: "SELECT 'x' AS a, NULL AS b") }
         )
         #expect(try row.text("a") == "x")
         #expect(try row.textIfPresent("b") == nil)
@@ -207,7 +210,7 @@ struct DatabaseTests {
         let rig = try DatabaseRig()
         let database = rig.database
         await #expect {
-            try await database.read { try $0.execute("INSERT INTO items (name) VALUES ('x')") }
+            try await database.read { try $0.execute(sql: "INSERT INTO items (name) VALUES ('x')") }
         } throws: { ($0 as? DatabaseError)?.kind == .readOnly }
     }
 
@@ -216,13 +219,13 @@ struct DatabaseTests {
         let rig = try DatabaseRig()
         let database = rig.database
         try await database.add("first")
-        _ = try await database.write { try $0.query("PRAGMA max_page_count = 1") }
+        _ = try await database.write { try $0.query(sql: "PRAGMA max_page_count = 1") }
         let big = String(repeating: "x", count: 1_000_000)
         await #expect {
             try await database.add(big)
         } throws: { ($0 as? DatabaseError)?.kind == .full }
         #expect(try await database.names() == ["first"])
-        _ = try await database.write { try $0.query("PRAGMA max_page_count = 100000") }
+        _ = try await database.write { try $0.query(sql: "PRAGMA max_page_count = 100000") }
         try await database.add("second")
         #expect(try await database.names() == ["first", "second"])
     }
@@ -300,9 +303,9 @@ struct DatabaseTests {
         let rig = try DatabaseRig()
         await #expect(throws: DatabaseError.self) {
             try await rig.database.write { transaction in
-                try transaction.execute("INSERT INTO items (name) VALUES ('effect')")
-                _ = try? transaction.execute("INSERT OR ROLLBACK INTO items (name) VALUES ('effect')")
-                try transaction.execute("INSERT INTO items (name) VALUES ('receipt')")
+                try transaction.execute(sql: "INSERT INTO items (name) VALUES ('effect')")
+                _ = try? transaction.execute(sql: "INSERT OR ROLLBACK INTO items (name) VALUES ('effect')")
+                try transaction.execute(sql: "INSERT INTO items (name) VALUES ('receipt')")
             }
         }
         #expect(try await rig.database.names().isEmpty)

@@ -75,12 +75,12 @@ struct GroupCommitTests {
                     await error {
                         try await database.write { transaction in
                             try transaction.execute(
-                                "INSERT INTO items (name) VALUES ($1)",
+                                unsafeSQL: "INSERT INTO items (name) VALUES ($1)",
                                 [.text("item-\(index)")]
                             )
                             if index % 3 == 0 { throw Refused() }
                             if index % 3 == 1 {
-                                try transaction.execute("INSERT INTO items VALUES ('bad', -1)")
+                                try transaction.execute(sql: "INSERT INTO items VALUES ('bad', -1)")
                             }
                         }
                     }
@@ -120,7 +120,7 @@ struct GroupCommitTests {
                     _ = await error {
                         try await database.write { transaction in
                             runs.note(index)
-                            try transaction.execute("UPDATE items SET amount = amount + 1")
+                            try transaction.execute(sql: "UPDATE items SET amount = amount + 1")
                             if index == 4 || index == 8 { throw Refused() }
                         }
                     }
@@ -130,7 +130,7 @@ struct GroupCommitTests {
         }
         #expect(runs.entries == [0, 1, 2, 3, 4] + Array(0..<10))
         let amount = try await database.read {
-            try $0.queryOne("SELECT amount FROM items")?.integer("amount")
+            try $0.queryOne(sql: "SELECT amount FROM items")?.integer("amount")
         }
         // Ten writes add 1 each, and two of them are rolled back.
         #expect(amount == 9)
@@ -145,7 +145,7 @@ struct GroupCommitTests {
         await #expect(throws: Refused()) {
             try await rig.database.write { transaction in
                 runs.note(1)
-                try transaction.execute("INSERT INTO items (name) VALUES ('lost')")
+                try transaction.execute(sql: "INSERT INTO items (name) VALUES ('lost')")
                 throw Refused()
             }
         }
@@ -203,7 +203,7 @@ struct GroupCommitTests {
             let failure = await #expect(throws: DatabaseError.self) {
                 try await database.write(timeout: .milliseconds(20)) { transaction in
                     transaction.onCommit { commit.yield() }
-                    try transaction.execute("INSERT INTO items (name, amount) VALUES ('late', 1)")
+                    try transaction.execute(sql: "INSERT INTO items (name, amount) VALUES ('late', 1)")
                 }
             }
             #expect(failure?.kind == .outcomeUnknown)

@@ -55,8 +55,8 @@ struct MigrationDialectTests {
         defer { withExtendedLifetime(rig) {} }
         let rows = try await rig.reopened([migration])
             .write { transaction in
-                try transaction.execute("INSERT INTO foods (name, sold) VALUES ('next', 0)")
-                return try transaction.query("SELECT id, name, sold FROM foods ORDER BY id").map(\.values)
+                try transaction.execute(sql: "INSERT INTO foods (name, sold) VALUES ('next', 0)")
+                return try transaction.query(sql: "SELECT id, name, sold FROM foods ORDER BY id").map(\.values)
             }
         #expect(rows == [[1, "CEREAL", 5_000_000_000], [2, "REAL ale", 1], [7, "view", 0], [8, "next", 0]])
     }

@@ -26,7 +26,7 @@ struct MigrationTests {
             logger: Logger(label: "test") { [log] _ in log }
         )
         defer { database.close() }
-        return try await database.read { try $0.query("SELECT text FROM notes").count }
+        return try await database.read { try $0.query(sql: "SELECT text FROM notes").count }
     }
 
     @Test(

@@ -11,13 +11,13 @@ struct PostgreSQLTests {
         let rig = try DatabaseRig()
         try await rig.database.add("before")
         let process: @Sendable (Transaction) throws -> SQLValue? = {
-            try $0.queryOne("SELECT pg_backend_pid() AS pid")?.value("pid")
+            try $0.queryOne(sql: "SELECT pg_backend_pid() AS pid")?.value("pid")
         }
         let processes = [try await rig.database.write(process), try await rig.database.read(process)]
         let other = try DatabaseRig()
         for case let process? in processes {
             _ = try await other.database.read {
-                try $0.query("SELECT pg_terminate_backend($1::int) AS ended", [process])
+                try $0.query(unsafeSQL: "SELECT pg_terminate_backend($1::int) AS ended", [process])
             }
         }
         try await rig.database.add("after")
@@ -77,7 +77,7 @@ struct PostgreSQLTests {
         let rig = try DatabaseRig()
         let other = try rig.reopened()
         let amount: @Sendable (Transaction) throws -> SQLValue? = {
-            try $0.queryOne("SELECT amount FROM items WHERE name = 'a'")?.value("amount")
+            try $0.queryOne(sql: "SELECT amount FROM items WHERE name = 'a'")?.value("amount")
         }
         func alter(_ type: String) async throws {
             _ = try await other.write { try $0.execute(unsafeSQL: "ALTER TABLE items ALTER amount TYPE \(type)") }
@@ -132,7 +132,7 @@ struct PostgreSQLTests {
         for round in 0..<3 {
             let count = try await rig.database.write { transaction in
                 for number in 0..<400 { try transaction.enqueue(unsafeSQL: "SELECT \(round * 400 + number)") }
-                return try transaction.queryOne("SELECT COUNT(*) AS count FROM pg_prepared_statements")?
+                return try transaction.queryOne(sql: "SELECT COUNT(*) AS count FROM pg_prepared_statements")?
                     .integer("count")
             }
             #expect(count == 256)
@@ -150,7 +150,9 @@ struct PostgreSQLTests {
         }
         try await eventually("the lock is held") { hasLock.load(ordering: .relaxed) }
         for (name, database) in [("same", rig.database), ("other", other)] {
-            try await database.write(lock: .none) { try $0.enqueue("INSERT INTO items VALUES ($1, 1)", [.text(name)]) }
+            try await database.write(lock: .none) {
+                try $0.enqueue(unsafeSQL: "INSERT INTO items VALUES ($1, 1)", [.text(name)])
+            }
         }
         #expect(try await other.names() == ["other", "same"])
         latch.open()
@@ -162,10 +164,10 @@ struct PostgreSQLTests {
         let rig = try DatabaseRig()
         try await rig.database.add("first")
         let scanned = try await rig.database.write { transaction in
-            try transaction.execute("ANALYZE items")
+            try transaction.execute(sql: "ANALYZE items")
             for number in 0..<500 {
-                try transaction.execute("INSERT INTO items (name) VALUES ($1)", [.text("\(number)")])
-                try transaction.execute("UPDATE items SET amount = 1 WHERE name = $1", [.text("\(number)")])
+                try transaction.execute(unsafeSQL: "INSERT INTO items (name) VALUES ($1)", [.text("\(number)")])
+                try transaction.execute(unsafeSQL: "UPDATE items SET amount = 1 WHERE name = $1", [.text("\(number)")])
             }
             let sql = "SELECT seq_tup_read FROM pg_stat_xact_user_tables WHERE relid = 'items'::regclass"
             return try transaction.queryOne(unsafeSQL: sql)?.integer("seq_tup_read")
@@ -199,8 +201,10 @@ struct PostgreSQLTests {
         )
         let value = try await rig.reopened([timeout])
             .read { transaction in
-                try transaction.queryOne("SELECT value, current_setting('statement_timeout') AS usual FROM timeouts")?
-                    .values
+                try transaction.queryOne(
+                    sql: "SELECT value, current_setting('statement_timeout') AS usual FROM timeouts"
+                )?
+                .values
             }
         #expect(value == [.text("0"), .text("30s")])
     }
@@ -210,8 +214,8 @@ struct PostgreSQLTests {
         let rig = try DatabaseRig()
         await #expect {
             try await rig.database.write { transaction in
-                try transaction.execute("INSERT INTO items (name) VALUES ('x')")
-                _ = try transaction.query("SELECT pg_terminate_backend(pg_backend_pid()) AS ended")
+                try transaction.execute(sql: "INSERT INTO items (name) VALUES ('x')")
+                _ = try transaction.query(sql: "SELECT pg_terminate_backend(pg_backend_pid()) AS ended")
             }
         } throws: { ($0 as? DatabaseError)?.kind == .unavailable }
         #expect(try await rig.database.names().isEmpty)

@@ -45,7 +45,7 @@ struct WriteAheadLogTests {
     @Test("SQLite starts no checkpoints of its own, and the log stays small while two processes write")
     func bounded() async throws {
         let databases = [try open(), try open()]
-        let limit = try await databases[0].write { try $0.queryOne("PRAGMA wal_autocheckpoint")?.values }
+        let limit = try await databases[0].write { try $0.queryOne(sql: "PRAGMA wal_autocheckpoint")?.values }
         #expect(limit == [.integer(0)])
         try await withThrowingDiscardingTaskGroup { group in
             for database in databases {
@@ -53,7 +53,7 @@ struct WriteAheadLogTests {
             }
         }
         #expect(try size(of: "test.db-wal") < 40 << 20)
-        let rows = try await databases[1].read { try $0.query("SELECT id FROM blobs").count }
+        let rows = try await databases[1].read { try $0.query(sql: "SELECT id FROM blobs").count }
         #expect(rows == 100)
     }
 
@@ -64,7 +64,7 @@ struct WriteAheadLogTests {
         let latch = Latch()
         let (begun, begin) = AsyncStream.makeStream(of: Void.self)
         async let read: Void = second.read { transaction in
-            _ = try transaction.query("SELECT id FROM blobs")
+            _ = try transaction.query(sql: "SELECT id FROM blobs")
             begin.yield()
             latch.wait()
         }
@@ -82,7 +82,10 @@ struct WriteAheadLogTests {
 extension Database {
     fileprivate func store(megabytes: Int64) async throws {
         try await write {
-            _ = try $0.execute("INSERT INTO blobs (bytes) VALUES (zeroblob($1))", [.integer(megabytes << 20)])
+            _ = try $0.execute(
+                unsafeSQL: "INSERT INTO blobs (bytes) VALUES (zeroblob($1))",
+                [.integer(megabytes << 20)]
+            )
         }
     }
 }

@@ -130,7 +130,7 @@ struct AnalyticsWorkerTests {
         // The second and third order of a user are counted together.
         for number in 1...2 { _ = try await worker.handle(order(id: "\(number)"), id: "e\(number)") }
         _ = try await worker.database.write {
-            try $0.execute("UPDATE product_totals SET revenue = 3000000000000000000")
+            try $0.execute(sql: "UPDATE product_totals SET revenue = 3000000000000000000")
         }
         guard case .deadLetter = try await worker.handle(order(id: "3"), id: "e3") else {
             Issue.record("the order was counted")

@@ -20,7 +20,7 @@ struct BatchHandlerTests {
         try await WorkerFixture("notes", migrations: [Self.notes], repeatsWrites: false) { worker in
             worker.onBatch(ShortOrderCreated.self) { events, tx in
                 try events.map { event in
-                    try tx.enqueue("INSERT INTO notes (text) VALUES ($1)", [.text(event.payload.id)])
+                    try tx.enqueue(unsafeSQL: "INSERT INTO notes (text) VALUES ($1)", [.text(event.payload.id)])
                     return try result(event, events.count)
                 }
             }
@@ -78,8 +78,8 @@ struct BatchHandlerTests {
         let worker = try await WorkerFixture("notes", migrations: [Self.notes], repeatsWrites: false) { worker in
             worker.onBatch(ShortOrderCreated.self) { events, tx in
                 try events.map { event in
-                    guard try tx.query("SELECT text FROM notes").isEmpty else { return .deadLetter("taken") }
-                    try tx.execute("INSERT INTO notes (text) VALUES ('mine')")
+                    guard try tx.query(sql: "SELECT text FROM notes").isEmpty else { return .deadLetter("taken") }
+                    try tx.execute(sql: "INSERT INTO notes (text) VALUES ('mine')")
                     return event.payload.id == "1" ? .retry("later") : .done
                 }
             }

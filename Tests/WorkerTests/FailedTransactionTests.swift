@@ -17,7 +17,7 @@ struct FailedTransactionTests {
 
         func make(in tx: Transaction) throws {
             switch self {
-            case .deferredKey: try tx.execute("INSERT INTO links VALUES ('missing')")
+            case .deferredKey: try tx.execute(sql: "INSERT INTO links VALUES ('missing')")
             case .rollback: try tx.execute(unsafeSQL: insert)
             case .ignoredRollback: _ = try? tx.execute(unsafeSQL: insert)
             }

@@ -124,7 +124,7 @@ struct InventoryWorkerTests {
         let database = worker.database
         #expect(try await database.read { try Stock.resolve("001", in: $0) } == "001")
         _ = try await database.write {
-            try $0.execute("UPDATE deliveries SET delivered_at = '2020-01-01T00:00:00.000Z'")
+            try $0.execute(sql: "UPDATE deliveries SET delivered_at = '2020-01-01T00:00:00.000Z'")
         }
         #expect(try await database.read { try Stock.resolve("001", in: $0) } == "1")
         _ = try await Stock.add([CatalogProduct(sku: "001", name: nil, stock: 1)], to: database)
@@ -140,14 +140,14 @@ struct InventoryWorkerTests {
             migrations: Array(EventReceipts.migrations.prefix(1)) + Stock.migrations.prefix(3)
         )
         _ = try await older.write { tx in
-            try tx.execute("INSERT INTO stock VALUES (1, 'Laptop', 48)")
+            try tx.execute(sql: "INSERT INTO stock VALUES (1, 'Laptop', 48)")
             for (id, outcome) in [("sold", "sold"), ("published", "rejected"), ("pending", "rejected")] {
                 try tx.execute(
-                    "INSERT INTO handled_events VALUES ($1, 'o', 1, 2, $2, 48, '2026-01-02T03:04:05.678Z')",
+                    unsafeSQL: "INSERT INTO handled_events VALUES ($1, 'o', 1, 2, $2, 48, '2026-01-02T03:04:05.678Z')",
                     [.text(id), .text(outcome)]
                 )
             }
-            return try tx.execute("INSERT INTO due_rejections VALUES ('pending', 'r', 'Laptop', 48, 1)")
+            return try tx.execute(sql: "INSERT INTO due_rejections VALUES ('pending', 'r', 'Laptop', 48, 1)")
         }
         older.close()
         let worker = try await worker(in: directory)

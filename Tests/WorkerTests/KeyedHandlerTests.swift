@@ -17,8 +17,9 @@ struct KeyedHandlerTests {
     /// Reads and then writes, so that it loses updates if two handlers of a product run at the same time.
     @Sendable private static func count(_ order: ShortOrderCreated, in tx: Transaction) throws -> HandlerResult {
         let product = SQLValue.integer(order.productID)
-        let count = try tx.query("SELECT count FROM counters WHERE product = $1", [product])[0].integer("count")
-        try tx.execute("UPDATE counters SET count = $2 WHERE product = $1", [product, .integer(count + 1)])
+        let count = try tx.query(unsafeSQL: "SELECT count FROM counters WHERE product = $1", [product])[0]
+            .integer("count")
+        try tx.execute(unsafeSQL: "UPDATE counters SET count = $2 WHERE product = $1", [product, .integer(count + 1)])
         return .done
     }
 

@@ -358,7 +358,7 @@ struct NotifierTests {
         let renewed = try await withThrowingTaskGroup(of: NotificationClaims.Claim.self) { group in
             group.addTask { await claims.keep(expired, renewingEvery: .milliseconds(10)) }
             try await eventually("the claim is renewed") {
-                let row = try await claims.database.read { try $0.queryOne("SELECT * FROM notification_claims") }
+                let row = try await claims.database.read { try $0.queryOne(sql: "SELECT * FROM notification_claims") }
                 return try row?.integer("expires_at") != expired.expiresAt
             }
             group.cancelAll()
@@ -393,10 +393,10 @@ struct NotifierTests {
         let old = try open(EventReceipts.migrations + NotificationClaims.migrations.prefix(2))
         _ = try await old.write { tx in
             try tx.execute(
-                """
-                INSERT INTO notifications (event_id, state, claim, changed_at) VALUES
-                ('sent', 'sent', 'a', $1), ('sending', 'sending', 'a', $1), ('unknown', 'unknown', 'a', $1)
-                """,
+                unsafeSQL: """
+                    INSERT INTO notifications (event_id, state, claim, changed_at) VALUES
+                    ('sent', 'sent', 'a', $1), ('sending', 'sending', 'a', $1), ('unknown', 'unknown', 'a', $1)
+                    """,
                 [.integer(1_767_323_045_000)]
             )
         }

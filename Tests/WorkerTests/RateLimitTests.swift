@@ -34,7 +34,7 @@ struct RateLimitTests {
         #expect(await limit.wait(until: .now + .seconds(30)) == nil)
         let later = await limit.wait(until: .now + .seconds(30))
         #expect(later == .postpone("waiting for the rate limit carrier", after: .seconds(60)))
-        try await worker.database.write { try $0.enqueue("UPDATE shared_rate_limits SET next_us = next_us * 2") }
+        try await worker.database.write { try $0.enqueue(sql: "UPDATE shared_rate_limits SET next_us = next_us * 2") }
         #expect(await limit.wait(until: .now + .seconds(30)) == nil)
     }
 

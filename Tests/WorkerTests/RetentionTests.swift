@@ -32,7 +32,7 @@ struct RetentionTests {
         let table = Migration("counter-1", sql: "CREATE TABLE effects (order_id TEXT)")
         return try await WorkerFixture("counter", migrations: [table], in: directory) { worker in
             worker.on(ShortOrderCreated.self, key: \.id) { order, tx in
-                try tx.execute("INSERT INTO effects VALUES ($1)", [.text(order.id)])
+                try tx.execute(unsafeSQL: "INSERT INTO effects VALUES ($1)", [.text(order.id)])
                 return .done
             }
         }

@@ -65,7 +65,7 @@ struct TimerTests {
         let worker = try await worker()
         for key in ["queued", "waiting"] { try await schedule(Reminder(text: key), in: 0, key: key, worker) }
         let id = try await worker.database.write {
-            try $0.query("UPDATE event_timers SET send_ms = NULL WHERE key = 'queued' RETURNING id")[0].text("id")
+            try $0.query(sql: "UPDATE event_timers SET send_ms = NULL WHERE key = 'queued' RETURNING id")[0].text("id")
         }
         let found = try await worker.database.write { tx in
             try ["queued", "waiting", "waiting"].map { try tx.cancelScheduled(Reminder.self, key: $0) }

@@ -15,7 +15,7 @@ struct TransactionalHandlerTests {
     ) async throws -> WorkerFixture {
         try await WorkerFixture("notes", migrations: [Self.notes], in: directory, repeatsWrites: false) { worker in
             worker.on(ShortOrderCreated.self) { order, tx in
-                try tx.execute("INSERT INTO notes (text) VALUES ($1)", [.text(order.id)])
+                try tx.execute(unsafeSQL: "INSERT INTO notes (text) VALUES ($1)", [.text(order.id)])
                 return try result(tx)
             }
         }
@@ -73,7 +73,7 @@ struct TransactionalHandlerTests {
     @Test("a row that violates the schema results in a dead letter; other errors are retried")
     func errors() async throws {
         let worker = try await worker { tx in
-            try tx.execute("INSERT INTO notes (text) VALUES (NULL)")
+            try tx.execute(sql: "INSERT INTO notes (text) VALUES (NULL)")
             return .done
         }
         guard case .deadLetter = try await worker.handle(order(), id: "e1") else {
@@ -81,7 +81,7 @@ struct TransactionalHandlerTests {
             return
         }
         let other = try await self.worker { tx in
-            try tx.execute("INSERT INTO missing VALUES (1)")
+            try tx.execute(sql: "INSERT INTO missing VALUES (1)")
             return .done
         }
         guard case .retry = try await other.handle(order(), id: "e1") else {

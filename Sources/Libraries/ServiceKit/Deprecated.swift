@@ -17,11 +17,9 @@ extension WorkerSetup {
     }
 }
 
-// A literal without interpolation is safe, and selects the overload for `StaticString` instead of these.
 extension Transaction {
     /// An earlier name of ``execute(unsafeSQL:_:)``.
     @available(*, deprecated, message: "does not bind interpolated values; use execute(sql:), or execute(unsafeSQL:_:)")
-    @_disfavoredOverload
     @discardableResult
     public func execute(_ sql: String, _ arguments: [SQLValue] = []) throws(DatabaseError) -> Int {
         try execute(unsafeSQL: sql, arguments)
@@ -29,14 +27,12 @@ extension Transaction {
 
     /// An earlier name of ``enqueue(unsafeSQL:_:)``.
     @available(*, deprecated, message: "does not bind interpolated values; use enqueue(sql:), or enqueue(unsafeSQL:_:)")
-    @_disfavoredOverload
     public func enqueue(_ sql: String, _ arguments: [SQLValue] = []) throws(DatabaseError) {
         try enqueue(unsafeSQL: sql, arguments)
     }
 
     /// An earlier name of ``query(unsafeSQL:_:)``.
     @available(*, deprecated, message: "does not bind interpolated values; use query(sql:), or query(unsafeSQL:_:)")
-    @_disfavoredOverload
     public func query(_ sql: String, _ arguments: [SQLValue] = []) throws(DatabaseError) -> [Row] {
         try query(unsafeSQL: sql, arguments)
     }
@@ -47,7 +43,6 @@ extension Transaction {
         deprecated,
         message: "does not bind interpolated values; use queryOne(sql:), or queryOne(unsafeSQL:_:)"
     )
-    @_disfavoredOverload
     public func queryOne(_ sql: String, _ arguments: [SQLValue] = []) throws(DatabaseError) -> Row? {
         try queryOne(unsafeSQL: sql, arguments)
     }

@@ -50,7 +50,7 @@ struct ErasureRoutes: Sendable {
         guard case .postgres = database.location else { return }
         for table in ["orders", "events", "journey", "idempotency_keys"] {
             try await database.write(lock: .none, timeout: Self.timeout) {
-                try $0.enqueue(unsafeSQL: "ANALYZE \(table)")
+                try $0.enqueue(sql: "ANALYZE \(unescaped: table)")
             }
         }
     }

@@ -235,6 +235,13 @@ class Orders:
         eventually("the audit is clean", rest, (True, ["dead"] * dead))
 
 
+def deprecations(_):
+    """The compiler compares its warnings with the comments in the file."""
+    file = Path(__file__).with_name("Deprecations.swift")
+    flags = ["-typecheck", "-swift-version", "6", "-Xfrontend", "-verify"]
+    run("swiftc", *flags, *interfaces.import_flags(PROGRAMS), file, timeout=600)
+
+
 def lines(path):
     return set(path.read_text(encoding="utf-8").splitlines())
 

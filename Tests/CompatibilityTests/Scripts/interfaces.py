@@ -31,16 +31,20 @@ def commands(programs):
     return found
 
 
-def symbol_graphs(programs):
+def import_flags(programs):
     """Uses the modules that are built already; `swift package dump-symbol-graph` would load all dependencies."""
     builds = load(programs / "description.json")["swiftCommands"].values()
     flags = next(build for build in builds if build["moduleName"] == "ServiceKit")["otherArguments"]
     pairs = [pair for pair in pairwise(flags) if pair[0] in ["-Xcc", "-target"]]
     pairs += [("-I", flag[2:]) for flag in flags if flag.startswith("-I/")]
+    return ["-I", programs / "Modules", *(flag for pair in pairs for flag in pair)]
+
+
+def symbol_graphs(programs):
     resources = Path(json.loads(run("swiftc", "-print-target-info"))["paths"]["runtimeResourcePath"])
     with tempfile.TemporaryDirectory() as output:
-        command = [resources.parents[1] / "bin/swift-symbolgraph-extract", "-I", programs / "Modules"]
-        command += ["-skip-synthesized-members", "-output-dir", output, *(flag for pair in pairs for flag in pair)]
+        command = [resources.parents[1] / "bin/swift-symbolgraph-extract", *import_flags(programs)]
+        command += ["-skip-synthesized-members", "-output-dir", output]
         for library in LIBRARIES:
             run(*command, "-module-name", library, timeout=600)
         return [load(path) for path in Path(output).iterdir()]

@@ -16,10 +16,10 @@ extension OrderSystem {
         defer { database.close() }
         return try await database.read { transaction in
             try transaction.query(
-                """
-                SELECT id, customer_id, items, total_minor, currency, accepted_ms, event_id
-                FROM orders ORDER BY id LIMIT 100000
-                """
+                sql: """
+                    SELECT id, customer_id, items, total_minor, currency, accepted_ms, event_id
+                    FROM orders ORDER BY id LIMIT 100000
+                    """
             )
             .map { row in
                 let acceptedAt = Timestamp(milliseconds: try row.integer("accepted_ms"))

@@ -48,7 +48,7 @@ extension Database {
     /// Only a warning, because old and new instances run together during an update.
     private func warnIfNewer(than migrations: [Migration], _ logger: Logger) async {
         let applied = try? await read(timeout: .seconds(5)) { transaction in
-            try transaction.query("SELECT name FROM schema_migrations").map { try $0.text("name") }
+            try transaction.query(sql: "SELECT name FROM schema_migrations").map { try $0.text("name") }
         }
         let unknown = Set(applied ?? []).subtracting(migrations.map(\.name)).subtracting(Migration.formerNames)
         guard !unknown.isEmpty else { return }

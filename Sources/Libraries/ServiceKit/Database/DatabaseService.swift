@@ -18,7 +18,7 @@ extension Database {
     /// For `/health/ready`: whether the database can be read.
     func health() async -> HealthCheck {
         do {
-            _ = try await read { try $0.queryOne("SELECT 1 AS one") }
+            _ = try await read { try $0.queryOne(sql: "SELECT 1 AS one") }
             return .ok
         } catch {
             return .failing("\(error)")

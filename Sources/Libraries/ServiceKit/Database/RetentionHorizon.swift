@@ -41,10 +41,10 @@ package struct RetentionHorizon: Sendable {
     package static func advance(_ kind: Kind, past ids: [String], in transaction: Transaction) throws {
         guard let newest = ids.compactMap({ UUIDv7($0) }).max() else { return }
         try transaction.enqueue(
-            """
-            INSERT INTO retention_horizons (kind, before_ms) VALUES ($1, $2) ON CONFLICT (kind)
-            DO UPDATE SET before_ms = excluded.before_ms WHERE retention_horizons.before_ms < excluded.before_ms
-            """,
+            unsafeSQL: """
+                INSERT INTO retention_horizons (kind, before_ms) VALUES ($1, $2) ON CONFLICT (kind)
+                DO UPDATE SET before_ms = excluded.before_ms WHERE retention_horizons.before_ms < excluded.before_ms
+                """,
             [.text(kind.rawValue), .integer(newest.timestamp.milliseconds + 1)]
         )
     }

@@ -3,9 +3,9 @@ public import OrderEvents
 
 /// Runs SQL statements in one transaction.
 ///
-/// The methods with the label `sql:` bind interpolated values; see ``SQLStatement``. Those without a label take a literal
-/// with the placeholders `$1`, `$2` and so on, in any order. Those with `unsafeSQL:` take any such text, which must never
-/// contain data from an event or a request. Each connection keeps the statements that it has prepared.
+/// The methods with the label `sql:` bind interpolated values; see ``SQLStatement``. Those with `unsafeSQL:` take text
+/// with the placeholders `$1`, `$2` and so on, in any order. That text must never contain data from an event or a request,
+/// and should be constant, because each connection keeps the statements that it has prepared.
 public struct Transaction {
     private let session: any SQLSession
     private let actions: CommitActions?
@@ -79,29 +79,6 @@ public struct Transaction {
     /// It does not run if the transaction fails. Ignored in a transaction that only reads.
     public func onCommit(_ action: @escaping @Sendable () -> Void) {
         actions?.list.append(action)
-    }
-}
-
-extension Transaction {
-    /// Like ``execute(unsafeSQL:_:)``, for a literal.
-    @discardableResult
-    public func execute(_ sql: StaticString, _ arguments: [SQLValue] = []) throws(DatabaseError) -> Int {
-        try execute(unsafeSQL: sql.description, arguments)
-    }
-
-    /// Like ``enqueue(unsafeSQL:_:)``, for a literal.
-    public func enqueue(_ sql: StaticString, _ arguments: [SQLValue] = []) throws(DatabaseError) {
-        try enqueue(unsafeSQL: sql.description, arguments)
-    }
-
-    /// Like ``query(unsafeSQL:_:)``, for a literal.
-    public func query(_ sql: StaticString, _ arguments: [SQLValue] = []) throws(DatabaseError) -> [Row] {
-        try query(unsafeSQL: sql.description, arguments)
-    }
-
-    /// Like ``queryOne(unsafeSQL:_:)``, for a literal.
-    public func queryOne(_ sql: StaticString, _ arguments: [SQLValue] = []) throws(DatabaseError) -> Row? {
-        try queryOne(unsafeSQL: sql.description, arguments)
     }
 }
 

@@ -40,7 +40,7 @@ struct TimerErasureRoute: Sendable {
         }
         // PostgreSQL shows samples of each column in `pg_stats`.
         if count > 0, case .postgres = database.location {
-            try await database.write(lock: .none, timeout: Self.timeout) { try $0.enqueue("ANALYZE event_timers") }
+            try await database.write(lock: .none, timeout: Self.timeout) { try $0.enqueue(sql: "ANALYZE event_timers") }
         }
         return count
     }
@@ -58,7 +58,7 @@ extension Erasure {
         let newSubject = redacted(subject, isOwn: isOwn).singleLine(limit: 255)
         guard erased.normalized != body.normalized || newKey != key || newSubject != subject else { return false }
         try tx.enqueue(
-            "UPDATE event_timers SET body = $2, key = $3, subject = $4 WHERE id = $1",
+            unsafeSQL: "UPDATE event_timers SET body = $2, key = $3, subject = $4 WHERE id = $1",
             [.text(id), .json(erased.bytes), .text(newKey), .text(newSubject)]
         )
         return true

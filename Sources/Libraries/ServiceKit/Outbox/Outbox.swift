@@ -151,7 +151,7 @@ package final class Outbox: Service {
     package func refresh() async throws {
         if !keepsHistory {
             // A worker that publishes no events must not write every second.
-            let isEmpty = try await database.read { try $0.queryOne("SELECT 1 AS one FROM outbox LIMIT 1") == nil }
+            let isEmpty = try await database.read { try $0.queryOne(sql: "SELECT 1 AS one FROM outbox LIMIT 1") == nil }
             if isEmpty { return }
         }
         // Separately, because two instances that each hold their own row and delete that of the other would deadlock.

@@ -47,7 +47,7 @@ final class OutboxOwner: Sendable {
             unsafeSQL: "DELETE FROM instances WHERE ABS(seen_ms - \(transaction.currentTime)) > $1",
             [.integer(Self.instanceTimeout)]
         )
-        let registered = try transaction.query("SELECT id FROM instances").map { try $0.text("id") }
+        let registered = try transaction.query(sql: "SELECT id FROM instances").map { try $0.text("id") }
         var count = 0
         for owner in owners where !registered.contains(owner) {
             count += try transaction.execute(sql: "UPDATE outbox SET owner = \(instance) WHERE owner = \(owner)")
@@ -57,6 +57,6 @@ final class OutboxOwner: Sendable {
 
     /// Lets another instance take over the remaining events without waiting for the timeout.
     func unregister(in transaction: Transaction) throws {
-        try transaction.execute("DELETE FROM instances WHERE id = $1", [.text(instance)])
+        try transaction.execute(unsafeSQL: "DELETE FROM instances WHERE id = $1", [.text(instance)])
     }
 }

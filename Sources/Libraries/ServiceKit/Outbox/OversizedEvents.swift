@@ -34,10 +34,10 @@ final class OversizedEvents: Sendable {
         guard let limit = limit ?? reported.withLock({ $0?.limit }) else { return }
         let row = try await database.read { tx in
             try tx.queryOne(
-                """
-                SELECT event_id, body_size, COUNT(*) OVER () AS count FROM outbox WHERE body_size > $1
-                ORDER BY body_size DESC, event_id LIMIT 1
-                """,
+                unsafeSQL: """
+                    SELECT event_id, body_size, COUNT(*) OVER () AS count FROM outbox WHERE body_size > $1
+                    ORDER BY body_size DESC, event_id LIMIT 1
+                    """,
                 [.integer(Int64(limit))]
             )
         }

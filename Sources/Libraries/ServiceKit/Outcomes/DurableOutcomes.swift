@@ -51,10 +51,10 @@ package final class DurableOutcomes: Sendable {
         try await database.read(timeout: Self.timeout) { [eventType] transaction in
             // ABS also finds rows that were written before the clock was set back.
             try transaction.query(
-                """
-                SELECT event_id, subject, state, attempt, at_ms, detail FROM unconfirmed_outcomes
-                WHERE ABS(at_ms - $1) > $2 ORDER BY event_id LIMIT $3
-                """,
+                unsafeSQL: """
+                    SELECT event_id, subject, state, attempt, at_ms, detail FROM unconfirmed_outcomes
+                    WHERE ABS(at_ms - $1) > $2 ORDER BY event_id LIMIT $3
+                    """,
                 [.integer(Timestamp.now.milliseconds), .integer(Self.overdueMilliseconds), .integer(Int64(limit))]
             )
             .map { row in

@@ -64,7 +64,7 @@ struct TimerRelay: Sendable {
     /// The milliseconds since the first timer should have been sent; negative if none is due. An idle worker only reads.
     private func longestDelay() async throws -> Int64 {
         let first = try await database.read(timeout: Self.timeout) {
-            try $0.queryOne("SELECT MIN(send_ms) AS first FROM event_timers")?.integerIfPresent("first")
+            try $0.queryOne(sql: "SELECT MIN(send_ms) AS first FROM event_timers")?.integerIfPresent("first")
         }
         return first.map { Timestamp.now.milliseconds - $0 } ?? -1
     }

@@ -113,7 +113,7 @@ package struct OfflineWorker: Sendable {
         if let id = try row?.text("id") {
             try tx.enqueue(sql: "UPDATE event_timers SET send_ms = NULL WHERE id = \(id)")
         } else {
-            try tx.enqueue("UPDATE event_timers SET send_ms = due_ms WHERE send_ms IS NULL")
+            try tx.enqueue(sql: "UPDATE event_timers SET send_ms = due_ms WHERE send_ms IS NULL")
         }
         return (row, step)
     }
@@ -121,7 +121,7 @@ package struct OfflineWorker: Sendable {
     /// The events that wait for the broker, in the order of their causes' ids.
     package func published() async throws -> [StoredEvent] {
         try await database.read { transaction in
-            try transaction.query("SELECT events.* FROM outbox JOIN events ON id = event_id ORDER BY id")
+            try transaction.query(sql: "SELECT events.* FROM outbox JOIN events ON id = event_id ORDER BY id")
                 .map { try StoredEvent(row: $0) }
         }
     }

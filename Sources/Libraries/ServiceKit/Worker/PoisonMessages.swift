@@ -147,7 +147,7 @@ package final class PoisonMessages: Sendable {
         await retrying(while: isCurrent) { [database] in
             try await database.write(lock: .none) { transaction in
                 let inserted = try transaction.execute(
-                    "INSERT INTO possible_poison_messages (event_id) VALUES ($1) ON CONFLICT DO NOTHING",
+                    unsafeSQL: "INSERT INTO possible_poison_messages (event_id) VALUES ($1) ON CONFLICT DO NOTHING",
                     [.text(eventID)]
                 )
                 // If the id is still stored, the previous attempt never reached `end`.
@@ -172,7 +172,10 @@ package final class PoisonMessages: Sendable {
     /// Records that the worker did not crash. If this write fails, the next delivery counts as a failed attempt.
     func end(_ eventID: String) async {
         _ = try? await database.write(lock: .none) { transaction in
-            try transaction.execute("DELETE FROM possible_poison_messages WHERE event_id = $1", [.text(eventID)])
+            try transaction.execute(
+                unsafeSQL: "DELETE FROM possible_poison_messages WHERE event_id = $1",
+                [.text(eventID)]
+            )
         }
     }
 }

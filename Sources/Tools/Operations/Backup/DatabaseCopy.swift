@@ -24,17 +24,20 @@ package struct DatabaseCopy {
         self.source = source
         let (statements, tables) = try await source.read { transaction in
             let objects = try transaction.query(
-                """
-                SELECT type, name, sql FROM sqlite_master
-                WHERE type IN ('table', 'index') AND sql IS NOT NULL AND name <> 'schema_migrations'
-                    AND name NOT GLOB 'sqlite_*'
-                ORDER BY type DESC, name
-                """
+                sql: """
+                    SELECT type, name, sql FROM sqlite_master
+                    WHERE type IN ('table', 'index') AND sql IS NOT NULL AND name <> 'schema_migrations'
+                        AND name NOT GLOB 'sqlite_*'
+                    ORDER BY type DESC, name
+                    """
             )
             let tables = try objects.filter { try $0.text("type") == "table" }
                 .map { row in
                     let name = try row.text("name")
-                    let columns = try transaction.query("SELECT name, pk FROM pragma_table_info($1)", [.text(name)])
+                    let columns = try transaction.query(
+                        unsafeSQL: "SELECT name, pk FROM pragma_table_info($1)",
+                        [.text(name)]
+                    )
                     let key = try columns.filter { try $0.integer("pk") > 0 }.map { try "\"\($0.text("name"))\"" }
                     let names = try columns.map { try "\"\($0.text("name"))\"" }
                     return CopiedTable(
@@ -72,7 +75,7 @@ package struct DatabaseCopy {
     /// - Returns: The rows and the checksum of each table.
     package func run() async throws -> [(name: String, rows: Int, checksum: String)] {
         // The names of the migrations are copied last. Until then, the service cannot start with the copy.
-        let isFinished = try await target.read { try $0.query("SELECT name FROM schema_migrations").count > 1 }
+        let isFinished = try await target.read { try $0.query(sql: "SELECT name FROM schema_migrations").count > 1 }
         var result: [(String, Int, String)] = []
         for table in tables {
             let rows = try await isFinished ? count(table, in: target) : copy(table)
@@ -84,12 +87,12 @@ package struct DatabaseCopy {
             }
             result.append((table.name, rows, String(expected, radix: 16)))
         }
-        let migrations = try await source.read { try $0.query("SELECT name FROM schema_migrations").map(\.values) }
+        let migrations = try await source.read { try $0.query(sql: "SELECT name FROM schema_migrations").map(\.values) }
         try await target.write { transaction in
             guard !isFinished else { return }
             try transaction.execute(unsafeSQL: PostgreSQLDialect.advanceSequences)
             for migration in migrations {
-                try transaction.execute("INSERT INTO schema_migrations (name) VALUES ($1)", migration)
+                try transaction.execute(unsafeSQL: "INSERT INTO schema_migrations (name) VALUES ($1)", migration)
             }
         }
         source.close()
@@ -170,7 +173,7 @@ package struct DatabaseCopy {
         let columns = table.columns.joined(separator: ", ")
         let blocks = try await target.read { transaction in
             try transaction.queryOne(
-                "SELECT pg_relation_size($1::regclass) / current_setting('block_size')::bigint AS blocks",
+                unsafeSQL: "SELECT pg_relation_size($1::regclass) / current_setting('block_size')::bigint AS blocks",
                 [.text("\"\(table.name)\"")]
             )?
             .integer("blocks") ?? 0

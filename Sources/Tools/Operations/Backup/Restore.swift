@@ -129,7 +129,9 @@ package enum Restore {
         let database = try Database.open(orders.location, migrations: [])
         defer { database.close() }
         // The table is missing if the data is damaged.
-        let read = { try? await database.read { try $0.query("SELECT MAX(seen_ms) FROM instances").first?.values } }
+        let read = {
+            try? await database.read { try $0.query(sql: "SELECT MAX(seen_ms) FROM instances").first?.values }
+        }
         guard let before = await read(), before != [.null] else { return }
         // Each instance updates its row every second.
         try await Task.sleep(for: .seconds(3))

@@ -45,7 +45,7 @@ struct RestoredWorker: Sendable {
     private static func subscriptions(in tx: Transaction) throws -> HandledTypes {
         let rows =
             try tx.timeOfMigration("subscriptions-1") == nil
-            ? [] : tx.query("SELECT type, since_ms FROM event_subscriptions")
+            ? [] : tx.query(sql: "SELECT type, since_ms FROM event_subscriptions")
         guard !rows.isEmpty else {
             let created = try tx.timeOfMigration("event-receipts-1")
             return HandledTypes([HandledTypes.wildcard], since: created ?? HandledTypes.beginning)

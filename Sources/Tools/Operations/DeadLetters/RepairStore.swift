@@ -206,9 +206,9 @@ package struct RepairStore: Sendable {
     package func discarded(of service: String? = nil, limit: Int) async throws -> [Discarded] {
         try await database.read { tx in
             try tx.query(
-                """
-                SELECT * FROM discarded_messages WHERE id >= $3 AND ($1 = '' OR service = $1) ORDER BY id DESC LIMIT $2
-                """,
+                unsafeSQL: """
+                    SELECT * FROM discarded_messages WHERE id >= $3 AND ($1 = '' OR service = $1) ORDER BY id DESC LIMIT $2
+                    """,
                 [.text(service ?? ""), .integer(Int64(clamping: limit)), Self.oldestID]
             )
             .compactMap { row in
@@ -234,7 +234,7 @@ package struct RepairStore: Sendable {
     /// The newest actions, newest first.
     package func actions() async throws -> [Action] {
         try await database.read { tx in
-            try tx.query("SELECT * FROM actions ORDER BY id DESC LIMIT 20")
+            try tx.query(sql: "SELECT * FROM actions ORDER BY id DESC LIMIT 20")
                 .map { row in
                     Action(
                         at: try UUIDv7(row.text("id"))?.timestamp ?? .now,

@@ -8,7 +8,10 @@ extension RepairStore {
         var (last, count) = ("", 0)
         while true {
             let rows = try await database.read(timeout: .seconds(60)) { [last] tx in
-                try tx.query("SELECT * FROM discarded_messages WHERE id > $1 ORDER BY id LIMIT 32", [.text(last)])
+                try tx.query(
+                    unsafeSQL: "SELECT * FROM discarded_messages WHERE id > $1 ORDER BY id LIMIT 32",
+                    [.text(last)]
+                )
             }
             guard !rows.isEmpty else { return count }
             for row in rows {
@@ -19,7 +22,7 @@ extension RepairStore {
                 guard !isDryRun else { continue }
                 let values: [SQLValue] = [.text(last), .text(try MessageDetails(erased).snakeCaseJSON())]
                 try await database.write(timeout: .seconds(60)) {
-                    try $0.enqueue("UPDATE discarded_messages SET message = $2 WHERE id = $1", values)
+                    try $0.enqueue(unsafeSQL: "UPDATE discarded_messages SET message = $2 WHERE id = $1", values)
                 }
             }
         }
@@ -36,7 +39,7 @@ extension RepairStore {
     func waitingOrders() async throws -> Set<String> {
         let values: [SQLValue] = [Self.oldestID, .text(Self.waitingAction + "%")]
         let texts = try await database.read {
-            try $0.query("SELECT text FROM actions WHERE id >= $1 AND text LIKE $2", values)
+            try $0.query(unsafeSQL: "SELECT text FROM actions WHERE id >= $1 AND text LIKE $2", values)
                 .map { try $0.text("text") }
         }
         return Set(texts.flatMap { $0.dropFirst(Self.waitingAction.count).split(separator: " ").map(String.init) })
