@@ -26,8 +26,9 @@ struct RestoredInventory: Sendable {
 
     /// The text of `Inventory.reject`, such as `Out of stock: A-1, B-2`, is a backup's only record of these products:
     /// the stock may have changed, and inventory's snapshot may lack the order. If it names none, all are returned.
-    private static func products(of order: Order, namedIn reason: String) -> [Order.Product] {
-        let named: [Order.Product] = order.products.filter { "\(reason),".contains(" \($0.sku),") }
+    static func products(of order: Order, namedIn reason: String) -> [Order.Product] {
+        let list: String = reason.replacing(/\ and [0-9]+ more$/, with: "") + ","
+        let named: [Order.Product] = order.products.filter { list.contains(" \($0.sku),") }
         return named.isEmpty ? order.products : named
     }
 }
