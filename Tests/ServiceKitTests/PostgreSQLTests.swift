@@ -1,8 +1,9 @@
 import Dispatch
-import ServiceKit
 import Synchronization
 import TestSupport
 import Testing
+
+@testable import ServiceKit
 
 @Suite("Failures of a PostgreSQL server", .enabled(if: TestDatabase.isPostgreSQL))
 struct PostgreSQLTests {
