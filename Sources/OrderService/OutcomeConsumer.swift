@@ -37,7 +37,7 @@ struct OutcomeConsumer: Sendable {
 
     func handlers(_ types: EventTypes, _ databaseGuard: DatabaseGuard) -> [EventHandler] {
         let external = ExternalEvents(database, outbox: outbox, journeys: journeys)
-        // A batch ends after 512 outcomes, because a new order can wait for one batch.
+        // A batch ends with the message that reaches 512 outcomes, because a new order can wait for one batch.
         let outcomes = BatchedWrite<OutcomeBatch, HandlerResult>(
             inBackgroundOf: database,
             size: { $0.outcomes.count * 2_048 }

@@ -36,7 +36,7 @@ struct ErasureSearch: Sendable {
         let end = try tx.queryOne(
             sql: """
                 SELECT \(unescaped: key) FROM \(unescaped: table.rawValue) WHERE \(unescaped: key) > \(position.key)
-                ORDER BY 1 LIMIT 1 OFFSET \(Self.rowsPerStep)
+                ORDER BY 1 LIMIT 1 OFFSET \(unescaped: String(Self.rowsPerStep))
                 """,
             as: String.self
         )
@@ -93,7 +93,7 @@ struct ErasureSearch: Sendable {
         return try tx.query(
             sql: """
                 \(sql: select) WHERE \(sql: range.joined(separator: " AND ")) AND (\(sql: matches.joined(separator: " OR ")))
-                ORDER BY \(unescaped: key) LIMIT \(limit)
+                ORDER BY \(unescaped: key) LIMIT \(unescaped: String(limit))
                 """
         )
     }

@@ -34,13 +34,21 @@ final class GroupCommit: Sendable {
         var hasDeferred: Bool = false
 
         /// Moves background writes behind the others, and returns the number of those others; nil if no write is
-        /// deferred. That never happens twice in a row, so background writes cannot starve. See `Config/bench drain`.
+        /// deferred. That happens to a write only once, so it cannot starve. See `Config/bench drain`.
         mutating func deferBackgroundWrites() -> Int? {
-            hasDeferred = !hasDeferred && waiting.contains(where: \.isBackground) && !waiting.allSatisfy(\.isBackground)
-            guard hasDeferred else { return nil }
+            guard !hasDeferred, waiting.contains(where: \.isBackground), !waiting.allSatisfy(\.isBackground) else {
+                return nil
+            }
+            hasDeferred = true
             let urgent: [any PendingWork] = waiting.filter { !$0.isBackground }
             waiting = urgent + waiting.filter(\.isBackground)
             return urgent.count
+        }
+
+        mutating func take(_ limit: Int) -> [any PendingWork] {
+            let writes: [any PendingWork] = waiting.takeFirst(limit)
+            if writes.contains(where: \.isBackground) { hasDeferred = false }
+            return writes
         }
     }
 
@@ -87,10 +95,10 @@ final class GroupCommit: Sendable {
     ///
     /// - Returns: Whether the caller must call this method again.
     func commitNext(on session: some WritingSession) -> Bool {
-        let (urgent, first) = state.withLock { ($0.deferBackgroundWrites(), $0.waiting.takeFirst(1)) }
+        let (urgent, first) = state.withLock { ($0.deferBackgroundWrites(), $0.take(1)) }
         if !first.isEmpty, begin(first[...], on: session) {
             // Writes that arrive while the lock is being taken join the group.
-            let others = state.withLock { $0.waiting.takeFirst(min(groupLimit, urgent ?? .max) - 1) }
+            let others = state.withLock { $0.take(min(groupLimit, urgent ?? .max) - 1) }
             var rest = commit(ArraySlice(first + others), on: session)
             // If a transaction cannot begin, all remaining writes fail.
             while !rest.isEmpty, begin(Group(rest.joined()), on: session) {

@@ -156,17 +156,17 @@ package final class Outbox: Service {
         }
         // Separately, because two instances that each hold their own row and delete that of the other would deadlock.
         try await database.write(lock: .none) { [owner] in try owner.register(in: $0) }
-        // Not in a write, because counting a long backlog would delay new orders on SQLite.
-        let owners: [(name: String, count: Int, oldest: Timestamp)] = try await database.read { tx in
-            try tx.query(
-                sql: "SELECT owner, COUNT(*), MIN(at_ms) FROM outbox GROUP BY owner",
-                as: (String, Int, Timestamp).self
+        let (count, oldest, takenOver) = try await database.write(lock: .none) { [owner] transaction in
+            let owners = try transaction.query(
+                sql: "SELECT owner, COUNT(*) AS count, MIN(at_ms) AS oldest FROM outbox GROUP BY owner"
             )
+            let takenOver = try owner.takeOverEvents(of: owners.map { try $0.text("owner") }, in: transaction)
+            let oldest = try owners.map { try $0.integer("oldest") }.min()
+            return (try owners.reduce(0) { try $0 + Int($1.integer("count")) }, oldest, takenOver)
         }
-        let count: Int = owners.reduce(0) { $0 + $1.count }
-        state.withLock { $0 = State(backlog: count, oldest: owners.map(\.oldest).min()) }
-        let takenOver = try await database.write(lock: .none) { [owner] in
-            try owner.takeOverEvents(of: owners.map(\.name), in: $0)
+        state.withLock { state in
+            state.backlog = count
+            state.oldest = oldest.map { Timestamp(milliseconds: $0) }
         }
         if takenOver > 0 {
             logger.info(
