@@ -4,7 +4,8 @@ import ServiceKit
 /// Runs one of the examples in this folder as a service of the running system (`Config/run`):
 ///
 /// ```sh
-/// EXAMPLE=retry swift run Examples
+/// Config/build --product Examples
+/// EXAMPLE=retry .build/debug/Examples
 /// ```
 @main
 enum Examples {

@@ -11,7 +11,8 @@ private struct Spending: Encodable {
 /// A route and a metric: this service adds up what each customer has ordered.
 ///
 /// ```sh
-/// EXAMPLE=routes ADMIN_PORT=9100 swift run Examples &
+/// Config/build --product Examples
+/// EXAMPLE=routes ADMIN_PORT=9100 .build/debug/Examples &
 /// curl localhost:9100/spending/123
 /// ```
 let routes: WorkerProgram<Void> = WorkerProgram(

@@ -63,13 +63,14 @@ struct DocumentationTests {
         #expect(tables(in: code) == Array(tables(in: loyalty).suffix(1)))
     }
 
-    @Test("the test in the guide is the one that runs, and Package.swift contains the lines that are shown")
+    @Test("the test in the guide is the one that runs, and Package.swift adds a worker as shown")
     func example() throws {
         let test = try #require(Self.page("Guides/Services").blocks.first { $0.text.contains("@Test") }).text
         #expect(try test + "\n" == DocumentationPage.read("Tests/ServiceKitTestingTests/LoyaltyWorkerTests.swift"))
         let manifest = try DocumentationPage.read("Package.swift").split(separator: "\n")
             .map { line in String(line.trimmingPrefix { $0 == " " }) }
-        let lines = try Self.page("Guides/Services").quoted.filter { $0.contains("LoyaltyWorker\"") }
+        let lines = try Self.page("Guides/Services").quoted.filter { $0.contains("RewardsWorker\"") }
+            .map { $0.replacing("Rewards", with: "Loyalty").replacing("rewards", with: "loyalty") }
         #expect(lines.count == 2)
         for line in lines { #expect(manifest.contains(line), "Package.swift has no line \(line)") }
     }
