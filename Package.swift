@@ -306,14 +306,6 @@ package.targets += [
 
 // MARK: - Builds of the scripts in Config
 
-// `swift build` builds either one product or all targets, so `Config/run` and the release build remove the targets that
-// no program needs.
-if Context.environment["ORDER_EVENTS_PROGRAMS_ONLY"] != nil {
-    let unneeded = ["Examples", "ServiceKitTesting"]
-    package.products.removeAll { unneeded.contains($0.name) }
-    package.targets.removeAll { $0.isTest || $0.path?.hasPrefix("Tests/") == true || unneeded.contains($0.name) }
-}
-
 // `Config/build` disables the index store, but SwiftPM cannot build tests without an index of the test targets.
 if let store = Context.environment["ORDER_EVENTS_TEST_INDEX"] {
     let index = SwiftSetting.unsafeFlags(["-index-store-path", store, "-index-ignore-system-modules"])
@@ -337,6 +329,14 @@ if Context.environment["ORDER_EVENTS_LABORATORY"] != nil {
             swiftSettings: settings
         )
     )
+}
+
+// `swift build` builds either one product or all targets, so `Config/run` and the release build remove the targets that
+// no program needs.
+if Context.environment["ORDER_EVENTS_PROGRAMS_ONLY"] != nil {
+    let unneeded = ["Examples", "ServiceKitTesting"]
+    package.products.removeAll { unneeded.contains($0.name) }
+    package.targets.removeAll { $0.isTest || $0.path?.hasPrefix("Tests/") == true || unneeded.contains($0.name) }
 }
 
 // `Config/fuzz` sets this to the path of libFuzzer. The fuzz tests become a program with a `main` of its own, so the
