@@ -193,11 +193,14 @@ struct PostgreSQLSystemTests {
             }
             #expect(record.errors.isEmpty)
             try await expectNoFailedAttempt(system)
-            var count = 0
-            try await eventually(within: .seconds(40), "each program has one connection; there are \(count)") {
-                let sql = "SELECT COUNT(*) FROM pg_stat_activity WHERE usename = '\(role)'"
-                count = try await Int(server.query(sql)) ?? 0
-                return count <= 1 + Self.services.count
+            // A worker's regular checks of its timers and its outbox can coincide, which keeps more than one connection
+            // in use. All others must be closed.
+            let quiet = try await server.query("SELECT now() + interval '5 s'")
+            let sql = "SELECT COUNT(*) FROM pg_stat_activity WHERE usename = '\(role)' AND state_change < '\(quiet)'"
+            var count = ""
+            try await eventually(within: .seconds(40), "the unused connections are closed; there are \(count)") {
+                count = try await server.query(sql)
+                return count == "0"
             }
         }
     }

@@ -203,9 +203,16 @@ struct JourneyStreamTests {
             try await eventually("its stream ends") { stuck.end != nil }
             let last = try #require(stuck.ids.last)
             #expect(stuck.ids == Array(1...last) && last < attempt - 1)
-            let again = Follower.start(address, after: "\(last)")
-            try await eventually("the remaining entries arrive") { again.ids.last == attempt - 1 }
-            #expect(again.ids == Array(last + 1..<attempt))
+            // On a busy machine, this client can also need more than 200 ms for 5 MB, and then returns once more.
+            var (ids, again) = (stuck.ids, Follower.start(address, after: "\(last)"))
+            try await eventually("the remaining entries arrive") {
+                if again.end != nil {
+                    ids += again.ids
+                    again = Follower.start(address, after: "\(ids.last ?? 0)")
+                }
+                return (ids + again.ids).last == attempt - 1
+            }
+            #expect(ids + again.ids == Array(1..<attempt))
         }
     }
 
