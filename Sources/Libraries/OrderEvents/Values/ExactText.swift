@@ -12,6 +12,7 @@ public struct ExactText: Hashable, Sendable {
 
     /// Compares the bytes.
     public static func == (lhs: ExactText, rhs: ExactText) -> Bool {
+        // Equal ASCII strings have equal bytes. `elementsEqual` was visible in a profile of `Config/bench cost`.
         lhs.text == rhs.text && (lhs.isASCII && rhs.isASCII || lhs.text.utf8.elementsEqual(rhs.text.utf8))
     }
 
