@@ -122,9 +122,10 @@ public struct JSONWriter: Sendable {
         }
         begin()
         bytes.append(UInt8(ascii: "\""))
-        if !text.containsByte(where: needsEscape) {
-            bytes.append(contentsOf: text.utf8)
-        } else {
+        let start = bytes.count
+        bytes.append(contentsOf: text.utf8)
+        if bytes[start...].contains(where: needsEscape) {
+            bytes.removeSubrange(start...)
             for byte in text.utf8 {
                 if byte < 0x20 {
                     bytes.append(contentsOf: (byte < 0x10 ? "\\u000" : "\\u00").utf8)

@@ -3,18 +3,13 @@ public struct ExactText: Hashable, Sendable {
     /// The text.
     public let text: String
 
-    private var isASCII: Bool { text.utf8Span.isKnownASCII }
-
     /// Creates a key.
     public init(_ text: String) {
         self.text = text
     }
 
     /// Compares the bytes.
-    public static func == (lhs: ExactText, rhs: ExactText) -> Bool {
-        // Equal ASCII strings have equal bytes. `elementsEqual` was visible in a profile of `Config/bench cost`.
-        lhs.text == rhs.text && (lhs.isASCII && rhs.isASCII || lhs.text.utf8.elementsEqual(rhs.text.utf8))
-    }
+    public static func == (lhs: ExactText, rhs: ExactText) -> Bool { lhs.text.utf8.elementsEqual(rhs.text.utf8) }
 
     /// Hashes the text.
     public func hash(into hasher: inout Hasher) { hasher.combine(text) }

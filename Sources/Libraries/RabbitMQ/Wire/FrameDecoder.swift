@@ -336,9 +336,8 @@ struct FieldReader {
         case "T": return .timestamp(try integer())
         case "S":
             let octets = bytes[try longField()]
-            let text = String(decoding: octets, as: UTF8.self)
-            return text.utf8Span.isKnownASCII || text.utf8.elementsEqual(octets)
-                ? .string(text) : .rawString(Array(octets))
+            return String(validating: octets, as: UTF8.self).map(FieldValue.string)
+                ?? .rawString(Array(octets))
         case "x": return .bytes(Array(bytes[try longField()]))
         case "A" where depth < Self.maxNestingDepth: return .array(try array(depth: depth + 1))
         case "F" where depth < Self.maxNestingDepth: return .table(try table(depth: depth + 1))

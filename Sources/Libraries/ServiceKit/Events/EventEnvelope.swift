@@ -56,8 +56,7 @@ public struct EventEnvelope: Hashable, Sendable {
             }
             // Different ids must not become equal in a database that ends text at a NUL, or when invalid UTF-8 is
             // replaced.
-            guard Self.checked(text) != nil, text.utf8Span.isKnownASCII || !text.unicodeScalars.contains("\u{FFFD}")
-            else {
+            guard Self.checked(text) != nil, !text.unicodeScalars.contains("\u{FFFD}") else {
                 throw UndecodableEvent(
                     "the \(name) is not a single line of at most \(Self.attributeLimit) bytes of UTF-8"
                 )

@@ -1,5 +1,3 @@
-internal import OrderEvents
-
 /// The result of handling one event.
 public enum HandlerResult: Hashable, Sendable {
     /// The effect is durable. The detail, such as `Remaining stock: 48`, is shown in the order's journey.
@@ -57,7 +55,7 @@ public enum HandlerResult: Hashable, Sendable {
 extension String {
     /// One line of at most `limit` bytes, for headers, tables and logs: control characters become spaces.
     public func singleLine(limit: Int = .max) -> String {
-        if utf8.count <= limit, !containsByte(where: { !(0x20..<0x7F).contains($0) }) { return self }
+        if utf8.count <= limit, utf8.allSatisfy({ (0x20..<0x7F).contains($0) }) { return self }
         var line = ""
         var size = 0
         for scalar in unicodeScalars {

@@ -4,12 +4,7 @@ import GRDBSQLite
 
 /// Runs statements on one connection, on its thread.
 final class SQLiteSession: WritingSession {
-    /// A statement, and the index of the argument for each of its parameters.
-    private typealias Prepared = (sql: String, statement: Statement, indices: [Int])
-
     private let connection: GRDB.Database
-    /// A batch repeats a few statements for each item, and GRDB's cache would hash their whole text each time.
-    private var recent: [Prepared] = []
     private(set) var rollbackCause: DatabaseError?
 
     init(connection: GRDB.Database) {
@@ -47,12 +42,12 @@ final class SQLiteSession: WritingSession {
         guard isInTransaction else { throw rollbackCause ?? .rolledBack }
         try rejectNUL(in: arguments)
         do {
-            let (_, statement, indices) = try prepare(sql)
+            let statement = try connection.cachedStatement(sql: sql)
             defer {
                 unsafe sqlite3_reset(statement.sqliteStatement)
                 unsafe sqlite3_clear_bindings(statement.sqliteStatement)
             }
-            try bind(arguments, at: indices, to: statement)
+            try bind(arguments, to: statement)
             return try rows(of: statement)
         } catch {
             let failure = DatabaseError(translating: error, during: .statement)
@@ -61,36 +56,26 @@ final class SQLiteSession: WritingSession {
         }
     }
 
-    // The next three methods call SQLite directly. In a profile of `Config/bench flow`, GRDB's `StatementArguments` and
+    // The next two methods call SQLite directly. In a profile of `Config/bench flow`, GRDB's `StatementArguments` and
     // cursors took about as much time as SQLite itself.
 
     /// SQLite reads `$2` as a name and numbers the parameters by first appearance, so the name selects the argument:
     /// https://www.sqlite.org/lang_expr.html#varparam
-    private func prepare(_ sql: String) throws -> Prepared {
-        if let index = recent.indices.last(where: { recent[$0].sql == sql }) { return recent[index] }
-        let statement = try connection.cachedStatement(sql: sql)
+    private func bind(_ arguments: [SQLValue], to statement: Statement) throws {
         let handle = unsafe statement.sqliteStatement
-        let indices: [Int] = (0..<(unsafe sqlite3_bind_parameter_count(handle)))
-            .map { index in
-                guard let name = unsafe sqlite3_bind_parameter_name(handle, index + 1),
-                    let number = Int(unsafe String(cString: name + 1))
-                else { return Int(index) }
-                return number - 1
+        let mismatch = DatabaseError(.misuse, during: .statement, "the arguments do not match the placeholders")
+        var highest = 0
+        for parameter in stride(from: 1, through: unsafe sqlite3_bind_parameter_count(handle), by: 1) {
+            var number = Int(parameter)
+            if let name = unsafe sqlite3_bind_parameter_name(handle, parameter) {
+                number = Int(unsafe String(cString: name + 1)) ?? number
             }
-        if recent.count == 4 { recent.removeFirst() }
-        recent.append((sql, statement, indices))
-        return (sql, statement, indices)
-    }
-
-    private func bind(_ arguments: [SQLValue], at indices: [Int], to statement: Statement) throws {
-        guard indices.min() ?? 0 >= 0, indices.max() ?? -1 == arguments.count - 1 else {
-            throw DatabaseError(.misuse, during: .statement, "the arguments do not match the placeholders")
-        }
-        for (parameter, index) in indices.enumerated() {
-            let code = unsafe arguments[index].databaseValue
-                .bind(to: statement.sqliteStatement, at: CInt(parameter + 1))
+            guard arguments.indices.contains(number - 1) else { throw mismatch }
+            let code = unsafe arguments[number - 1].databaseValue.bind(to: handle, at: parameter)
             guard code == SQLITE_OK else { throw failure(code) }
+            highest = max(highest, number)
         }
+        guard highest == arguments.count else { throw mismatch }
     }
 
     private func rows(of statement: Statement) throws -> [Row] {
