@@ -98,6 +98,47 @@ struct OutcomeTests {
         }
     }
 
+    @Test("after an outage, outcomes that accumulate do not wait for the publisher's next attempt to connect")
+    func afterOutage() async throws {
+        var settings = try BrokerSettings.suite()
+        let inspector = BrokerAdmin(settings: settings, logger: quiet)
+        try await FaultProxy.with(upstream: settings.endpoints[0].port) { proxy in
+            settings.endpoints[0].port = proxy.port
+            await proxy.refuseConnections()
+            let publisher = Publisher(
+                settings: settings,
+                topology: Topology(
+                    exchanges: [ExchangeDeclaration("outage", kind: .fanout)],
+                    queues: [QueueDeclaration("outage", arguments: ["x-queue-type": "quorum"])],
+                    bindings: [Binding(exchange: "outage", queue: "outage")]
+                ),
+                backoff: Backoff(base: .seconds(3_600), limit: .seconds(3_600)),
+                logger: quiet
+            )
+            let reporter = OutcomeReporter(
+                service: "outage",
+                exchange: "outage",
+                publisher: publisher,
+                durable: nil,
+                metrics: PrometheusRegistry()
+            )
+            try await running(publisher, inspector) {
+                try await eventually("the first attempt fails") { "\(publisher.status)".hasPrefix("not connected") }
+                try await proxy.acceptConnections()
+                let ids = (1...2_000).map { "e\($0)" }
+                for id in ids {
+                    reporter.report(
+                        Outcome(eventID: id, eventType: "probe.sent", subject: nil, state: .done, attempt: 1, at: .now)
+                    )
+                }
+                try await eventually("the publisher connects") { publisher.status.isOpen }
+                reporter.finish()
+                await reporter.run()
+                #expect(try await outcomes("outage", inspector).map(\.eventID) == ids)
+            }
+        }
+    }
+
     @Test("a postponed event comes back, and the attempt is not counted")
     func postponed() async throws {
         let rig = try WorkerRig("postponed", delays: [.milliseconds(100)]) { _, context in

@@ -25,6 +25,7 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
     private let firstEndpoint: Int
     /// Failed connections in a row.
     private var failures = 0
+    private var nextAttempt: Deadline = .now
     private var isFailureLogged = false
     private var loggedRefusal: RabbitMQError?
     /// Set when the client stops: the latest time at which the connection is closed.
@@ -273,9 +274,9 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
         // second.
         let wasStable = wasOpen && openedAt.advanced(by: .seconds(10)).isPast(at: .now)
         failures = wasStable ? 1 : failures + 1
-        let end = Deadline.after(handle.pause(afterFailures: failures, jitter: .random(in: 0..<1)))
+        nextAttempt = .after(handle.pause(afterFailures: failures, jitter: .random(in: 0..<1)))
         // Without a socket and a step, a turn cannot fail.
-        while stopDeadline == nil, !end.isPast(at: .now) { try? turn(until: end) }
+        while stopDeadline == nil, !nextAttempt.isPast(at: .now) { try? turn(until: nextAttempt) }
     }
 }
 
@@ -370,6 +371,9 @@ extension Connection {
             case .channel(let command): channel.perform(command, at: now)
             case .resolved(let attempt, let result):
                 if attempt == self.attempt { resolution = result }
+                isForConnection = true
+            case .skipBackoff:
+                nextAttempt = now
                 isForConnection = true
             case .stop:
                 // Time for confirms and settlements.

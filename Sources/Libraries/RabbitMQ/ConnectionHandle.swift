@@ -7,6 +7,7 @@ final class ConnectionHandle<Channel: BrokerChannel>: Sendable {
     enum Command: Sendable {
         case channel(Channel.Command)
         case resolved(attempt: Int, Result<[SocketAddress], RabbitMQError>)
+        case skipBackoff
         case stop
     }
 

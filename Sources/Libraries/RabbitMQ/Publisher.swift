@@ -51,6 +51,10 @@ public final class Publisher: Service {
         connection = ConnectionHandle("publish", settings, topology, logger)
     }
 
+    package init(settings: BrokerSettings, topology: Topology, backoff: Backoff, logger: Logger) {
+        connection = ConnectionHandle("publish", settings, topology, logger, backoff: backoff)
+    }
+
     /// The state of the connection.
     public var status: ConnectionStatus { connection.status }
 
@@ -130,6 +134,11 @@ public final class Publisher: Service {
     /// queue. Messages that wait for a confirm become unknown.
     public func redeclareTopology() {
         _ = connection.mailbox.offer(.channel(.redeclareTopology))
+    }
+
+    /// If the publisher is waiting for its next attempt to connect, it makes that attempt now.
+    package func skipBackoff() {
+        _ = connection.mailbox.offer(.skipBackoff)
     }
 }
 

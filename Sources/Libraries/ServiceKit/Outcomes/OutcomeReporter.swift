@@ -47,15 +47,18 @@ final class OutcomeReporter: Sendable {
     }
 
     func report(_ outcome: Outcome) {
-        let isFirst = buffer.withLock { buffer in
+        let count: Int = buffer.withLock { buffer in
             if buffer.count >= Self.bufferLimit {
                 buffer.removeFirst(Self.batchLimit)
                 dropped.increment(by: Self.batchLimit)
             }
             buffer.append(outcome)
-            return buffer.count == 1
+            return buffer.count
         }
-        if isFirst { wake.yield() }
+        if count == 1 { wake.yield() }
+        // Events arrive, so the broker is available. After an outage, the publisher may not know that yet, and a
+        // backlog fills the buffer in less time than its backoff lasts.
+        if count.isMultiple(of: 4 * Self.batchLimit) { publisher.skipBackoff() }
     }
 
     /// Lets `run` publish the rest and return.
@@ -105,7 +108,6 @@ final class OutcomeReporter: Sendable {
             body: OutcomeBatch(service: service, outcomes: batch).json()
         )
         .message(exchange: exchange)
-        var attempt = 0
         while !Task.isCancelled {
             switch await publisher.publish(message, within: .seconds(10)) {
             case .confirmed:
@@ -117,16 +119,10 @@ final class OutcomeReporter: Sendable {
                 return await publish(Array(batch[(batch.count / 2)...])) && isFirstConfirmed
             // No order service has declared its queue yet, or the message can never be sent.
             case .unroutable, .unsendable: return false
-            case .refused, .unknown, .notSent:
-                attempt += 1
-                try? await Task.sleep(for: Backoff.publishing.delay(attempt: attempt))
+            // A delay that grew during an outage would let the buffer overflow afterwards.
+            case .refused, .unknown, .notSent: try? await Task.sleep(for: .milliseconds(200))
             }
         }
         return false
     }
-}
-
-extension Backoff {
-    /// The delay between attempts to publish the same message.
-    static let publishing = Backoff(base: .milliseconds(200), limit: .seconds(10))
 }

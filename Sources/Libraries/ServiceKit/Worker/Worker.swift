@@ -22,6 +22,9 @@ internal import Tracing
 ///
 /// Start more instances, in this or in other processes, and the broker distributes the queue's messages among them.
 package final class Worker: Service {
+    /// The delay between attempts to publish the same copy.
+    private static let copyBackoff: Backoff = Backoff(base: .milliseconds(200), limit: .seconds(10))
+
     private let service: ServiceTopology
     private let settings: WorkerSettings
     private let handlers: [String: EventHandler]
@@ -383,7 +386,7 @@ package final class Worker: Service {
             }
             attempt += 1
             copyFailures.failed(["key": "\(copy.routingKey)", "outcome": "\(outcome)"])
-            try? await Task.sleep(for: Backoff.publishing.delay(attempt: attempt))
+            try? await Task.sleep(for: Self.copyBackoff.delay(attempt: attempt))
         }
         metrics.count(.requeued)
         return false
