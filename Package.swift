@@ -285,14 +285,15 @@ package.targets += [
     .testTarget(
         name: "CompatibilityTests",
         dependencies: [
-            "AnalyticsWorker", "BrokerNode", "InventoryWorker", "NotificationWorker", "OrderCtl", "OrderService",
-            "ServiceKit", "TestSupport", system,
+            "AnalyticsWorker", "BrokerNode", "FulfillmentWorker", "InventoryWorker", "NotificationWorker", "OrderCtl",
+            "OrderService", "ServiceKit", "TestSupport", system,
         ],
         exclude: ["Releases", "Scripts"],
         swiftSettings: settings
     ),
     readmeService(of: "3c00dd2"),
     readmeService(of: "34981c8"),
+    readmeService(of: "cefad8b"),
     // Runs the fuzz tests over their saved inputs.
     .testTarget(
         name: "FuzzerTests",

@@ -6,9 +6,12 @@ extension TemplateFolder {
     /// The fingerprints of the emails' templates in earlier releases, which `orderctl init` has written for editing.
     /// `TemplateWarningTests` fails if those of a recorded release are missing.
     private static let released: Set<String> = [
-        "0082080d7f52", "01c817030235", "108dab06b1b5", "249cff3049ad", "39afa682be92", "39d4752e7c42", "3a91efed33d5",
-        "3b4a011440e9", "3cdd69267272", "4aaf1b51e062", "5e23771de8b4", "615cc225578f", "6a07044f1422", "6e8b0bc7b379",
-        "7c3d625e8de8", "9fb0c8fd49f5", "a9fe62ca57a5", "d2f088c900c5", "d4c90ba1a48f", "f729f9dc918a",
+        "0082080d7f52", "01c817030235", "038ed4486a51", "108dab06b1b5", "1b2b06137b98", "1f609a29417a", "241fa2edef97",
+        "249cff3049ad", "39afa682be92", "39d4752e7c42", "3a91efed33d5", "3b4a011440e9", "3cdd69267272", "4aaf1b51e062",
+        "56eaad70145f", "56fe240c3c8a", "5e23771de8b4", "615cc225578f", "656f142c996b", "6669756e7a5b", "6a07044f1422",
+        "6e8b0bc7b379", "7c3d625e8de8", "841515332342", "8c11ffe29bf1", "92bd11eca6a3", "9fb0c8fd49f5", "a9fe62ca57a5",
+        "ac4093244693", "b1ca475ca824", "b50d6dcd8017", "b8127c3312de", "b8d99bda7382", "c7b3f199fe8d", "d2f088c900c5",
+        "d4c90ba1a48f", "dbf973474070", "f729f9dc918a", "f87dbc316791",
     ]
 
     /// The warnings about files that customers will not see. Call this after all templates are compiled.

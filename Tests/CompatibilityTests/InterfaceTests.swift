@@ -4,6 +4,7 @@ import TestSupport
 import Testing
 
 @testable import AnalyticsWorker
+@testable import FulfillmentWorker
 @testable import InventoryWorker
 @testable import NotificationWorker
 @testable import OrderCtl
@@ -31,7 +32,8 @@ struct InterfaceTests {
     func migrations(release: Release) throws {
         let lists = [
             OrderSchema.migrations, Stock.migrations, Totals.migrations, NotificationClaims.migrations,
-            RepairStore.migrations, EventReceipts.migrations, [PoisonMessages.migration], Outbox.migrations,
+            // The last list includes the tables that every worker has.
+            RepairStore.migrations, FulfillmentWorker.program.allMigrations,
         ]
         let file = URL(filePath: release.folder.appending("migrations.json").string)
         let released = try JSONDecoder().decode([String: String].self, from: Data(contentsOf: file))

@@ -9,7 +9,9 @@ struct Release {
     /// The releases that `Scripts/record.py` has recorded.
     static let recorded = [Release(name: "3c00dd2")] + withBackups
     /// The releases that have baskets and backups.
-    static let withBackups = [Release(name: "34981c8")]
+    static let withBackups = [Release(name: "34981c8")] + withTimers
+    /// The releases that also have timers and posted events.
+    static let withTimers: [Release] = [Release(name: "cefad8b")]
     private static let tests = PackageLayout.root.appending("Tests/CompatibilityTests")
 
     let name: String

@@ -26,6 +26,11 @@ struct UpgradeTests {
         try await release.check("backup", on: .current())
     }
 
+    @Test("waiting timers and posted events survive an upgrade and a restore", arguments: Release.withTimers)
+    func timers(release: Release) async throws {
+        try await release.check("timers_and_posted_events", on: .current())
+    }
+
     @Test("the databases of the first release, which had only SQLite, are migrated", .sqliteOnly)
     func firstFormat() async throws {
         try await Release(name: "753b093").check("first_format", on: .current())

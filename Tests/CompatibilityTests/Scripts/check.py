@@ -10,6 +10,7 @@ from pathlib import Path
 import baskets
 import behavior
 import interfaces
+import timers
 from system import NO_WORKERS, RELEASES, WORKERS, System, assert_kept, eventually, load, run
 
 PROGRAMS = Path(os.environ["PROGRAMS"])
@@ -41,13 +42,26 @@ def same_baskets(release):
 def backup(release):
     with System.current(release) as system:
         folder = release / system.engine
-        run("tar", "--extract", "--no-same-owner", "--file", folder / "backup.tar.gz", "-C", system.directory)
-        command = ["restore", system.directory / "backup", "--directory", system.directory]
-        run(PROGRAMS / "orderctl", *command, env=system.settings | {"PATH": os.environ["PATH"]}, cwd=system.checkout)
+        restore_backup(system, folder)
         with system.up():
             baskets.await_idle(system)
             assert_kept(load(folder / "restored.json"), baskets.contents(system))
             assert len(list((system.directory / "mail/new").iterdir())) == 1, "only the queued order gets an email"
+
+
+def restore_backup(system, folder):
+    run("tar", "--extract", "--no-same-owner", "--file", folder / "backup.tar.gz", "-C", system.directory)
+    command = ["restore", system.directory / "backup", "--directory", system.directory]
+    run(PROGRAMS / "orderctl", *command, env=system.settings | {"PATH": os.environ["PATH"]}, cwd=system.checkout)
+
+
+def timers_and_posted_events(release):
+    with System.current(release) as system:
+        orders = system.restore(release / "timers")
+        timers.assert_continued(system, orders)
+    with System.current(release) as system:
+        restore_backup(system, release / "timers" / system.engine)
+        timers.assert_continued(system, orders)
 
 
 def data(release):

@@ -25,7 +25,7 @@ def commands(programs):
     found = set(walk(json.loads(run(programs / "orderctl", "--experimental-dump-help"))["command"], ""))
     # These come from the argument parser.
     found = {line for line in found if not re.search(r" (-*help|-h|--version)\b", line)}
-    for program in ["order-service", *(f"{service}-worker" for service in WORKERS)]:
+    for program in ["order-service", *(f"{service}-worker" for service in [*WORKERS, "webhooks", "fulfillment"])]:
         flags = re.findall(r"--[a-z][a-z-]+", run(programs / program, "--help"))
         found |= {f"{program} {flag}" for flag in flags}
     return found

@@ -18,6 +18,7 @@ from pathlib import Path
 import baskets
 import behavior
 import interfaces
+import timers
 from system import NO_WORKERS, RELEASES, WORKERS, System, eventually, http, load, process
 
 EXAMPLES = ["Examples", "LoyaltyWorker"]
@@ -45,6 +46,8 @@ def record(checkout, folder):
                     record_data(system, folder)
                 with System(*arguments, postgres) as system:
                     record_backup(system, folder)
+                with System(*arguments, postgres) as system:
+                    record_timers(system, folder / "timers")
 
 
 def migrations(checkout):
@@ -101,12 +104,17 @@ def record_data(system, release):
         with system.alone("order-service", "order-service", RABBITMQ_URL=url) as address:
             place("unpublished", 10, 5, 6, 60, address)
 
-    folder = release / system.engine
-    folder.mkdir()
     messages |= {queue: system.take_messages(queue) for queue in [*WORKERS, "loyalty", "inventory.dead"]}
+    save_data(system, release, ["order-service", *WORKERS, "loyalty", "dashboard"], messages, orders)
+
+
+def save_data(system, release, services, messages, orders):
+    """Writes what `System.restore` reads."""
+    folder = release / system.engine
+    folder.mkdir(parents=True)
     save(folder / "messages.json", messages)
     save(folder / "orders.json", orders)
-    for service in ["order-service", *WORKERS, "loyalty", "dashboard"]:
+    for service in services:
         (folder / f"{service}.sql").write_text(system.dump(service), encoding="utf-8")
     topology = system.broker("GET", "definitions/{}")
     save(release / "topology.json", {kind: topology[kind] for kind in ["exchanges", "queues", "bindings"]})
@@ -123,6 +131,21 @@ def record_backup(system, release):
         system.orderctl("scale", *(f"{service}=1" for service in WORKERS))
         baskets.await_idle(system)
         save(folder / "restored.json", baskets.contents(system))
+    save_backup(system, folder)
+
+
+def record_timers(system, release):
+    """Saves the same state twice: as databases and queues, and as a backup."""
+    system.settings["PAYMENT_DEADLINE"] = "60s"
+    with system.up(*timers.WITH_FULFILLMENT):
+        orders = timers.leave_waiting(system)
+        system.orderctl("backup", system.directory / "backup")
+    assert timers.waiting(system) == 2, "a deadline has passed during the recording"
+    save_data(system, release, timers.SERVICES, {"fulfillment": system.take_messages("fulfillment")}, orders)
+    save_backup(system, release / system.engine)
+
+
+def save_backup(system, folder):
     with tarfile.open(folder / "backup.tar.gz", "w:gz") as archive:
         archive.add(system.directory / "backup", "backup")
 
