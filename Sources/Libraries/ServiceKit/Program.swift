@@ -168,7 +168,7 @@ public struct ProgramContext: Sendable {
 }
 
 package enum ProgramVersion {
-    package static let text = "1.1.0"
+    package static let text = "1.2.0"
 }
 
 /// The exit codes of all programs, as in `sysexits.h`.
