@@ -54,12 +54,13 @@ func systemLibrary(_ name: String, pkgConfig: String, package: String) -> Target
 }
 
 /// A worker can use only the public API of the libraries, like a service in a package of its own. Inventory and
-/// notification also depend on modules of `Sources/Support`, which other packages cannot import.
-func worker(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
+/// notification also depend on modules of `Sources/Support`, which other packages cannot import. Notification has
+/// `packageAccess`, because it claims each message between the wait for its server and the call.
+func worker(_ name: String, _ dependencies: [Target.Dependency] = [], packageAccess: Bool = false) -> Target {
     .executableTarget(
         name: name,
         dependencies: ["OrderEvents", "ServiceKit"] + dependencies,
-        packageAccess: false,
+        packageAccess: packageAccess,
         swiftSettings: settings
     )
 }
@@ -115,7 +116,7 @@ let package = Package(
         library(
             "ServiceKit",
             [
-                "CLinux", "COpenSSL", "CPostgreSQL", "CrashPoints", "Curl", "OrderEvents", "RabbitMQ",
+                "CLinux", "COpenSSL", "CPostgreSQL", "CrashPoints", "Curl", "OrderEvents", "RabbitMQ", "SMTP",
                 coreMetrics, grdb, hummingbird, hummingbirdCore, lifecycle, logging, metrics, nioCore, nioHTTP1,
                 nioPosix, signals, sqlite, system, tracing, yams,
             ]
@@ -170,7 +171,8 @@ let package = Package(
             [
                 "CrashPoints", "Curl", "DataFiles", "DefaultFiles", "SMTP", hummingbird, logging, lifecycle, metrics,
                 mustache, system, tracing,
-            ]
+            ],
+            packageAccess: true
         ),
         worker("InventoryWorker", ["CrashPoints", "ProductCatalog", "RabbitMQ", hummingbird, logging, metrics]),
         worker("AnalyticsWorker", ["CrashPoints", hummingbird, logging, metrics]),
@@ -239,7 +241,7 @@ package.targets += [
     tests(
         "ServiceKitTestingTests",
         [
-            "Examples", "FulfillmentWorker", "LoyaltyWorker", "OrderEvents", "ServiceKit",
+            "Curl", "Examples", "FulfillmentWorker", "LoyaltyWorker", "OrderEvents", "ServiceKit",
             "ServiceKitTesting", hummingbird, metrics,
         ]
     ),

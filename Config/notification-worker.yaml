@@ -92,7 +92,7 @@ webhook:                              # for the transport webhook
 
 breaker:                              # while a transport is down, its messages wait in the queue
   # failures: 5                       # failures in a row that open the circuit breaker
-  # pause: 5s                         # time after which a waiting message is sent as a test; it doubles after each failure
+  # pause: 5s                         # time after which a waiting message is sent as a test; it grows with each failure
   # limit: 2m                         # longest pause
 
 otel:

@@ -26,15 +26,7 @@ let billing = WorkerProgram<String>(
     worker.onExternal(Order.Created.self, timeout: .seconds(15), breaker: accounting) { order, context in
         let bill = OrderBilled(orderID: order.id, amount: order.total, currency: order.currency)
         let headers = [("Content-Type", "application/json"), ("Idempotency-Key", context.eventID)]
-        do {
-            let response = try await client.send(.init("POST", url, headers: headers, body: bill.json()))
-            if response.status == 422 { return .deadLetter("accounting refused the bill") }
-            guard (200..<300).contains(response.status) else {
-                throw ServerUnavailable("accounting returned \(response.status)", retryAfter: response.retryAfter)
-            }
-        } catch let error as HTTPClientError {
-            throw ServerUnavailable(error.reason)
-        }
+        try await client.call(.init("POST", url, headers: headers, body: bill.json()), urlSetting: "accounting.url")
         context.store { tx in
             try tx.execute(sql: "INSERT INTO bills VALUES (\(bill.orderID), \(bill.amount))")
             tx.onCommit { billed.increment() }

@@ -20,6 +20,7 @@ enum Examples {
         case "batch": await batch.main()
         case "routes": await routes.main()
         case "billing": await billing.main()
+        case "alert": await alert.main()
         default: print("Set EXAMPLE to the name of a file in Sources/Examples, such as retry or dead-letter.")
         }
     }

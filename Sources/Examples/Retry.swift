@@ -11,14 +11,13 @@ struct PaymentCharged: EventPayload, Codable {
     var subject: String { orderID }
 }
 
-/// A handler that calls another server: it charges a credit card, and the bank does not respond to the first attempt.
+/// A handler whose first attempt fails: the bank has not authorized the card yet.
 ///
 /// The event returns to this service after 1 s, 5 s, 30 s, 2 min and 10 min (`retry.delays`), and then becomes a dead
-/// letter. Other services do not receive it again. After five such failures in a row, all events wait for the bank.
+/// letter. Other services do not receive it again. For a server that fails, see `Billing.swift`.
 let retry = WorkerProgram(service: "payment", summary: "charges credit cards") { worker in
-    let bank = worker.circuitBreaker("bank")
-    worker.onExternal(Order.Created.self, timeout: .seconds(10), breaker: bank) { order, context in
-        guard context.attempt > 1 else { throw ServerUnavailable("the bank did not respond") }
+    worker.onExternal(Order.Created.self, timeout: .seconds(10)) { order, context in
+        guard context.attempt > 1 else { return .retry("the card is not authorized yet") }
         // After a crash, the event is delivered again. The bank must recognize the payment by the event's id.
         context.publish(PaymentCharged(orderID: order.id, amount: order.total, currency: order.currency))
         let amount = order.total.decimalText(in: order.currency)

@@ -39,7 +39,8 @@ struct Parcel: Decodable {
     init(from decoder: any Decoder) throws {
         let members = try decoder.container(keyedBy: Shipment.CodingKeys.self)
         let digits = try? members.decode(Int64.self, forKey: .number)
-        number = digits.map { String($0) } ?? (try? members.decode(String.self, forKey: .number))
+        let text = try? members.decode(String.self, forKey: .number)
+        number = digits.map { String($0) } ?? (text?.allSatisfy(\.isWhitespace) == false ? text : nil)
         link = try? members.decode(String.self, forKey: .link)
     }
 }

@@ -86,25 +86,34 @@ enum FulfillmentWorker {
 
     private static func callServers(_ settings: Settings, _ worker: WorkerSetup) {
         let (client, timeout) = (HTTPClient(connections: 64), Duration.seconds(15))
-        let (carrier, orders) = (worker.circuitBreaker("carrier"), worker.circuitBreaker("orders"))
+        let carrier = worker.circuitBreaker(
+            "carrier",
+            policy: BreakerPolicy(pause: .seconds(1), maxPause: .seconds(30))
+        )
+        let orders = worker.circuitBreaker("orders")
         let limit = settings.carrierURL.map { _ in worker.rateLimit("carrier", perSecond: settings.carrierRate) }
 
-        worker.onExternal(Booking.self, timeout: timeout, breaker: carrier, limit: limit) { booking, context in
-            var shipment = Shipment(orderID: booking.orderID)
+        worker.onExternal(Booking.self, timeout: settings.carrierTimeout + .seconds(5), breaker: carrier, limit: limit)
+        { booking, context in
+            var (shipment, note) = (Shipment(orderID: booking.orderID), "No carrier is configured")
             if let url = settings.carrierURL {
                 // Not the id of the timer, which changes if the service handles the payment again after a restore.
                 let headers = [("Content-Type", "application/json"), ("Idempotency-Key", booking.orderID)]
                 let body = JSONWriter.object { $0.member("order_id", booking.orderID) }
-                let reply = try await client.send(
-                    .init("POST", url, headers: headers, body: body),
-                    accepting: [400, 422]
+                let request = HTTPClient.Request(
+                    "POST",
+                    url,
+                    headers: headers,
+                    body: body,
+                    timeout: settings.carrierTimeout
                 )
-                guard reply.status < 300 else { return .deadLetter("the carrier returned \(reply.status)") }
+                let reply = try await client.call(request, to: "the carrier", urlSetting: "carrier.url")
                 let parcel = try? Parcel(eventBody: reply.body)
                 (shipment.number, shipment.link) = (parcel?.number, parcel?.link)
+                note = "The carrier is booked" + (shipment.number == nil ? ", but the tracking number is missing" : "")
             }
             context.store { [shipment] in try $0.schedule(shipment, at: .now, key: shipment.orderID) }
-            return .done(settings.carrierURL == nil ? "No carrier is configured" : "The carrier is booked")
+            return .done(note)
         }
         worker.onExternal(Shipment.self, timeout: timeout, breaker: orders) { shipment, _ in
             let link = shipment.link.flatMap { $0.wholeMatch(of: /https?:\/\/\S+/) == nil ? nil : $0 }
@@ -121,12 +130,19 @@ struct Settings {
     let orders: OrderServiceClient
     let carrierURL: String?
     let carrierRate: Double
+    let carrierTimeout: Duration
     let deadline: Duration
 
     init(_ reader: inout SettingsReader) {
         orders = OrderServiceClient(reading: &reader)
         carrierURL = reader.url("carrier.url", "URL that books a parcel; with none, orders are shipped at once")
         carrierRate = reader.rate("carrier.rate", upTo: 10_000, default: 2, "calls per second, of all workers together")
+        carrierTimeout = reader.duration(
+            "carrier.timeout",
+            in: .milliseconds(100) ... .seconds(240),
+            default: .seconds(10),
+            "timeout for one request"
+        )
         let range: ClosedRange<Duration> = .milliseconds(1) ... .seconds(366 * 86_400)
         deadline = reader.duration("payment.deadline", in: range, default: .seconds(1_800), "time to pay an order")
     }

@@ -1,4 +1,5 @@
 import OrderEvents
+import SMTP
 import ServiceKit
 
 /// A message to a customer, ready to send. Its texts are rendered when a transport reads them.
@@ -28,6 +29,9 @@ final class Message: Sendable {
     /// The log record after the message was sent, without personal data.
     let announcement: Announcement
 
+    /// The event's id in a form for file names and headers.
+    var safeID: String { Mail.safeID(eventID) }
+
     private let render: (subject: @Sendable () -> String, text: @Sendable () -> String, html: @Sendable () -> String?)
 
     init(
@@ -48,5 +52,25 @@ final class Message: Sendable {
         (self.channel, self.address, self.name, self.language) = (channel, address, name, language)
         (self.composedAt, self.announcement) = (composedAt, announcement)
         render = (subject, text, html)
+    }
+}
+
+extension Mail {
+    /// Returns nil if the customer's address is invalid.
+    init?(_ message: Message, from sender: Mailbox) {
+        // Domains below `invalid` do not exist (RFC 2606). Only emails that stay on this machine have such a recipient.
+        let mailbox = message.customerID?.numericID.map { "user-\($0)" } ?? "user"
+        guard let address = MailAddress(message.address ?? "\(mailbox)@customers.invalid") else { return nil }
+        let name =
+            message.address == nil ? "user \(message.customerID?.singleLine(limit: 255) ?? "")" : message.name ?? ""
+        self.init(
+            id: message.eventID,
+            from: sender,
+            to: Mailbox(name: name, address: address),
+            subject: message.subject,
+            text: message.text,
+            html: message.html,
+            at: message.composedAt
+        )
     }
 }

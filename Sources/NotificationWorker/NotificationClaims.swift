@@ -24,8 +24,6 @@ struct NotificationClaims: Sendable {
         var expiresAt: Int64
         /// Whether an earlier attempt may have sent the message.
         let isRepeat: Bool
-        /// How often the server has not responded after it received the message.
-        var unknownOutcomes: Int64
 
         fileprivate var keys: [String] { [id, eventID, orderID] }
     }
@@ -103,7 +101,6 @@ struct NotificationClaims: Sendable {
         )
         let receipts = try EventReceipts(rows[0])
         let expiries = try rows[1].keyed(by: "event_id") { try $0.integer("expires_at") }
-        let unknownOutcomes = try rows[1].keyed(by: "event_id") { try $0.integer("unknown_outcomes") }
         let closings = try rows[2]
             .keyed(by: "order_id") { (try $0.text("event_id"), try $0.integer("may_have_sent") == 1) }
         let sending = try (waiting.isEmpty ? [] : rows[3]).keyed(by: "order_id") { try $0.integer("expires_at") }
@@ -122,8 +119,7 @@ struct NotificationClaims: Sendable {
                 eventID: eventID,
                 orderID: orderID,
                 expiresAt: expiry,
-                isRepeat: expiries[id] != nil,
-                unknownOutcomes: unknownOutcomes[id] ?? 0
+                isRepeat: expiries[id] != nil
             )
             func supersede(_ reason: String) -> ClaimResult {
                 let result = HandlerResult.done("\(claim.isRepeat ? "Not sent again" : "No message"): \(reason)")
@@ -211,7 +207,7 @@ struct NotificationClaims: Sendable {
     private static func release(_ claim: Claim, mayHaveBeenSent: Bool, in tx: Transaction) throws {
         let change: SQLStatement =
             mayHaveBeenSent || claim.isRepeat
-            ? "UPDATE notification_claims SET expires_at = 0, unknown_outcomes = \(claim.unknownOutcomes)"
+            ? "UPDATE notification_claims SET expires_at = 0"
             : "DELETE FROM notification_claims"
         try tx.enqueue(sql: "\(sql: change) WHERE \(sql: SQL.matches(claim))")
     }
@@ -222,7 +218,7 @@ struct NotificationClaims: Sendable {
         }
 
         static func claims(_ eventIDs: [String]) -> SQLStatement {
-            "SELECT event_id, expires_at, unknown_outcomes FROM notification_claims WHERE event_id \(in: eventIDs)"
+            "SELECT event_id, expires_at FROM notification_claims WHERE event_id \(in: eventIDs)"
         }
 
         /// The table has only the messages in progress, so it needs no index.

@@ -46,20 +46,20 @@ enum NotificationWorker {
         worker.expireOrders(in: "notification_closings", id: "order_id")
         worker.expireOrders(in: "notification_skips", id: "event_id")
         worker.onExternalWithoutReceipt(Order.Created.self) { event, context in
-            await notifier.notify(about: .created(event), eventID: context.eventID)
+            await notifier.notify(about: .created(event), context)
         }
         worker.onExternalWithoutReceipt(Order.Reserved.self) { event, context in
-            await notifier.notify(about: .reserved(event), eventID: context.eventID)
+            await notifier.notify(about: .reserved(event), context)
         }
         if settings.confirm == .created { worker.markOptional(Order.Reserved.self) }
         worker.onExternalWithoutReceipt(Order.Rejected.self) { event, context in
-            await notifier.notify(about: .rejected(event), eventID: context.eventID)
+            await notifier.notify(about: .rejected(event), context)
         }
         worker.onExternalWithoutReceipt(Order.Canceled.self) { event, context in
-            await notifier.notify(about: .canceled(event), eventID: context.eventID)
+            await notifier.notify(about: .canceled(event), context)
         }
         worker.onExternalWithoutReceipt(Order.Shipped.self) { event, context in
-            await notifier.notify(about: .shipped(event), eventID: context.eventID)
+            await notifier.notify(about: .shipped(event), context)
         }
     }
 }

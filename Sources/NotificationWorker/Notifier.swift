@@ -57,16 +57,19 @@ final class Notifier: Sendable {
         }
     }
 
-    func notify(about event: CustomerEvent, eventID: String) async -> HandlerResult {
-        await databaseGuard.run { try await handle(event, eventID: eventID) }
+    func notify(about event: CustomerEvent, _ context: EventContext) async -> HandlerResult {
+        await databaseGuard.run { try await handle(event, context) }
     }
 
-    private func handle(_ event: CustomerEvent, eventID: String) async throws -> HandlerResult {
+    private func handle(_ event: CustomerEvent, _ context: EventContext) async throws -> HandlerResult {
+        let eventID: String = context.eventID
         if let result = try await choice.skip(eventID, event) {
             count(.skipped)
             return result
         }
-        if let reason = event.reasonForNoMessage { return try await skip(event, eventID: eventID, because: reason) }
+        if let reason = event.reasonForNoMessage {
+            return try await withClaim(eventID, for: event) { try await skip($0, because: reason) }
+        }
         // The currency is part of the text.
         guard event.order.currency.isCurrencyCode else {
             return .deadLetter("currency must be three capital letters")
@@ -74,84 +77,99 @@ final class Notifier: Sendable {
         let message = composer.message(about: event, eventID: eventID)
         let outlet = outlets[message.channel]
         if message.address == nil, message.customerID == nil || outlet.transport.needsAddress {
-            switch try await claim(eventID, for: event) {
-            case .granted(let claim): return try await finishWithoutAddress(message, claim)
-            case .refused(let result): return result
-            }
+            return try await withClaim(eventID, for: event) { try await finishWithoutAddress(message, $0) }
         }
-        return try await outlet.run(eventID) {
-            try await attempt(message, about: event, through: outlet, until: $0)
-        }
+        return try await repeatWhileClaimed { try await send(message, about: event, context, through: outlet) }
     }
 
-    private func attempt(
+    /// Nothing is claimed while the event waits for the server, so another instance can send the message.
+    private func send(
         _ message: Message,
         about event: CustomerEvent,
-        through outlet: Outlet,
-        until deadline: ContinuousClock.Instant
-    ) async throws -> SendResult {
-        let isProbe = outlet.breaker.outage != nil
-        if Task.isShuttingDownGracefully { return .finished(.inconclusive(.release)) }
-        let connection: ConnectionSlot? = outlet.pushback.map { ConnectionSlot($0, message.eventID, until: deadline) }
-        if let result = await connection?.acquire() { return .finished(.inconclusive(result)) }
-        defer { connection?.release() }
-        // If the breaker has opened during the wait, the event waits for the breaker.
-        if !isProbe, let outage = outlet.breaker.outage {
-            return .finished(.serverFailed(.postpone(outage, after: .seconds(1)), reason: outage))
+        _ context: EventContext,
+        through outlet: Outlet
+    ) async throws -> Ending {
+        var (sent, ending): (NotificationClaims.Claim?, Ending?) = (nil, nil)
+        let result = try await outlet.breaker.call(for: context, limits: outlet.rates) {
+            if Task.isShuttingDownGracefully { return .decided(.inconclusive(.release)) }
+            switch try await claim(message.eventID, for: event) {
+            case .refused(let refusal): ending = refusal
+            case .granted(let claim) where Task.isShuttingDownGracefully:
+                try await claims.release(claim, mayHaveBeenSent: false)
+            case .granted(let claim):
+                let (claim, failure) = await deliver(message, claim, through: outlet)
+                guard let failure else {
+                    sent = claim
+                    return .accepted(.done)
+                }
+                count(.failed)
+                // If this fails, too, the claim expires.
+                try? await claims.release(claim, mayHaveBeenSent: failure.mayHaveTakenEffect)
+                // After the drain timeout, the failure says nothing about the server.
+                if !Task.isCancelled { return .failed(failure) }
+            }
+            return .decided(.inconclusive(.release))
         }
-        if let result = await outlet.rate?.wait(until: deadline) { return .finished(.inconclusive(result)) }
-        if let result = await outlet.totalRate?.wait(until: deadline) { return .finished(.inconclusive(result)) }
-        switch try await claim(message.eventID, for: event, holding: connection) {
-        case .granted(let claim) where Task.isShuttingDownGracefully:
-            try await claims.release(claim, mayHaveBeenSent: false)
-            return .finished(.inconclusive(.release))
-        case .granted(let claim): return await send(message, claim, through: outlet, holding: connection)
-        case .refused(let result): return .finished(.inconclusive(result))
-        }
+        guard let sent else { return ending ?? .result(result) }
+        return .result(await finish(message, sent, through: outlet))
     }
 
-    private func skip(_ event: CustomerEvent, eventID: String, because reason: String) async throws -> HandlerResult {
-        switch try await claim(eventID, for: event) {
-        case .refused(let result): return result
-        case .granted(let claim):
-            let result = HandlerResult.done("No message: \(reason)")
-            try await claims.complete(claim, result)
-            count(.skipped)
-            return result
-        }
+    private enum Ending {
+        case result(HandlerResult)
+        case claimedElsewhere(remaining: Duration)
     }
 
     private enum Permission {
         case granted(NotificationClaims.Claim)
-        case refused(HandlerResult)
+        case refused(Ending)
     }
 
-    /// Other messages can use the connection while this one waits for another message about its order.
-    private func claim(
-        _ eventID: String,
-        for event: CustomerEvent,
-        holding connection: ConnectionSlot? = nil
-    ) async throws -> Permission {
-        var claimResult = try await claims.claim(eventID, for: event)
-        // The other delivery of this event, or the confirmation of this order, is usually finished within a second.
-        for milliseconds in [50, 200, 750] {
-            guard case .claimedElsewhere = claimResult else { break }
-            connection?.release()
-            try? await Task.sleep(for: .milliseconds(milliseconds))
-            if let result = await connection?.acquire() { return .refused(result) }
-            claimResult = try await claims.claim(eventID, for: event)
-        }
-        switch claimResult {
+    private func claim(_ eventID: String, for event: CustomerEvent) async throws -> Permission {
+        switch try await claims.claim(eventID, for: event) {
         case .granted(let claim): return .granted(claim)
         case .handled(let result):
             count(.duplicate)
-            return .refused(result)
+            return .refused(.result(result))
         case .superseded(let result):
             count(.skipped)
-            return .refused(result)
-        case .claimedElsewhere(let remaining):
-            return .refused(.postpone("a message about this order is being sent", after: remaining))
+            return .refused(.result(result))
+        case .claimedElsewhere(let remaining): return .refused(.claimedElsewhere(remaining: remaining))
         }
+    }
+
+    /// The other delivery of this event, or the confirmation of this order, is usually finished within a second.
+    private func repeatWhileClaimed(_ work: () async throws -> Ending) async rethrows -> HandlerResult {
+        var pauses: [Int] = [750, 200, 50]
+        while true {
+            switch try await work() {
+            case .result(let result): return result
+            case .claimedElsewhere(let remaining):
+                guard let pause = pauses.popLast() else {
+                    return .postpone("a message about this order is being sent", after: remaining)
+                }
+                try? await Task.sleep(for: .milliseconds(pause))
+            }
+        }
+    }
+
+    private func withClaim(
+        _ eventID: String,
+        for event: CustomerEvent,
+        _ work: (NotificationClaims.Claim) async throws -> HandlerResult
+    ) async throws -> HandlerResult {
+        try await repeatWhileClaimed {
+            switch try await claim(eventID, for: event) {
+            case .granted(let claim): .result(try await work(claim))
+            case .refused(let ending): ending
+            }
+        }
+    }
+
+    private func skip(_ claim: NotificationClaims.Claim, because reason: String) async throws -> HandlerResult {
+        let result = HandlerResult.done("No message: \(reason)")
+        try await claims.complete(claim, result)
+        count(.skipped)
+        return result
     }
 
     /// An operator can add a customer's address to the directory and replay the event, but not a guest's.
@@ -165,27 +183,15 @@ final class Notifier: Sendable {
             count(.failed)
             return .deadLetter("no \(address): neither the order nor the customer directory has one")
         }
-        let result = HandlerResult.done("No message: the guest gave no \(address)")
-        try await claims.complete(claim, result)
-        count(.skipped)
-        return result
+        return try await skip(claim, because: "the guest gave no \(address)")
     }
 
-    private func send(
+    /// Announces a message that was sent, and writes its receipt.
+    private func finish(
         _ message: Message,
         _ claim: NotificationClaims.Claim,
-        through outlet: Outlet,
-        holding connection: ConnectionSlot?
-    ) async -> SendResult {
-        if claim.isRepeat {
-            count(.repeated)
-            let metadata: Logger.Metadata = ["event_id": "\(message.eventID)"]
-            logger.warning("Sending a message that may have been sent before", metadata: metadata)
-        }
-
-        let (claim, error) = await deliver(message, claim, through: outlet)
-        if let error { return await release(claim, after: error) }
-        connection?.release()
+        through outlet: Outlet
+    ) async -> HandlerResult {
         CrashPoint.reached(.messageSent)
         count(.sent)
         logger.announce(message.announcement)
@@ -199,11 +205,10 @@ final class Notifier: Sendable {
             try await claims.complete(claim, result)
         } catch {
             // This uses up an attempt, because the message is sent again each time.
-            return .finished(.serverWorks(.retry("\(error)")))
+            return .retry("\(error)")
         }
         CrashPoint.reached(.effectCommitted)
-        await outlet.pushback?.shareAcceptance()
-        return .finished(.serverWorks(result))
+        return result
     }
 
     /// Renews the claim while a server has not responded, and returns its current form.
@@ -211,20 +216,23 @@ final class Notifier: Sendable {
         _ message: Message,
         _ claim: NotificationClaims.Claim,
         through outlet: Outlet
-    ) async -> (NotificationClaims.Claim, TransportError?) {
-        guard let pushback = outlet.pushback else { return (claim, await trace(message, through: outlet.transport)) }
+    ) async -> (NotificationClaims.Claim, CallFailure?) {
+        if claim.isRepeat {
+            count(.repeated)
+            let metadata: Logger.Metadata = ["event_id": "\(message.eventID)"]
+            logger.warning("Sending a message that may have been sent before", metadata: metadata)
+        }
+        guard outlet.connections != nil else { return (claim, await trace(message, through: outlet.transport)) }
         return await withTaskGroup(of: NotificationClaims.Claim.self) { renewal in
             renewal.addTask { [claims] in await claims.keep(claim) }
-            let error = await pushback.observe(message.eventID, to: message.address ?? "") {
-                await trace(message, through: outlet.transport)
-            }
+            let error = await trace(message, through: outlet.transport)
             renewal.cancelAll()
             return (await renewal.next() ?? claim, error)
         }
     }
 
     /// Sends the message in a span, and returns the failure.
-    private func trace(_ message: Message, through transport: any Transport) async -> TransportError? {
+    private func trace(_ message: Message, through transport: any Transport) async -> CallFailure? {
         // Only an event in a sampled trace has a context.
         let span = ServiceContext.current == nil ? nil : startSpan("send \(message.channel)", ofKind: .client)
         defer { span?.end() }
@@ -237,52 +245,7 @@ final class Notifier: Sendable {
         }
     }
 
-    private func release(_ claim: NotificationClaims.Claim, after error: TransportError) async -> SendResult {
-        count(.failed)
-        var claim = claim
-        // After the drain timeout, the outcome says nothing about the server.
-        if error.kind == .outcomeUnknown, !Task.isCancelled { claim.unknownOutcomes += 1 }
-        let isLast = claim.unknownOutcomes > 1
-        // An operator can replay the dead letter.
-        if isLast { claim.unknownOutcomes = 0 }
-        // If this fails, too, the claim expires.
-        try? await claims.release(claim, mayHaveBeenSent: error.mayHaveBeenSent)
-        if Task.isCancelled { return .finished(.inconclusive(.release)) }
-        guard isLast else { return .failed(error) }
-        let result = HandlerResult.deadLetter(
-            "not sent a third time, because it may have arrived twice: \(error.reason)"
-        )
-        return .finished(.serverFailed(result, reason: error.reason, mayWait: false))
-    }
-
     private func count(_ outcome: Outcome) {
         counters[outcome]?.increment()
-    }
-}
-
-/// One event's place in the ``ConnectionLimit`` of a transport.
-private final class ConnectionSlot {
-    private let pushback: Pushback
-    private let eventID: String
-    private let deadline: ContinuousClock.Instant
-    private var isHeld: Bool = false
-
-    init(_ pushback: Pushback, _ eventID: String, until deadline: ContinuousClock.Instant) {
-        self.pushback = pushback
-        self.eventID = eventID
-        self.deadline = deadline
-    }
-
-    /// Waits for a free connection; returns a result instead if the event should not wait for it.
-    func acquire() async -> HandlerResult? {
-        let result: HandlerResult? = await pushback.acquireConnection(for: eventID, until: deadline)
-        isHeld = result == nil
-        return result
-    }
-
-    /// May be called repeatedly.
-    func release() {
-        if isHeld { pushback.connections.release() }
-        isHeld = false
     }
 }

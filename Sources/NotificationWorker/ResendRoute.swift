@@ -43,8 +43,9 @@ struct ResendRoute: Sendable {
             throw Self.refusal("neither the order nor the customer directory has an address")
         }
         let deadline: ContinuousClock.Instant = .now + .seconds(10)
-        guard await outlet.rate?.wait(until: deadline) == nil, await outlet.totalRate?.wait(until: deadline) == nil
-        else { throw HTTPProblem(.tooManyRequests, "Not sent: the rate limit is reached. Try again later.") }
+        for rate in outlet.rates where await rate.wait(until: deadline) != nil {
+            throw HTTPProblem(.tooManyRequests, "Not sent: the rate limit is reached. Try again later.")
+        }
 
         let earlier: Int64? = try await database.write { tx in
             let rows: [Row] = try tx.query(sql: "SELECT is_sent FROM notification_resends WHERE id = \(id)")
@@ -53,12 +54,12 @@ struct ResendRoute: Sendable {
         }
         if earlier == 1 { return (message, false) }
         if earlier == 0 { throw Self.unknownOutcome(of: id, "an earlier attempt has not reported a result") }
-        do throws(TransportError) {
+        do throws(CallFailure) {
             try await outlet.transport.send(message)
         } catch {
-            if error.mayHaveBeenSent { throw Self.unknownOutcome(of: id, error.reason) }
+            if error.mayHaveTakenEffect { throw Self.unknownOutcome(of: id, error.reason) }
             try await database.write { try $0.enqueue(sql: "DELETE FROM notification_resends WHERE id = \(id)") }
-            let isTemporary: Bool = error.kind == .unavailable || error.kind == .deferred
+            let isTemporary: Bool = [.busy, .server, .own].contains(error.kind)
             throw HTTPProblem(isTemporary ? .serviceUnavailable : .conflict, "Not sent: \(error.reason).")
         }
         logger.info("Message sent again on request", metadata: ["event_id": "\(request.eventID)", "id": "\(id)"])

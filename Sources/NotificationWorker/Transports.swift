@@ -3,7 +3,6 @@ import Dispatch
 import FoundationEssentials
 import Glibc
 import OrderEvents
-import SMTP
 import ServiceKit
 import SystemPackage
 
@@ -15,38 +14,7 @@ protocol Transport: Sendable {
     var needsAddress: Bool { get }
 
     /// Returns when the receiver has stored the message. The same message may be sent again, with the same id.
-    func send(_ message: Message) async throws(TransportError)
-}
-
-/// The reason why a message was not sent, without personal data.
-struct TransportError: Error, Equatable {
-    enum Kind: Equatable {
-        /// The server cannot be reached, or its response says that it takes no messages.
-        case unavailable
-        /// The server may have the message.
-        case outcomeUnknown
-        /// A temporary refusal, which may concern the message or the server.
-        case deferred
-        /// A permanent refusal, which may concern the message or the server.
-        case rejected
-        /// The address is invalid, or the server replied that it does not exist.
-        case invalidAddress
-    }
-
-    let kind: Kind
-    let reason: String
-    /// The delay that the server requested.
-    var retryAfter: Duration?
-    /// Whether the server reported a failure of its own, which it may have had after it sent the message.
-    var isServerError: Bool = false
-
-    var mayHaveBeenSent: Bool { kind == .outcomeUnknown || isServerError }
-    var isRefusal: Bool { kind != .outcomeUnknown && kind != .invalidAddress }
-
-    static let invalidMailAddress = TransportError(
-        kind: .invalidAddress,
-        reason: "the recipient's address cannot be used"
-    )
+    func send(_ message: Message) async throws(CallFailure)
 }
 
 /// Sends nothing: the log line about each message is the message.
@@ -54,42 +22,19 @@ struct LogTransport: Transport {
     let successNote = "Written to the log"
     let needsAddress = false
 
-    func send(_ message: Message) async throws(TransportError) {}
+    func send(_ message: Message) async throws(CallFailure) {}
 }
 
 /// Sends emails through a mail server.
 struct SMTPTransport: Transport {
     let successNote = "Email accepted by the mail server"
     let needsAddress = true
-    let client: SMTPClient
+    let server: MailTransport
     let sender: Mailbox
-    let timeout: Duration
-    let replyTimeout: Duration
 
-    func send(_ message: Message) async throws(TransportError) {
+    func send(_ message: Message) async throws(CallFailure) {
         guard let mail = Mail(message, from: sender) else { throw .invalidMailAddress }
-        let content = Array(mail.content.utf8)
-        do throws(SMTPError) {
-            try await client.send(
-                SMTPMail(
-                    from: sender.address,
-                    to: mail.recipient,
-                    content,
-                    timeout: timeout,
-                    replyTimeout: replyTimeout
-                )
-            )
-        } catch {
-            let kind: TransportError.Kind =
-                switch error.kind {
-                case .unsupportedAddress, .unknownAddress: .invalidAddress
-                case .unavailable: .unavailable
-                case .deferred: .deferred
-                case .rejected: .rejected
-                case .outcomeUnknown: .outcomeUnknown
-                }
-            throw TransportError(kind: kind, reason: error.description)
-        }
+        try await server.send(mail)
     }
 }
 
@@ -121,12 +66,9 @@ struct WebhookTransport: Transport {
         template = try WebhookBody(directory: templates)
     }
 
-    func send(_ message: Message) async throws(TransportError) {
+    func send(_ message: Message) async throws(CallFailure) {
         guard let phone = message.address, PhoneNumber.isPlausible(phone) else {
-            throw TransportError(
-                kind: .invalidAddress,
-                reason: "the recipient's telephone number cannot be used"
-            )
+            throw CallFailure(.final, "the recipient's telephone number cannot be used")
         }
         let body = template.json(message, to: phone)
         let request = HTTPClient.Request(
@@ -141,37 +83,14 @@ struct WebhookTransport: Transport {
             // Only the status matters.
             responseLimit: .truncate(at: 64 << 10)
         )
-        let response: HTTPClient.Response
-        do throws(HTTPClientError) {
-            response = try await client.send(request)
-        } catch {
-            let kind: TransportError.Kind =
-                switch error.kind {
-                case .unreachable, .notSentInTime: .unavailable
-                case .outcomeUnknown, .tooLarge: .outcomeUnknown
-                case .badRequest: .rejected
-                }
-            // Without the URL, which may contain a token.
-            throw TransportError(kind: kind, reason: "no response from the webhook: \(error.reason)")
+        do throws(CallFailure) {
+            // The response may repeat the telephone number.
+            try await client.call(request, to: "the webhook", urlSetting: "webhook.url", quotesBody: false)
+        } catch var failure {
+            // Providers need not honor the key. With 504, a gateway in front of the webhook has received no response.
+            if failure.mayHaveTakenEffect, failure.status ?? 504 == 504 { failure.kind = .unknownOutcome }
+            throw failure
         }
-        let kind: TransportError.Kind
-        switch response.status {
-        case 200...299: return
-        // These refuse the request before it is processed.
-        case 425, 429, 503: kind = .unavailable
-        // These concern the login or the account, not this message.
-        case 401, 402, 403, 407: kind = .unavailable
-        // A gateway in front of the webhook received no response.
-        case 504: kind = .outcomeUnknown
-        case 408, 500...599: kind = .deferred
-        default: kind = .rejected
-        }
-        throw TransportError(
-            kind: kind,
-            reason: "the webhook returned \(response.status)",
-            retryAfter: kind == .rejected ? nil : response.retryAfter,
-            isServerError: kind == .deferred
-        )
     }
 
     func signature(of body: [UInt8], at seconds: UInt64) -> String {
@@ -203,7 +122,7 @@ struct FileTransport: Transport {
         }
     }
 
-    func send(_ message: Message) async throws(TransportError) {
+    func send(_ message: Message) async throws(CallFailure) {
         guard let mail = Mail(message, from: sender) else { throw .invalidMailAddress }
         let failure: String? = await withCheckedContinuation { continuation in
             queue.async {
@@ -216,7 +135,7 @@ struct FileTransport: Transport {
             }
         }
         if let failure {
-            throw TransportError(kind: .unavailable, reason: "cannot write the email: \(failure)")
+            throw CallFailure(.busy, "cannot write the email: \(failure)")
         }
     }
 

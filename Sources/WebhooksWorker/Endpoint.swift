@@ -15,27 +15,14 @@ struct Endpoint: Sendable {
     }
 
     /// A request with an unknown outcome is repeated; the receiver recognizes it by its `webhook-id`.
-    func post(_ webhook: Webhook) async -> CircuitBreaker.Attempt {
-        let response: HTTPClient.Response
-        do throws(HTTPClientError) {
-            response = try await client.send(request(for: webhook, at: .now))
-        } catch {
-            // Without the URL, which may contain a token.
-            return outage("no response from the endpoint: \(error.reason)", retryAfter: nil)
-        }
-        let reason: String = "the endpoint returned \(response.status)"
-        switch response.status {
-        case 200...299: return .serverWorks(.done("Accepted by the endpoint"))
-        // Only these concern the content. A redirect, 401 or 404 would be the response to any event.
-        case 400, 409, 413, 422: return .serverWorks(.retry(reason, after: response.retryAfter))
-        default: return outage(reason, retryAfter: response.retryAfter)
-        }
-    }
-
-    /// The event waits in a retry queue, so that events that always fail cannot occupy all handlers.
-    private func outage(_ reason: String, retryAfter: Duration?) -> CircuitBreaker.Attempt {
-        let result = HandlerResult.postpone(reason, after: retryAfter ?? .seconds(1))
-        return .serverFailed(result, reason: reason, retryAfter: retryAfter, mayWait: false)
+    func post(_ webhook: Webhook) async throws(CallFailure) {
+        // The response may repeat personal data of the event.
+        try await client.call(
+            request(for: webhook, at: .now),
+            to: "the endpoint",
+            urlSetting: "endpoint.url",
+            quotesBody: false
+        )
     }
 
     private func request(for webhook: Webhook, at time: Timestamp) -> HTTPClient.Request {

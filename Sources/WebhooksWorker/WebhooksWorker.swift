@@ -1,4 +1,3 @@
-import RabbitMQ
 import ServiceKit
 
 /// Posts events to one HTTP endpoint.
@@ -24,14 +23,13 @@ enum WebhooksWorker {
             let breaker = worker.circuitBreaker("endpoint", policy: policy)
             let endpoint = Endpoint(settings)
             worker.limitPrefetch(to: Endpoint.connections)
-            // Longer than the wait for the breaker and the request together, because it would use up an attempt.
-            worker.onAnyExternal(types: settings.events, timeout: .seconds(400)) { context in
+            worker.onAnyExternal(types: settings.events, timeout: settings.timeout + .seconds(5), breaker: breaker) {
+                context in
                 guard let webhook = Webhook(context.envelope, withPersonalData: settings.sendsPersonalData) else {
                     return .deadLetter("the body is not JSON")
                 }
-                // An event that always fails must not delay new ones. The broker sets this header in a retry queue.
-                let hasFailed: Bool = context.envelope.properties.headers["x-death"] != nil
-                return await breaker.run(probesLast: hasFailed) { _ in await endpoint.post(webhook) }
+                try await endpoint.post(webhook)
+                return .done("Accepted by the endpoint")
             }
         }
     }

@@ -23,10 +23,10 @@ struct SMTPClientTests {
         arguments: [
             (["451"], SMTPError.Kind.unavailable), (["550"], .unavailable), (["530"], .unavailable),
             ([], .unavailable),
-            (["250", "450"], .deferred), (["250", "550"], .unknownAddress), (["250", "421"], .unavailable),
+            (["250", "450"], .deferred), (["250", "550"], .rejected), (["250", "421"], .unavailable),
             (["250", "554"], .rejected), (["250", "553"], .rejected),
             (["250", "250", "451"], .deferred), (["250", "250", "554"], .rejected),
-            (["250", "250"], .unavailable),
+            (["250", "250"], .unavailable), (["250", "250", "354", "432"], .unavailable),
             (["250", "250", "354", "451"], .deferred), (["250", "250", "354", "552"], .rejected),
             (["250", "250", "354", "535"], .rejected), (["250", "250", "354", "421"], .unavailable),
             (["250", "250", "354"], .outcomeUnknown),
@@ -70,10 +70,10 @@ struct SMTPClientTests {
         #expect(dialogue.error("").description == expected)
     }
 
-    @Test("the refusal of an address has the status codes, but not the server's text")
+    @Test("the refusal of an address has the status codes, but no part of the address")
     func privacy() throws {
         for (reply, expected) in [
-            ("550 5.1.1 <a@b.example> no such user", "550 5.1.1"), ("550 a.b.example is unknown", "550"),
+            ("550 5.1.1 <a@b.example> no such user", "550 5.1.1"), ("550 a.b.example is unknown", "550 … is unknown"),
         ] {
             let dialogue = try dialogue()
             #expect(dialogue.begin())

@@ -126,7 +126,7 @@ struct MailPushbackTests {
 
     @Test("twenty unknown addresses in a row are dead letters, and do not delay the next email")
     func unknownAddresses() async throws {
-        let (unknown, valid) = (Self.addresses(10, "unknown") + Self.addresses(10, "gone"), Self.addresses(1))
+        let (unknown, valid) = (Self.addresses(20, "unknown"), Self.addresses(1))
         try await withBacklog(unknown + valid, server: "{}", [:]) { server, rig in
             try await rig.worker { worker in
                 try await expect(sent: valid, dead: unknown, server, rig)
@@ -137,7 +137,7 @@ struct MailPushbackTests {
 
     @Test(
         "emails that are refused while others are accepted are dead letters",
-        arguments: [("spam", "10m"), ("full", "100ms")]
+        arguments: [("spam", "10m"), ("gone", "10m"), ("full", "100ms"), ("nodomain", "100ms")]
     )
     func singledOut(name: String, delays: String) async throws {
         let (refused, valid) = (Self.addresses(5, name), Self.addresses(20))
@@ -272,7 +272,7 @@ struct MailPushbackTests {
         ]
         let phases = behaviors.shuffled(using: &random)
             .map { #"{"seconds": \#(Double.random(in: 0.3...2.5, using: &random)), "delay": 0.2, \#($0)}"# }
-        let (valid, invalid) = (Self.addresses(150), Self.addresses(8, "unknown") + Self.addresses(7, "gone"))
+        let (valid, invalid) = (Self.addresses(150), Self.addresses(15, "unknown"))
         let control = #"{"phases": [\#(phases.joined(separator: ","))]}"#
         // The second attempt after a lost reply comes when the server replies again.
         let settings = Self.quick.merging(["RETRY_DELAYS": "3s,3s,3s,3s,3s"]) { $1 }

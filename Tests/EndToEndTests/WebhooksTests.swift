@@ -43,8 +43,7 @@ struct WebhooksTests {
             try await PythonServer.runEndpoint(port: port) { endpoint in
                 try await hasReceipt("alone", in: system)
                 let outages = [
-                    #""status":500"#, #""status":429,"headers":{"Retry-After":"1"}"#, #""status":404"#,
-                    #""status":401"#,
+                    #""status":429,"headers":{"Retry-After":"1"}"#, #""status":401"#,
                     #""status":307,"headers":{"Location":"/moved"}"#, #""status":0"#, #""delay":2"#,
                 ]
                 for (number, outage) in outages.enumerated() {
@@ -59,7 +58,7 @@ struct WebhooksTests {
                 }
                 let deliveries = try endpoint.deliveries()
                 #expect(deliveries.allSatisfy { $0.verified && $0.path == "/hooks/token-in-path" })
-                let slow = deliveries.filter { $0.id == "event-6" }
+                let slow = deliveries.filter { $0.id == "event-4" }
                 #expect(Set(slow.map(\.timestamp)).count > 1 && Set(slow.map(\.body)).count == 1)
             }
             #expect(try decode([DeadLetter].self, await deadLetters(in: system)).isEmpty)
@@ -67,7 +66,7 @@ struct WebhooksTests {
         }
     }
 
-    @Test("events that the endpoint refuses, or that always fail there, do not block the others")
+    @Test("events that the endpoint refuses, or that always fail there, do not block a worker's only handler")
     func refusals() async throws {
         let system = try await LooseSystem()
         try await PythonServer.runEndpoint { endpoint in

@@ -100,7 +100,7 @@ suites_on_postgresql() {
   filter+='|^EndToEndTests.(Backup|Basket|Crash|DatabaseCopy|DatabaseLogin|Erasure|FirstOrder|OrderCommand)Tests'
   filter+='|^EndToEndTests.(AddedService|MessageSize|OrderExport|PaymentAndShipping|SalesReport)Tests'
   filter+='|^EndToEndTests.(PostgreSQLProgram|PostgreSQLSystem|Restore|Retention|SharedDatabase|Shop|TwoInstances)Tests'
-  filter+='|^EndToEndTests.MailPushbackTests.(fewPerWorker|oneRepeat)'
+  filter+='|^EndToEndTests.(ServerCallTests.(badEvents|refusesEverything)|WaitingBookingTests)'
   FAULT_SCRIPTS=${FAULT_SCRIPTS:-$scripts} SERVERS=Config/postgresql tests --filter "$filter"
 }
 

@@ -2,9 +2,11 @@
 
 usage: endpoint_server.py DIRECTORY SECRET [--port N]
 
-A request with an invalid signature gets 401. DIRECTORY/control.json is read for each other request:
-{"status": 503, "headers": {"Retry-After": "1"}, "delay": 2, "only": "text"}. Status 0 closes the connection without a
-response; `only` limits all this to the ids that contain the text. DIRECTORY/log.jsonl has a line for each request.
+A request with an invalid signature gets 401. Below /api, requests need none, and their id is the Idempotency-Key.
+DIRECTORY/control.json is read for each other request:
+{"status": 503, "headers": {"Retry-After": "1"}, "body": "text", "delay": 2, "only": "text"}. Status 0 closes the connection
+without a response; `only` limits all this to the ids that contain the text. With {"concurrent": 2}, a third request at a
+time gets 429. DIRECTORY/log.jsonl has a line for each request.
 """
 
 import argparse
@@ -22,6 +24,7 @@ parser.add_argument("secret", type=Webhook)
 parser.add_argument("--port", type=int, default=0)
 options = parser.parse_args()
 lock = threading.Lock()
+in_progress = set()
 
 
 def control(event_id):
@@ -37,11 +40,17 @@ class Handler(BaseHTTPRequestHandler):
 
     def do_POST(self):
         body = self.rfile.read(int(self.headers["Content-Length"]))
-        event_id = self.headers.get("webhook-id", "")
+        event_id = self.headers.get("webhook-id") or self.headers.get("Idempotency-Key", "")
         try:
-            payload, answer = options.secret.verify(body, dict(self.headers)), control(event_id)
+            payload = None if self.path.startswith("/api") else options.secret.verify(body, dict(self.headers))
+            answer = control(event_id)
         except WebhookVerificationError:
             payload, answer = None, {"status": 401}
+        with lock:
+            if len(in_progress) >= answer.get("concurrent", 1000):
+                answer = {"status": 429}
+            else:
+                in_progress.add(self)
         status = answer.get("status", 200)
         line = {
             "id": event_id,
@@ -56,14 +65,18 @@ class Handler(BaseHTTPRequestHandler):
         with lock, (options.directory / "log.jsonl").open("a") as log:
             log.write(json.dumps(line) + "\n")
         time.sleep(answer.get("delay", 0))
+        with lock:
+            in_progress.discard(self)
         if status == 0:
             self.close_connection = True
             return
         self.send_response(status)
         for name, value in answer.get("headers", {}).items():
             self.send_header(name, value)
-        self.send_header("Content-Length", "0")
+        text = answer.get("body", "").encode()
+        self.send_header("Content-Length", str(len(text)))
         self.end_headers()
+        self.wfile.write(text)
 
     def log_message(self, *arguments):
         pass

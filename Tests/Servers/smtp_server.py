@@ -5,11 +5,12 @@ usage: smtp_server.py DIRECTORY [--port N] [--tls none|starttls|implicit] [--log
 DIRECTORY/control.json is read before each reply:
   {"mode": "accept" | "451" | "550" | "greet421" | "hang" | "keep" | "lose", "times": N}
 or {"MAIL": "550 5.7.1 Not your address"}, a reply to that command; likewise "RCPT" and "DATA".
+"only" limits the reply to RCPT to the addresses that contain this text.
 {"delay": 0.5} takes that many seconds for each email; {"late": 3} stores it first, and replies after that time.
 {"hold": true} stores it, and replies when the control file has changed.
 {"concurrent": 3} refuses a fourth email at a time, and {"connections": 2} a third connection.
 {"phases": [{"seconds": 2, …}, …]} behaves as each of these in turn from the first connection on, and then accepts.
-Recipients that begin with `unknown` or `gone` do not exist, and emails to `spam` and `full` are always refused.
+Recipients that begin with `unknown` do not exist, and those with `gone`, `nodomain`, `spam` and `full` are always refused.
 `times` counts the refusals down to 0, then emails are accepted. `hang` stores no email and never replies, `keep` stores
 it and never replies, `lose` stores it and closes the connection without a reply.
 DIRECTORY/cert.pem and key.pem are the certificate and its key. DIRECTORY/log.jsonl has a line for each connection, login
@@ -76,10 +77,13 @@ class Handler:
         return "250 OK"
 
     async def handle_RCPT(self, server, session, envelope, address, rcpt_options):
-        if reply := control().get("RCPT"):
+        if (reply := control().get("RCPT")) and control().get("only", "") in address:
+            log("declined", recipients=[address])
             return reply.replace("<>", f"<{address}>")
         if address.startswith(("unknown", "gone")):
             return "550 5.1.1 No such user" if address.startswith("unknown") else "550 No such user"
+        if address.startswith("nodomain"):
+            return "450 4.1.2 Domain not found"
         wanted = control()["mode"]
         if wanted in ("451", "550"):
             code = mode()

@@ -30,7 +30,9 @@ struct BillingTests {
 
     @Test(
         "an order that the server does not accept has no bill",
-        arguments: [(422, .deadLetter("accounting refused the bill")), (503, .retry("accounting returned 503"))]
+        arguments: [
+            (422, .retry("the server returned 422")), (503, .postpone("the server returned 503", after: .seconds(1))),
+        ]
             as [(Int, HandlerResult)]
     )
     func failure(status: Int, expected: HandlerResult) async throws {

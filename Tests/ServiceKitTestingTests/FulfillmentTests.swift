@@ -86,11 +86,17 @@ struct FulfillmentTests {
     func carrierOutage() async throws {
         let (shop, order) = (Shop(), Order.example())
         shop.carrierStatus.withLock { $0 = .serviceUnavailable }
+        shop.carrierReply.withLock { $0 = "Back soon" }
         try await shop.run { worker throws in
             try await worker.deliver(Paid(subject: order.id.uppercased()))
             try await worker.deliver(Order.Reserved.example(order))
-            #expect(try await worker.advance(by: .zero) == [.postpone("the server returned 503", after: .seconds(1))])
+            #expect(
+                try await worker.advance(by: .zero) == [
+                    .postpone("the carrier returned 503: Back soon", after: .seconds(1))
+                ]
+            )
             shop.carrierStatus.withLock { $0 = .created }
+            shop.carrierReply.withLock { $0 = nil }
             #expect(try await worker.advance(by: .zero) == [.done("The carrier is booked"), .done("Shipped")])
             #expect(shop[order.id].bookings == Array(repeating: #"{"order_id":"\#(order.id)"}"#, count: 2))
             #expect(shop[order.id].shipments == [#"{"tracking_number":"T-\#(order.id)"}"#])
@@ -100,7 +106,8 @@ struct FulfillmentTests {
     @Test(
         "a booked parcel is shipped with what can be read in the carrier's response",
         arguments: [
-            ("", "{}"), ("OK", "{}"), (#"{"tracking_number":77,"tracking_url":"/t/77"}"#, #"{"tracking_number":"77"}"#),
+            ("", "{}"), ("OK", "{}"), (#"{"tracking_number":" "}"#, "{}"),
+            (#"{"tracking_number":77,"tracking_url":"/t/77"}"#, #"{"tracking_number":"77"}"#),
             (#"{"tracking_url":"https://post.example/77"}"#, #"{"tracking_url":"https://post.example/77"}"#),
         ]
     )
@@ -110,7 +117,8 @@ struct FulfillmentTests {
         try await shop.run { worker throws in
             try await worker.deliver(Paid(subject: order.id))
             try await worker.deliver(Order.Reserved.example(order))
-            try await worker.advance(by: .zero)
+            let missing = shipment.contains("number") ? "" : ", but the tracking number is missing"
+            #expect(try await worker.advance(by: .zero).first == .done("The carrier is booked\(missing)"))
             #expect(shop[order.id].shipments == [shipment] && shop[order.id].bookings.count == 1)
         }
     }

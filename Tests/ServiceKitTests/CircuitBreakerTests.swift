@@ -121,79 +121,82 @@ struct CircuitBreakerTests {
 
 @Suite("The states of a circuit breaker")
 struct BreakerStateTests {
-    private let start = ContinuousClock.now
-    private var state = BreakerState(BreakerPolicy(failures: 2, pause: .seconds(5), maxPause: .seconds(15)))
+    private var scheduler = CallScheduler(BreakerPolicy(failures: 2, pause: .seconds(5), maxPause: .seconds(15)))
 
-    private func at(_ seconds: Double) -> ContinuousClock.Instant { start.advanced(by: .seconds(seconds)) }
+    /// Nil if the event has to wait.
+    private mutating func call(at seconds: Double) -> CallScheduler.Ticket? {
+        var ticket = scheduler.enter(CallHistory(), at: .seconds(seconds))
+        guard scheduler.next(&ticket, at: .seconds(seconds)) == .call else {
+            scheduler.leave(ticket)
+            return nil
+        }
+        _ = scheduler.start(&ticket, at: .seconds(seconds))
+        return ticket
+    }
 
-    private mutating func permit(at seconds: Double) throws -> BreakerState.Permit {
-        let permit = state.permit(at: at(seconds))
-        return try #require(permit, "no permit after \(seconds) s")
+    private mutating func begin(at seconds: Double) throws -> CallScheduler.Ticket {
+        let ticket = call(at: seconds)
+        return try #require(ticket, "no call after \(seconds) s")
+    }
+
+    /// Returns what is logged.
+    private mutating func end(
+        _ ticket: CallScheduler.Ticket,
+        at seconds: Double,
+        fails: Bool = true,
+        retryAfter: Duration? = nil
+    ) -> [CallScheduler.Notice] {
+        var (ticket, now) = (ticket, Duration.seconds(seconds))
+        if fails {
+            _ = scheduler.unavailable(&ticket, "down", retryAfter: retryAfter, result: .done, mayWait: false, at: now)
+        } else {
+            scheduler.accepted(ticket, at: now)
+        }
+        defer { scheduler.notices = [] }
+        return scheduler.notices
     }
 
     private mutating func open() throws {
-        for effect in [BreakerState.FailureEffect.counted, .opened(pause: .seconds(5))] {
-            #expect(state.failed(try permit(at: 0), "down", at: start) == effect)
-        }
+        #expect(end(try begin(at: 0), at: 0) == [])
+        #expect(end(try begin(at: 0), at: 0) == [.opened(pause: .seconds(5))])
     }
 
     @Test("consecutive failures open it; a success in between resets the count")
     mutating func opening() throws {
-        #expect(state.failed(try permit(at: 0), "down", at: start) == .counted)
-        #expect(state.succeeded(try permit(at: 0)) == false)
+        #expect(end(try begin(at: 0), at: 0) + end(try begin(at: 0), at: 0, fails: false) == [])
         try open()
-        #expect(state.isOpen)
-        #expect(state.permit(at: at(4.9)) == nil)
+        #expect(call(at: 4.9) == nil)
     }
 
-    @Test("after the pause one event probes, and its success closes the breaker")
-    mutating func closing() throws {
-        try open()
-        let probe = try permit(at: 5)
-        #expect(probe.isProbe)
-        #expect(state.permit(at: at(60)) == nil)
-        #expect(state.succeeded(probe) == true)
-        #expect(try !permit(at: 60).isProbe)
-    }
-
-    @Test(
-        "the pause doubles after each failed probe, up to the limit; Retry-After prolongs it, up to 15 minutes"
-    )
+    @Test("the pause doubles after each failed probe, up to the limit; Retry-After prolongs it, up to 15 minutes")
     mutating func pauses() throws {
         try open()
         var now = 5.0
-        for (retryAfter, pause) in [(nil, 10.0), (1, 15), (60, 60), (9_999, 900), (nil, 15)]
-            as [(Double?, Double)]
-        {
-            let probe = try permit(at: now)
-            let effect = state.failed(probe, "down", retryAfter: retryAfter.map { .seconds($0) }, at: at(now))
-            #expect(effect == .probeFailed(pause: .seconds(pause)))
-            #expect(state.permit(at: at(now + pause - 0.1)) == nil)
+        for (retryAfter, pause) in [(nil, 10.0), (1, 15), (60, 60), (9_999, 900), (nil, 15)] as [(Double?, Double)] {
+            let notices = end(try begin(at: now), at: now, retryAfter: retryAfter.map { .seconds($0) })
+            #expect(notices == [.probeFailed(pause: .seconds(pause))])
+            #expect(call(at: now + pause - 0.1) == nil)
             now += pause
         }
     }
 
-    @Test("the outcome of an attempt that began before the last change has no effect")
+    @Test("only the one probe closes it, not a call that began before it opened")
     mutating func lateOutcomes() throws {
-        let old = try permit(at: 0)
+        let old = try (0..<5).map { _ in try begin(at: 0) }
         try open()
-        #expect(state.failed(old, "down", at: at(1)) == .wasOpen)
-        #expect(state.succeeded(old) == false)
-        #expect(state.permit(at: at(4)) == nil)
-        let probe = try permit(at: 5)
-        #expect(state.failed(old, "down", at: at(6)) == .wasOpen)
-        #expect(state.succeeded(old) == false)
-        #expect(state.succeeded(probe) == true)
-        for _ in 0..<5 { #expect(state.failed(old, "down", at: at(7)) == .counted) }
-        #expect(!state.isOpen)
+        #expect(end(old[0], at: 1) + end(old[1], at: 1, fails: false) == [])
+        let probe = try begin(at: 5)
+        #expect(call(at: 60) == nil)
+        #expect(end(old[2], at: 60, fails: false) == [])
+        #expect(end(probe, at: 60, fails: false) == [.closed])
+        #expect(end(old[3], at: 61) + end(old[4], at: 61) == [])
     }
 
     @Test("if the probe says nothing about the server, the next event probes")
     mutating func abandonedProbe() throws {
         try open()
-        state.abandoned(try permit(at: 5), at: at(6))
-        #expect(state.isOpen)
-        #expect(try permit(at: 6).isProbe)
+        scheduler.abandon(try begin(at: 5))
+        #expect(end(try begin(at: 6), at: 6, fails: false) == [.closed])
     }
 }
 

@@ -195,8 +195,8 @@ struct FileTransportTests {
     @Test("a maildir that cannot be written is an outage; one that cannot be created prevents startup")
     func failures() async throws {
         try FileManager.default.removeItem(atPath: directory.text(of: "mail"))
-        let error = await #expect(throws: TransportError.self) { try await transport.send(message()) }
-        #expect(error?.kind == .unavailable)
+        let error = await #expect(throws: CallFailure.self) { try await transport.send(message()) }
+        #expect(error?.kind == .busy)
         let start = #expect(throws: StartError.self) {
             try FileTransport(directory: "/dev/null/mail", sender: #require(Mailbox("a@b")))
         }
@@ -205,7 +205,7 @@ struct FileTransportTests {
 
     @Test("an address that is personal data is not part of the error")
     func invalidAddress() async throws {
-        let error = await #expect(throws: TransportError.self) {
+        let error = await #expect(throws: CallFailure.self) {
             try await transport.send(message(to: "private@x, y@z"))
         }
         #expect(error == .invalidMailAddress)

@@ -27,15 +27,15 @@ struct NotificationSettingsTests {
     func defaults() throws {
         let settings = try read([:])
         #expect(settings.transport == .log && !settings.usesWebhook)
-        #expect(settings.smtpServer == nil && settings.rate == nil)
+        #expect(settings.smtp.server == nil && settings.rate == nil)
         #expect(settings.sender?.header == #""Orders" <orders@localhost>"#)
     }
 
     @Test("the reply to an email may take five minutes, unless smtp.timeout was lowered")
     func replyTimeout() throws {
-        #expect(try read([:]).smtpReplyTimeout == .seconds(300))
-        #expect(try read(["SMTP_TIMEOUT": "45s"]).smtpReplyTimeout == .seconds(300))
-        #expect(try read(["SMTP_TIMEOUT": "2s"]).smtpReplyTimeout == .seconds(2))
+        #expect(try read([:]).smtp.replyTimeout == .seconds(300))
+        #expect(try read(["SMTP_TIMEOUT": "45s"]).smtp.replyTimeout == .seconds(300))
+        #expect(try read(["SMTP_TIMEOUT": "2s"]).smtp.replyTimeout == .seconds(2))
     }
 
     @Test("a transport needs the address of its server")
@@ -49,7 +49,7 @@ struct NotificationSettingsTests {
 
     @Test("the login of the mail server is in its URL or in settings of its own")
     func server() throws {
-        let one = try #require(read(["SMTP_URL": "smtps://us%40er:p%3Ass@mail.example"]).smtpServer)
+        let one = try #require(read(["SMTP_URL": "smtps://us%40er:p%3Ass@mail.example"]).smtp.server)
         #expect(one.login?.user == "us@er" && one.login?.password == "p:ss")
         #expect(one.url == "smtps://mail.example:465")
         let two = try #require(
@@ -58,7 +58,7 @@ struct NotificationSettingsTests {
                 "SMTP_TLS": "none",
                 "SMTP_CA_FILE": #filePath, "SMTP_CONNECT_TIMEOUT": "2s",
             ])
-            .smtpServer
+            .smtp.server
         )
         #expect(
             two.url == "smtp://mail.example:2525" && two.startTLS == .none && two.authorities == #filePath

@@ -1,4 +1,5 @@
 import OrderEvents
+import RabbitMQ
 import Synchronization
 import TestSupport
 import Testing
@@ -11,11 +12,11 @@ final class RecordingTransport: Transport {
     let successNote = "Recorded"
     let needsAddress: Bool
     private let messages = Mutex<[Message]>([])
-    private let failures: Mutex<[TransportError.Kind]>
+    private let failures: Mutex<[CallFailure.Kind]>
     private let retryAfter: Duration?
 
     init(
-        failures: [TransportError.Kind] = [],
+        failures: [CallFailure.Kind] = [],
         retryAfter: Duration? = .seconds(7),
         needsAddress: Bool = false
     ) {
@@ -26,9 +27,9 @@ final class RecordingTransport: Transport {
 
     var sent: [Message] { messages.withLock { $0 } }
 
-    func send(_ message: Message) async throws(TransportError) {
+    func send(_ message: Message) async throws(CallFailure) {
         let failure = failures.withLock { $0.isEmpty ? nil : $0.removeFirst() }
-        if let failure { throw TransportError(kind: failure, reason: "\(failure)", retryAfter: retryAfter) }
+        if let failure { throw CallFailure(failure, "\(failure)", retryAfter: retryAfter) }
         messages.withLock { $0.append(message) }
     }
 }
@@ -52,10 +53,11 @@ struct NotifierTests {
         return NotificationClaims(database: try open(migrations))
     }
 
-    private func notifier(_ transport: any Transport, failures: Int = 5) throws -> Notifier {
-        let policy = BreakerPolicy(failures: failures, pause: .milliseconds(1), maxPause: .milliseconds(1))
+    private func notifier(_ transport: any Transport) throws -> Notifier {
+        let policy = BreakerPolicy()
         let breaker = CircuitBreaker("test", policy, logger: screen.logger, metrics: metrics)
-        let outlet = Outlet(transport: transport, breaker: breaker, rate: nil)
+        breaker.changeLimits { $0.comparisonTime = .zero }
+        let outlet = Outlet(transport: transport, breaker: breaker)
         let customers = CustomerDirectory(["5": Customer(phone: "+49 30 1", channel: .sms, language: "de")])
         return Notifier(
             composer: MessageComposer(
@@ -172,35 +174,20 @@ struct NotifierTests {
     @Test(
         "the kind of failure determines what happens to the event",
         arguments: [
-            (.unavailable, .retry("unavailable", after: .seconds(7))),
-            (.outcomeUnknown, .retry("outcomeUnknown", after: .seconds(7))), (.deferred, .retry("deferred")),
-            (.rejected, .deadLetter("rejected")), (.invalidAddress, .deadLetter("invalidAddress")),
-        ] as [(TransportError.Kind, HandlerResult)]
+            (.busy, .postpone("busy", after: .seconds(7))),
+            (.unknownOutcome, .postpone("unknownOutcome", after: .seconds(7))),
+            (.permanent, .retry("permanent", after: .seconds(7))), (.final, .deadLetter("final")),
+        ] as [(CallFailure.Kind, HandlerResult)]
     )
-    func failures(kind: TransportError.Kind, expected: HandlerResult) async throws {
+    func failures(kind: CallFailure.Kind, expected: HandlerResult) async throws {
         let transport = RecordingTransport(failures: [kind])
         let notifier = try notifier(transport)
         #expect(await notifier.notify(about: .short(order()), eventID: "e1") == expected)
         #expect(screen.shown.isEmpty)
         // The next attempt does not wait for the end of the claim.
         #expect(await notifier.notify(about: .short(order()), eventID: "e1") == .done("Recorded"))
-        let repeats = kind == .outcomeUnknown ? 1 : 0
+        let repeats = kind == .unknownOutcome ? 1 : 0
         #expect(metrics.text().contains(#"notification_mails_total{outcome="repeated"} \#(repeats)"#))
-    }
-
-    @Test("refused messages do not open the circuit breaker, and an event waits while it is open")
-    func breaker() async throws {
-        let refusals: [TransportError.Kind] = [.rejected, .deferred, .invalidAddress]
-        let transport = RecordingTransport(
-            failures: refusals + [.unavailable, .unavailable],
-            retryAfter: nil
-        )
-        let notifier = try notifier(transport, failures: 1)
-        for eventID in ["e1", "e2", "e3"] { _ = await notifier.notify(about: .short(order()), eventID: eventID) }
-        #expect(await notifier.notify(about: .short(order()), eventID: "e4") == .retry("unavailable"))
-        // The second failure is that of a probe, so the event waits and is sent by the next one.
-        #expect(await notifier.notify(about: .short(order()), eventID: "e5") == .done("Recorded"))
-        #expect(transport.sent.map(\.eventID) == ["e5"])
     }
 
     @Test("an event without an address, or with an invalid currency, is a dead letter")
@@ -266,10 +253,10 @@ struct NotifierTests {
 
     @Test(
         "a cancellation replaces an apology only if that was certainly not sent",
-        arguments: [([.rejected], 2), ([.outcomeUnknown], 1), ([.outcomeUnknown, .deferred], 1)]
-            as [([TransportError.Kind], Int)]
+        arguments: [([.final], 2), ([.unknownOutcome], 1), ([.unknownOutcome, .own], 1)]
+            as [([CallFailure.Kind], Int)]
     )
-    func failedApology(failures: [TransportError.Kind], sent: Int) async throws {
+    func failedApology(failures: [CallFailure.Kind], sent: Int) async throws {
         let transport = RecordingTransport(failures: failures)
         let notifier = try notifier(transport)
         let events = CustomerEvent.all(about: .lamps())
@@ -412,22 +399,19 @@ struct NotifierTests {
         }
         #expect(claim.isRepeat)
     }
+}
 
-    // MARK: Rate
-
-    @Test("messages are spaced evenly, and an event does not wait longer than its limit")
-    func rate() async {
-        let rate = SendRateLimiter(perSecond: 200)
-        let start = ContinuousClock.now
-        await withTaskGroup(of: Void.self) { group in
-            for _ in 0..<101 {
-                group.addTask { #expect(await rate.wait(until: start.advanced(by: .seconds(60))) == nil) }
-            }
-        }
-        #expect(start.duration(to: .now) >= .milliseconds(500))
-        let slow = SendRateLimiter(perSecond: 0.01)
-        #expect(await slow.wait(until: .now) == nil)
-        let result = await slow.wait(until: .now.advanced(by: .seconds(1)))
-        #expect(result == .postpone("notification.rate delays this message", after: .seconds(60)))
+extension Notifier {
+    func notify(about event: CustomerEvent, eventID: String) async -> HandlerResult {
+        let delivery = Delivery(
+            tag: DeliveryTag(epoch: 1, number: 1),
+            wasRedelivered: false,
+            exchange: "",
+            routingKey: "",
+            properties: MessageProperties(messageID: eventID, type: "test"),
+            body: []
+        )
+        guard let envelope = try? EventEnvelope(delivery) else { return .deadLetter("invalid id") }
+        return await notify(about: event, EventContext(envelope: envelope))
     }
 }

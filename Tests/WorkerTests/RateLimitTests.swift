@@ -16,7 +16,7 @@ struct RateLimitTests {
                 try await WorkerFixture("limited", migrations: [], in: first.directory, repeatsWrites: false) { _ in }
             )
         }
-        let limits = workers.map { RateLimit("carrier", perSecond: 20, database: $0.database) }
+        let limits = workers.map { RateLimit("carrier", perSecond: 20, scope: .service($0.database)) }
         let start = ContinuousClock.now
         let times = try await concurrently(30) { number in
             #expect(await limits[number % 3].wait(until: start + .seconds(100)) == nil)
@@ -30,7 +30,7 @@ struct RateLimitTests {
     @Test("a call whose turn is after its deadline is postponed, and a clock that was set back stops nothing")
     func deadline() async throws {
         let worker = try await WorkerFixture("limited", migrations: [], repeatsWrites: false) { _ in }
-        let limit = RateLimit("carrier", perSecond: 0.01, database: worker.database)
+        let limit = RateLimit("carrier", perSecond: 0.01, scope: .service(worker.database))
         #expect(await limit.wait(until: .now + .seconds(30)) == nil)
         let later = await limit.wait(until: .now + .seconds(30))
         #expect(later == .postpone("waiting for the rate limit carrier", after: .seconds(60)))
@@ -38,10 +38,21 @@ struct RateLimitTests {
         #expect(await limit.wait(until: .now + .seconds(30)) == nil)
     }
 
+    @Test("a limit of one process spaces the calls evenly, and postpones one whose turn is after its deadline")
+    func process() async throws {
+        let (limit, start) = (RateLimit("mail", perSecond: 200, scope: .process), ContinuousClock.now)
+        _ = try await concurrently(101) { _ in #expect(await limit.wait(until: start + .seconds(60)) == nil) }
+        #expect(start.duration(to: .now) >= .milliseconds(500))
+        let slow = RateLimit("mail", perSecond: 0.01, scope: .process)
+        #expect(await slow.wait(until: .now + .seconds(30)) == nil)
+        let later = await slow.wait(until: .now + .seconds(30))
+        #expect(later == .postpone("waiting for the rate limit mail", after: .seconds(60)))
+    }
+
     @Test("the wait is not part of the timeout, and a repeated event does not wait")
     func handler() async throws {
         let worker = try await WorkerFixture("limited", migrations: [], repeatsWrites: false) { worker in
-            worker.enforcesRateLimits = true
+            worker.isOffline = false
             let (limit, breaker) = (worker.rateLimit("carrier", perSecond: 0.25), worker.circuitBreaker("carrier"))
             worker.onExternal(Order.Created.self, timeout: .seconds(3), breaker: breaker, limit: limit) { _, _ in .done
             }

@@ -24,7 +24,7 @@ struct ResendTests {
         confirms: ConfirmationChoice.Trigger = .created
     ) throws -> ResendRoute {
         let breaker = CircuitBreaker("test", BreakerPolicy(), logger: screen.logger, metrics: PrometheusRegistry())
-        let outlet = Outlet(transport: transport, breaker: breaker, rate: nil)
+        let outlet = Outlet(transport: transport, breaker: breaker)
         return ResendRoute(
             composer: try rig.composer(),
             templates: rig.folder,
@@ -74,7 +74,7 @@ struct ResendTests {
 
     @Test("a request can be repeated after a failure, but sends nothing after an unknown outcome")
     func failures() async throws {
-        let transport = RecordingTransport(failures: [.unavailable, .outcomeUnknown])
+        let transport = RecordingTransport(failures: [.busy, .unknownOutcome])
         let route = try route(transport)
         for detail in ["Not sent: unavailable", "may have been sent: outcomeUnknown", "may have been sent: an earlier"]
         {

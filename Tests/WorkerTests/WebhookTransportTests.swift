@@ -1,9 +1,9 @@
 import OrderEvents
-import ServiceKit
 import TestSupport
 import Testing
 
 @testable import NotificationWorker
+@testable import ServiceKit
 
 /// `NotificationWebhookTests` in EndToEndTests verifies signatures with Python's `hmac`.
 @Suite("Webhook")
@@ -52,22 +52,18 @@ struct WebhookTransportTests {
     @Test(
         "the status shows whether the text message was sent",
         arguments: [
-            (425, TransportError.Kind.unavailable), (429, .unavailable), (503, .unavailable),
-            (401, .unavailable), (402, .unavailable), (403, .unavailable), (407, .unavailable),
-            (408, .deferred), (500, .deferred), (502, .deferred), (504, .outcomeUnknown), (302, .rejected),
-            (400, .rejected),
-            (410, .rejected),
+            (429, CallFailure.Kind.busy), (503, .server), (401, .server), (404, .server), (408, .server),
+            (500, .server), (502, .server), (504, .unknownOutcome), (400, .content), (422, .content),
         ]
     )
-    func status(status: Int, kind: TransportError.Kind) async throws {
+    func status(status: Int, kind: CallFailure.Kind) async throws {
         try await withServer { url, _ in
-            let error = await #expect(throws: TransportError.self) {
+            let error = await #expect(throws: CallFailure.self) {
                 try await transport("\(url)/long?status=\(status)&size=0").send(message)
             }
-            let retryAfter: Duration? = kind == .rejected ? nil : .seconds(7)
             let reason = "the webhook returned \(status)"
-            #expect(error?.kind == kind && error?.reason == reason && error?.retryAfter == retryAfter)
-            #expect(error?.mayHaveBeenSent == [408, 500, 502, 504].contains(status))
+            #expect(error?.kind == kind && error?.reason == reason && error?.retryAfter == .seconds(7))
+            #expect(error?.mayHaveTakenEffect == [408, 500, 502, 504].contains(status))
         }
     }
 
@@ -75,10 +71,10 @@ struct WebhookTransportTests {
     func endlessResponse(path: String) async throws {
         try await withServer { url, _ in
             try await transport("\(url)/\(path)?status=200").send(message)
-            let error = await #expect(throws: TransportError.self) {
+            let error = await #expect(throws: CallFailure.self) {
                 try await transport("\(url)/\(path)?status=429").send(message)
             }
-            #expect(error?.kind == .unavailable)
+            #expect(error?.kind == .busy)
         }
     }
 
@@ -88,8 +84,8 @@ struct WebhookTransportTests {
             let webhook = try transport("\(url)/vanish")
             // The server responds to the first request of a connection.
             try await webhook.send(message)
-            let error = await #expect(throws: TransportError.self) { try await webhook.send(message) }
-            #expect(error?.kind == .outcomeUnknown)
+            let error = await #expect(throws: CallFailure.self) { try await webhook.send(message) }
+            #expect(error?.kind == .unknownOutcome)
             try await transport("\(url)/long?size=0").send(message)
             _ = try await program.line(containing: "POST /long")
             #expect(program.lines.count { $0.hasPrefix("POST /vanish") } == 2)

@@ -27,6 +27,9 @@ public final class TestWorker: Sendable {
     /// The service's database, with all migrations applied.
     public var database: Database { worker.database }
 
+    /// The emails that the service has sent through its `Mailer`, which needs no `smtp.url` in a test.
+    public var emails: [Mailer.Email] { worker.mailer?.sent ?? [] }
+
     /// Runs the migrations and the `setUp` function of a program. Neither the environment nor a settings file is read.
     ///
     /// - Parameters:

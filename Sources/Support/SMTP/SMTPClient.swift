@@ -60,7 +60,9 @@ public struct SMTPError: Error, Equatable, CustomStringConvertible {
         /// The server does not accept any email now: it is down, TLS or the login failed, it refuses the sender,
         /// the quota is used up, or the timeout expired.
         case unavailable
-        /// The server refused this email temporarily (4xx).
+        /// The server refused the recipient's address or mailbox temporarily (4.1.x, 4.2.x).
+        case recipientDeferred
+        /// The server refused this email temporarily (other 4xx).
         case deferred
         /// The server refused this email permanently (5xx).
         case rejected

@@ -72,7 +72,8 @@ final class SMTPDialogue {
         guard hasBegun else { return SMTPError(.unavailable, "\(server.url): \(reason)\(replyStatus)") }
         let refused = acceptedCommands == 1 ? "a recipient" : "the email"
         switch replyCode {
-        case 421:
+        // Exchange reports too many concurrent connections with 432.
+        case 421, 432:
             return SMTPError(.unavailable, "the mail server is not available\(replyStatus)")
         // RFC 4954, section 6: these codes are about the login, not about this email.
         case let code where [530, 534, 535, 538].contains(code) && !isContentRequested:
@@ -86,7 +87,11 @@ final class SMTPDialogue {
         case 500...599 where isAboutAddress:
             return SMTPError(.unknownAddress, "the mail server refused a recipient (\(replyCodes))")
         case 400...499:
-            return SMTPError(.deferred, "the mail server refused \(refused) temporarily\(replyStatus)")
+            let isAboutRecipient: Bool = statusDetail?.prefixMatch(of: /[12]\./) != nil
+            return SMTPError(
+                isAboutRecipient ? .recipientDeferred : .deferred,
+                "the mail server refused \(refused) temporarily\(replyStatus)"
+            )
         case 500...599:
             return SMTPError(.rejected, "the mail server refused \(refused)\(replyStatus)")
         case _ where isContentRequested && remainingContent.isEmpty:
@@ -102,12 +107,9 @@ final class SMTPDialogue {
     /// The enhanced status code without its class: `4.5` for `550 5.4.5`.
     private var statusDetail: Substring? { lastReply.prefixMatch(of: /[0-9]{3}[ -][45]\.([0-9]+\.[0-9]+)/)?.1 }
 
-    /// Whether the reply has a status for a bad destination (RFC 3463, section 3.2, and RFC 7505), or is a refusal of the
-    /// mailbox without a status.
-    private var isAboutAddress: Bool {
-        guard let statusDetail else { return acceptedCommands == 1 && replyCode == 550 }
-        return ["1.1", "1.2", "1.3", "1.6", "1.10"].contains(statusDetail)
-    }
+    /// Whether the reply has a status for a bad destination (RFC 3463, section 3.2, and RFC 7505). A bare 550 does not
+    /// count, because Exim gives it to every recipient if the login is missing.
+    private var isAboutAddress: Bool { ["1.1", "1.2", "1.3", "1.6", "1.10"].contains(statusDetail) }
 
     /// The code and the enhanced status code (RFC 3463) of an error, such as `550 5.1.1`.
     private var replyCodes: String {

@@ -12,13 +12,22 @@ package enum RetryHeaders {
     package static let reason = "dead-letter-reason"
     package static let service = "dead-letter-service"
 
-    private static let all: Set = [attempt, firstFailedAt, lastFailedAt, error, crashes, reason, service]
+    /// See `CallHistory`.
+    static let callFailures: String = "retry-call-failures"
+    static let callRefusedAt: String = "retry-call-refused-at"
+    static let callsUnknown: String = "retry-calls-unknown"
+    static let maxCount: Int = 1_000_000
+
+    private static let all: Set = [
+        attempt, firstFailedAt, lastFailedAt, error, crashes, reason, service, callFailures, callRefusedAt,
+        callsUnknown,
+    ]
 
     package static func attempts(in headers: FieldTable) -> Int { count(attempt, in: headers) }
     static func crashes(in headers: FieldTable) -> Int { count(crashes, in: headers) }
 
-    private static func count(_ name: String, in headers: FieldTable) -> Int {
-        guard let count = headers[name]?.integer, (0...1_000_000).contains(count) else { return 0 }
+    static func count(_ name: String, in headers: FieldTable) -> Int {
+        guard let count = headers[name]?.integer, (0...Int64(maxCount)).contains(count) else { return 0 }
         return Int(count)
     }
 

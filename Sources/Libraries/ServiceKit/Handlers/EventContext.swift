@@ -1,3 +1,5 @@
+internal import Synchronization
+
 /// Information about an event in addition to its body.
 public struct EventContext: Hashable, Sendable {
     /// The event with all its headers.
@@ -12,7 +14,24 @@ public struct EventContext: Hashable, Sendable {
     /// Whether an operator replayed the event to this service only.
     public var isReplayed: Bool { envelope.isReplayed }
 
+    /// Set if a call has failed during this delivery. The worker adds it to the copy of the message.
+    var callHistory: CallHistory? {
+        get { notes.callHistory.withLock { $0 } }
+        nonmutating set { notes.callHistory.withLock { $0 = newValue } }
+    }
+
+    private let notes: Notes = Notes()
+
     package init(envelope: EventEnvelope) {
         self.envelope = envelope
     }
+}
+
+/// What a handler returns besides its result. It does not affect the equality of contexts.
+private final class Notes: Hashable, Sendable {
+    let callHistory: Mutex<CallHistory?> = Mutex(nil)
+
+    static func == (first: Notes, second: Notes) -> Bool { true }
+
+    func hash(into hasher: inout Hasher) {}
 }

@@ -7,6 +7,8 @@ package struct EventHandler: Sendable {
     package static let anyType: String = "*"
 
     var eventType: String
+    /// Nil unless it is an external handler with receipts.
+    var server: ExternalServer?
     let handle: @Sendable (EventContext) async throws(UndecodableEvent) -> HandlerResult
 
     package init<Event: EventPayload>(

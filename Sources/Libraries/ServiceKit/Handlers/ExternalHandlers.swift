@@ -12,42 +12,31 @@ struct ExternalHandlers: Sendable {
     func handler<Event: EventPayload>(
         _ type: Event.Type,
         timeout: Duration,
-        breaker: CircuitBreaker?,
+        server: ExternalServer,
         limit: RateLimit?,
         _ handle: @escaping @Sendable (Event, ExternalContext) async throws -> HandlerResult
     ) -> EventHandler {
-        EventHandler(type) { event, context in
+        var handler = EventHandler(type) { event, context in
             if let result = await resultWithoutRunning(event, context) {
                 if result.keepsEffect { await Timers.remove(context.envelope, from: transactional.database) }
                 return result
             }
             var external = ExternalContext(context)
-            func attempt(until deadline: ContinuousClock.Instant) async -> CircuitBreaker.Attempt {
-                if Task.isShuttingDownGracefully { return .inconclusive(.release) }
-                if let limit {
-                    let isProbe = breaker?.outage != nil
-                    if let result = await limit.wait(until: deadline) { return .inconclusive(result) }
-                    // If the breaker has opened during the wait, the event waits for the breaker.
-                    if !isProbe, let outage = breaker?.outage {
-                        return .serverFailed(.postpone(outage, after: .seconds(1)), reason: outage)
-                    }
-                    // A timer may have been canceled during the wait.
-                    if context.envelope.isTimer, let result = await resultWithoutRunning(event, context) {
-                        return .inconclusive(result)
-                    }
+            let result = await server.breaker.call(for: context, limits: limit.map { [$0] } ?? []) {
+                if Task.isShuttingDownGracefully { return .decided(.inconclusive(.release)) }
+                // A timer may have been canceled during the wait.
+                if context.envelope.isTimer, let result = await resultWithoutRunning(event, context) {
+                    return .decided(.inconclusive(result))
                 }
                 // An earlier attempt that exceeded its timeout may still add writes.
                 external = ExternalContext(context)
-                return await Self.run(within: timeout) { [external] in try await handle(event, external) }
-            }
-            let result =
-                if let breaker {
-                    await breaker.run { await attempt(until: $0) }
-                } else {
-                    await attempt(until: .now + .seconds(300)).result
+                return await server.run(for: context, within: timeout) { [external] in try await handle(event, external)
                 }
+            }
             return result.keepsEffect ? await store(result, of: event, external) : result
         }
+        handler.server = server
+        return handler
     }
 
     /// The result in the event's receipt, or the reason why it cannot be read; nil if the handler must run.
@@ -61,30 +50,6 @@ struct ExternalHandlers: Sendable {
             return earlier ?? .done
         }
         return isNew.load(ordering: .relaxed) ? nil : result
-    }
-
-    private static func run(
-        within timeout: Duration,
-        _ handle: @escaping @Sendable () async throws -> HandlerResult
-    ) async -> CircuitBreaker.Attempt {
-        let attempt: CircuitBreaker.Attempt? = await withTimeout(timeout) {
-            do {
-                return .serverWorks(try await handle())
-            } catch let error as ServerUnavailable {
-                let result: HandlerResult =
-                    error.usesAttempt
-                    ? .retry(error.reason, after: error.retryAfter)
-                    : .postpone(error.reason, after: error.retryAfter ?? .seconds(1))
-                return .serverFailed(result, reason: error.reason, retryAfter: error.retryAfter)
-            } catch {
-                return .inconclusive(.failure(error))
-            }
-        }
-        if let attempt { return attempt }
-        if Task.isCancelled { return .inconclusive(.release) }
-        // The effect may have happened, so it is not repeated with each probe.
-        let reason = "the handler did not finish within \(timeout.text)"
-        return .serverFailed(.retry(reason), reason: reason, mayWait: false)
     }
 
     /// Waits while the database is unavailable, so that the effect is not repeated.
@@ -142,7 +107,9 @@ public final class ExternalContext: Sendable {
     }
 }
 
-/// Throw this in an external handler if its server would fail for any event. Several in a row open the circuit breaker.
+/// An error of a handler that knows that its server would fail for any event. Several in a row open the circuit breaker.
+///
+/// Prefer ``CallFailure``, which leaves that conclusion to the worker.
 public struct ServerUnavailable: Error, Hashable, Sendable {
     /// One line for the log and the journey, without secrets or personal data.
     public let reason: String
@@ -161,13 +128,5 @@ public struct ServerUnavailable: Error, Hashable, Sendable {
         self.reason = reason
         self.retryAfter = retryAfter
         self.usesAttempt = usesAttempt
-    }
-}
-
-extension CircuitBreaker.Attempt {
-    fileprivate var result: HandlerResult {
-        switch self {
-        case .serverWorks(let result), .inconclusive(let result), .serverFailed(let result, _, _, _): result
-        }
     }
 }

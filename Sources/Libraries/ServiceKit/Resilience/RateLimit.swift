@@ -12,21 +12,30 @@ public final class RateLimit: Sendable {
     )
     static let range: ClosedRange<Double> = 0.01...10_000
 
+    /// Where the next free time is.
+    package enum Scope: Sendable {
+        case service(Database)
+        case process
+        /// All calls pass at once.
+        case none
+    }
+
+    /// Zero if calls never wait.
+    let interval: Duration
     private let name: String
-    private let interval: Duration
     /// How many callers hold a time at once: enough to cover a commit of 100 ms.
     private let window: Int
-    /// Nil lets all calls pass at once.
-    private let database: Database?
+    private let scope: Scope
+    private let nextInProcess: Mutex<ContinuousClock.Instant> = Mutex(.now)
     private let lastTicket: Atomic<Int> = Atomic(0)
     /// In the order of arrival; at most `worker.concurrency`.
     private let waiting: Mutex<[Int]> = Mutex([])
 
-    init(_ name: String, perSecond rate: Double, database: Database?) {
+    package init(_ name: String, perSecond rate: Double, scope: Scope) {
         self.name = name
-        interval = .microseconds(Int64((1_000_000 / rate).rounded(.up)))
+        interval = if case .none = scope { .zero } else { .microseconds(Int64((1_000_000 / rate).rounded(.up))) }
         window = 1 + Int(rate / 10)
-        self.database = database
+        self.scope = scope
     }
 
     /// Waits for the turn of one call. `onExternal(_:timeout:breaker:limit:_:)` does this itself.
@@ -34,7 +43,7 @@ public final class RateLimit: Sendable {
     /// - Returns: Nil if the call may begin. Otherwise, the handler's result: `postpone` after the deadline or while the
     ///   database is unavailable, `release` if the program is stopping.
     public func wait(until deadline: ContinuousClock.Instant) async -> HandlerResult? {
-        guard let database else { return nil }
+        guard interval > .zero else { return nil }
         let ticket = lastTicket.add(1, ordering: .relaxed).newValue
         waiting.withLock { $0.append(ticket) }
         defer { waiting.withLock { $0.removeAll { $0 == ticket } } }
@@ -44,7 +53,7 @@ public final class RateLimit: Sendable {
                 guard .now < deadline else { return later }
                 try await pause(until: .now + min(max(interval * (ahead + 1) / 4, .milliseconds(2)), .seconds(1)))
             }
-            let turn = try await database.write(lock: .none, timeout: .seconds(10)) { try self.takeTurn(in: $0) }
+            let turn = try await takeTurn(before: deadline)
             guard turn < deadline else { return later }
             try await pause(until: turn)
             return nil
@@ -55,6 +64,17 @@ public final class RateLimit: Sendable {
 
     private func pause(until time: ContinuousClock.Instant) async throws {
         try await cancelWhenGracefulShutdown { try await Task.sleep(until: time) }
+    }
+
+    private func takeTurn(before deadline: ContinuousClock.Instant) async throws -> ContinuousClock.Instant {
+        if case .service(let database) = scope {
+            return try await database.write(lock: .none, timeout: .seconds(10)) { try self.takeTurn(in: $0) }
+        }
+        return nextInProcess.withLock { next in
+            let turn: ContinuousClock.Instant = max(next, .now)
+            if turn < deadline { next = turn + interval }
+            return turn
+        }
     }
 
     private func takeTurn(in transaction: Transaction) throws -> ContinuousClock.Instant {

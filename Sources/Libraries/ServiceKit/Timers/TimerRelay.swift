@@ -8,6 +8,8 @@ import ServiceLifecycle
 ///
 /// An instance claims rows by moving `send_ms` ahead. If it crashes before the broker's confirm is recorded, another
 /// one publishes them again, and the receipt prevents a second effect.
+///
+/// Timers whose server has no room for them stay in the table. In the queue, they would delay all events behind them.
 struct TimerRelay: Sendable {
     private static let interval: Duration = .milliseconds(500)
     private static let timeout: Duration = .seconds(5)
@@ -16,6 +18,8 @@ struct TimerRelay: Sendable {
     private static let batchSize: Int = 256
 
     let service: String
+    /// By the type of the timers that need them.
+    let servers: [String: CircuitBreaker]
     let database: Database
     let publisher: Publisher
     let metrics: PrometheusRegistry
@@ -43,39 +47,63 @@ struct TimerRelay: Sendable {
             help: "Due timers that were put into the queue.",
             labels: ["service": service]
         )
-        repeat {
+        while !Task.isCancelled {
             // The health checks report a database that cannot be read, and a broker that is unavailable.
-            while let delay = try? await longestDelay() {
-                overdue.set(Double(max(0, delay)) / 1_000)
-                guard delay >= 0, publisher.status.isOpen, !Task.isCancelled else { break }
-                do {
-                    let (count, failure) = try await sendBatch()
+            let due: [(type: String, delay: Int64)] = (try? await dueTypes()) ?? []
+            overdue.set(Double(due.first?.delay ?? 0) / 1_000)
+            var (hasMore, congested): (Bool, [CircuitBreaker]) = (false, [])
+            do {
+                for (type, _) in due where publisher.status.isOpen {
+                    let limit: Int = min(servers[type]?.capacity.room ?? .max, Self.batchSize)
+                    let (count, failure) = limit > 0 ? try await sendBatch(of: type, limit: limit) : (0, nil)
                     sent.increment(by: count)
-                    if let failure { log.failed(["outcome": "\(failure)"]) } else { log.succeeded() }
-                    if count < Self.batchSize { break }
-                } catch {
-                    if !Task.isCancelled { log.failed(["error": "\(error)"]) }
-                    break
+                    if let failure { log.failed(["outcome": "\(failure)"]) } else if count > 0 { log.succeeded() }
+                    guard count == limit else { continue }
+                    if let server = servers[type] { congested.append(server) } else { hasMore = true }
                 }
+            } catch {
+                if !Task.isCancelled { log.failed(["error": "\(error)"]) }
             }
-        } while (try? await Task.sleep(for: Self.interval)) != nil
-    }
-
-    /// The milliseconds since the first timer should have been sent; negative if none is due. An idle worker only reads.
-    private func longestDelay() async throws -> Int64 {
-        let first = try await database.read(timeout: Self.timeout) {
-            try $0.queryOne(sql: "SELECT MIN(send_ms) AS first FROM event_timers")?.integerIfPresent("first")
+            if !hasMore { try? await pause(untilACallEndsAt: congested) }
         }
-        return first.map { Timestamp.now.milliseconds - $0 } ?? -1
     }
 
-    private func sendBatch() async throws -> (confirmed: Int, failure: PublishOutcome?) {
+    /// The room of a server does not reflect the timers that are on their way, so more are sent only as calls end.
+    private func pause(untilACallEndsAt servers: [CircuitBreaker]) async throws {
+        let (end, calls) = (ContinuousClock.now + Self.interval, servers.map(\.capacity.finishedCalls))
+        repeat {
+            try await Task.sleep(for: servers.isEmpty ? Self.interval : .milliseconds(10))
+        } while .now < end && servers.map(\.capacity.finishedCalls) == calls
+    }
+
+    /// Each type that has due timers, with the milliseconds since the first one should have been sent; the longest first.
+    ///
+    /// It reads two index entries per type, however many timers wait. An idle worker only reads.
+    private func dueTypes() async throws -> [(type: String, delay: Int64)] {
+        let rows = try await database.read(timeout: Self.timeout) {
+            try $0.query(
+                sql: """
+                    WITH RECURSIVE types (name) AS (
+                        SELECT MIN(type) FROM event_timers UNION ALL
+                        SELECT (SELECT MIN(type) FROM event_timers WHERE type > name) FROM types WHERE name IS NOT NULL
+                    )
+                    SELECT name, (SELECT MIN(send_ms) FROM event_timers WHERE type = name) FROM types
+                    WHERE name IS NOT NULL
+                    """,
+                as: (String, Int64?).self
+            )
+        }
+        let now: Int64 = Timestamp.now.milliseconds
+        return rows.map { ($0, now - ($1 ?? .max)) }.filter { $0.1 >= 0 }.sorted { $0.1 > $1.1 }
+    }
+
+    private func sendBatch(of type: String, limit: Int) async throws -> (confirmed: Int, failure: PublishOutcome?) {
         let messages = try await database.write(lock: .none, timeout: Self.timeout) { transaction in
             let now = Timestamp.now
             let rows = try transaction.query(
                 sql: """
-                    SELECT \(unescaped: Timers.columns) FROM event_timers WHERE send_ms <= \(now)
-                    ORDER BY send_ms LIMIT \(Self.batchSize) \(sql: transaction.skipLocked)
+                    SELECT \(unescaped: Timers.columns) FROM event_timers WHERE type = \(type) AND send_ms <= \(now)
+                    ORDER BY send_ms LIMIT \(limit) \(sql: transaction.skipLocked)
                     """
             )
             let ids = try rows.map { try $0.text("id") }

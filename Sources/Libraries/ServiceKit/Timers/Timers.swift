@@ -28,7 +28,11 @@ enum Timers {
                 CREATE INDEX event_timers_by_time ON event_timers (send_ms);
                 CREATE INDEX event_timers_by_subject ON event_timers (subject)
                 """
-        )
+        ),
+        Migration(
+            "timers-2",
+            sql: "DROP INDEX event_timers_by_time; CREATE INDEX event_timers_by_type ON event_timers (type, send_ms)"
+        ),
     ]
 
     static let maxBodySize: Int = 256 << 10

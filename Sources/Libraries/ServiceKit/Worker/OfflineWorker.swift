@@ -10,6 +10,7 @@ package struct OfflineWorker: Sendable {
     package let database: Database
     package let context: ProgramContext
     package let expiringTables: [DataRetention.Table]
+    package let mailer: Mailer?
     private let handlers: [EventHandler]
     private let responder: RouterResponder<ServiceRequestContext>
 
@@ -44,10 +45,11 @@ package struct OfflineWorker: Sendable {
             outbox: outbox,
             keys: keys,
             context: context,
-            enforcesRateLimits: false
+            isOffline: true
         )
         setup.routes.addOperatorRoutes(health: context.health, metrics: context.metrics)
         handlers = setup.handlers
+        mailer = setup.mailer
         expiringTables = setup.expiringTables
         responder = setup.routes.buildResponder()
     }

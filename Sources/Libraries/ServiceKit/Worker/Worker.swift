@@ -81,7 +81,14 @@ package final class Worker: Service {
         poisonMessages = PoisonMessages(database, logger: logger)
         timers =
             hasTimers
-            ? TimerRelay(service: service, database: database, publisher: publisher, metrics: metrics, logger: logger)
+            ? TimerRelay(
+                service: service,
+                servers: self.handlers.compactMapValues { $0.server?.isDeclared == true ? $0.server?.breaker : nil },
+                database: database,
+                publisher: publisher,
+                metrics: metrics,
+                logger: logger
+            )
             : nil
         self.metrics = WorkerMetrics(service: service, concurrency: settings.concurrency, metrics: metrics)
         copyFailures = OutageLog(
@@ -186,7 +193,7 @@ package final class Worker: Service {
     }
 
     private enum HandlerRun {
-        case returned(HandlerResult)
+        case returned(HandlerResult, CallHistory? = nil)
         case undecodable(String)
         case unknownType
         /// The connection was lost while the event waited. The broker delivers it again.
@@ -202,10 +209,11 @@ package final class Worker: Service {
         }
         let start = ContinuousClock.now
         do throws(UndecodableEvent) {
-            let result = try await call(handler, event)
+            let context = EventContext(envelope: event)
+            let result = try await call(handler, context)
             metrics.recordDuration(start.duration(to: .now))
             CrashPoint.reached(.outcomeDecided)
-            return .returned(result)
+            return .returned(result, context.callHistory)
         } catch {
             return .undecodable(error.description)
         }
@@ -213,13 +221,15 @@ package final class Worker: Service {
 
     /// Acks the message, or publishes a copy of it first.
     private func settle(_ delivery: Delivery, _ event: EventEnvelope, after run: HandlerRun) async {
+        var delivery = delivery
+        if case .returned(_, let history?) = run { history.write(to: &delivery.properties.headers) }
         switch run {
-        case .returned(.done(let detail)): acknowledge(delivery, event, .done, detail)
-        case .returned(.rejected(let detail)): acknowledge(delivery, event, .rejected, detail)
-        case .returned(.retry(let error, let delay)): await retry(delivery, event, error, after: delay)
-        case .returned(.postpone(let reason, let delay)): await postpone(delivery, event, reason, after: delay)
-        case .returned(.deadLetter(let error)): await deadLetter(delivery, event, .permanent, error)
-        case .returned(.release):
+        case .returned(.done(let detail), _): acknowledge(delivery, event, .done, detail)
+        case .returned(.rejected(let detail), _): acknowledge(delivery, event, .rejected, detail)
+        case .returned(.retry(let error, let delay), _): await retry(delivery, event, error, after: delay)
+        case .returned(.postpone(let reason, let delay), _): await postpone(delivery, event, reason, after: delay)
+        case .returned(.deadLetter(let error), _): await deadLetter(delivery, event, .permanent, error)
+        case .returned(.release, _):
             consumer.settle(delivery.tag, .requeue)
             metrics.count(.requeued)
         case .undecodable(let error): await deadLetter(delivery, event, .undecodable, error)
@@ -231,8 +241,9 @@ package final class Worker: Service {
     }
 
     /// Calls the handler in a span that continues the trace of the event.
-    private func call(_ handler: EventHandler, _ event: EventEnvelope) async throws(UndecodableEvent) -> HandlerResult {
-        let context = EventContext(envelope: event)
+    private func call(_ handler: EventHandler, _ context: EventContext) async throws(UndecodableEvent) -> HandlerResult
+    {
+        let event: EventEnvelope = context.envelope
         // The outcomes that the order service receives do not belong to an order's trace.
         guard OTLPTracer.isEnabled, reporter != nil else { return try await handler.handle(context) }
         let result = await OTLPTracer.withSpan(

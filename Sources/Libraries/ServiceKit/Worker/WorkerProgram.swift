@@ -92,7 +92,7 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
 
     var allMigrations: [Migration] {
         EventReceipts.migrations + [PoisonMessages.migration] + Outbox.migrations + Timers.migrations
-            + [RateLimit.migration, Subscriptions.migration] + migrations
+            + [RateLimit.migration, Subscriptions.migration, ServerRecord.migration] + migrations
     }
 
     func runSetUp(
@@ -101,10 +101,10 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
         outbox: Outbox,
         keys: APIKeys,
         context: ProgramContext,
-        enforcesRateLimits: Bool = true
+        isOffline: Bool = false
     ) async throws -> WorkerSetup {
         let setup = WorkerSetup(service: service, database: database, outbox: outbox, keys: keys, context: context)
-        setup.enforcesRateLimits = enforcesRateLimits
+        setup.isOffline = isOffline
         setup.addReceiptsRoute()
         try await setUp(settings, setup)
         try setup.checkHandlers()
@@ -160,6 +160,7 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
         try await setup.subscriptions.store(in: database)
         broker.clientProperties[BrokerSettings.awaitedTypesProperty] =
             .string(setup.subscriptions.awaited.joined(separator: ","))
+        setup.shareHandlers(settings.worker(for: setup).concurrency)
         let worker = Worker(
             service: service,
             handlers: setup.handlers,

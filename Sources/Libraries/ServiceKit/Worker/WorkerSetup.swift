@@ -18,8 +18,13 @@ public final class WorkerSetup {
     /// Calls that prevent the start.
     private var mistakes: [String] = []
     private var optionalTypes: Set<String> = []
-    /// False in a `TestWorker`.
-    var enforcesRateLimits: Bool = true
+    private var breakers: [CircuitBreaker] = []
+    /// By the breaker, or else the rate limit, that their handlers share.
+    private var servers: [ObjectIdentifier: ExternalServer] = [:]
+    /// Set by ``mailer(_:)``.
+    var mailer: Mailer?
+    /// True in a `TestWorker`, in which calls wait neither for rate limits nor for other events.
+    var isOffline: Bool = false
 
     var subscriptions: Subscriptions {
         Subscriptions(service: transactional.service, handled: handlers.map(\.eventType), optional: optionalTypes)
@@ -144,9 +149,9 @@ public final class WorkerSetup {
     ///   - type: The events to handle.
     ///   - timeout: After this time, the handler is cancelled and the event is retried. Keep it below five minutes,
     ///     because RabbitMQ closes the channel of a worker that holds a message for 30.
-    ///   - breaker: Opens after several timeouts or ``ServerUnavailable`` errors in a row. Events then wait, and use up
-    ///     no attempts.
-    ///   - handle: An error causes a retry.
+    ///   - breaker: The server that the handler calls. Without it, the handler gets a breaker of its own, which reacts
+    ///     only to ``CallFailure``.
+    ///   - handle: Throws ``CallFailure`` if the server does not accept its call. Another error causes a retry.
     public func onExternal<Event: EventPayload>(
         _ type: Event.Type,
         timeout: Duration,
@@ -167,7 +172,8 @@ public final class WorkerSetup {
         _ handle: @escaping @Sendable (Event, ExternalContext) async throws -> HandlerResult
     ) {
         let external = ExternalHandlers(transactional: transactional)
-        handlers.append(external.handler(type, timeout: timeout, breaker: breaker, limit: limit, handle))
+        let server: ExternalServer = server(type.eventType, breaker, limit)
+        handlers.append(external.handler(type, timeout: timeout, server: server, limit: limit, handle))
     }
 
     /// Like ``onExternal(_:timeout:breaker:limit:_:)``, for a handler that reads `context.envelope` itself.
@@ -181,9 +187,33 @@ public final class WorkerSetup {
         limit: RateLimit? = nil,
         _ handle: @escaping @Sendable (ExternalContext) async throws -> HandlerResult
     ) {
+        let server: ExternalServer = server(types?.first ?? "server", breaker, limit)
         handlers += ExternalHandlers(transactional: transactional)
-            .handler(UntypedEvent.self, timeout: timeout, breaker: breaker, limit: limit) { try await handle($1) }
+            .handler(UntypedEvent.self, timeout: timeout, server: server, limit: limit) { try await handle($1) }
             .copies(for: types)
+    }
+
+    private func server(_ type: String, _ breaker: CircuitBreaker?, _ limit: RateLimit?) -> ExternalServer {
+        let key: ObjectIdentifier? = breaker.map(ObjectIdentifier.init) ?? limit.map(ObjectIdentifier.init)
+        if let known = key.flatMap({ servers[$0] }) { return known }
+        let server = ExternalServer(
+            breaker ?? circuitBreaker(type),
+            hasOwnBreaker: breaker != nil,
+            hasLimit: limit != nil
+        )
+        servers[key ?? ObjectIdentifier(server.breaker)] = server
+        return server
+    }
+
+    /// Gives each server an equal share of the handlers, and one more share to the events that need none of them.
+    func shareHandlers(_ concurrency: Int) {
+        for breaker in breakers {
+            let count: Int = handlers.count { $0.server?.breaker === breaker }
+            breaker.changeLimits { limits in
+                limits.sharesWorker = count > 0 && count < handlers.count
+                limits.handlers = limits.sharesWorker ? max(1, concurrency / (servers.count + 1)) : concurrency
+            }
+        }
     }
 
     /// Creates a limit that all instances of the service share. Calls are spaced evenly, without bursts.
@@ -194,7 +224,7 @@ public final class WorkerSetup {
     public func rateLimit(_ name: String, perSecond rate: Double) -> RateLimit {
         let isValid = RateLimit.range.contains(rate)
         if !isValid { mistakes.append("the rate limit \(name) must be 0.01 to 10,000 per second") }
-        return RateLimit(name, perSecond: isValid ? rate : 1, database: enforcesRateLimits ? database : nil)
+        return RateLimit(name, perSecond: isValid ? rate : 1, scope: isOffline ? .none : .service(database))
     }
 
     /// Declares that the service also works if it never receives a type that it handles. `orderctl up` then does not add
@@ -214,7 +244,9 @@ public final class WorkerSetup {
         policy: BreakerPolicy = BreakerPolicy(),
         addsHealthCheck: Bool = true
     ) -> CircuitBreaker {
-        let breaker = CircuitBreaker(name, policy, logger: logger, metrics: metrics)
+        let breaker = CircuitBreaker(name, policy, database: database, logger: logger, metrics: metrics)
+        if isOffline { breaker.changeLimits { $0.comparisonTime = .zero } }
+        breakers.append(breaker)
         if addsHealthCheck { health.register(name) { breaker.outage.map { .failing("events wait: \($0)") } ?? .ok } }
         return breaker
     }

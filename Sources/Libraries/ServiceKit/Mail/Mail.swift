@@ -1,38 +1,40 @@
 import FoundationEssentials
-import OrderEvents
+package import OrderEvents
 import SMTP
-import ServiceKit
 
 /// An email as RFC 5322 describes it, with CR LF at the end of each line.
 ///
 /// It is in ASCII, except for the part before the `@` of an address. No value can add a header or a recipient.
-struct Mail: Sendable {
+package struct Mail: Sendable {
     /// Quoted-printable text never contains `=_`, so it cannot contain this boundary.
     private static let boundary = "=_part"
 
+    let sender: MailAddress
     let recipient: MailAddress
-    let content: String
+    package let content: String
 
-    /// Returns nil if the customer's address is invalid.
-    init?(_ message: Message, from sender: Mailbox) {
-        // Domains below `invalid` do not exist (RFC 2606). Only emails that stay on this machine have such a recipient.
-        let mailbox = message.customerID?.numericID.map { "user-\($0)" } ?? "user"
-        let address = message.address ?? "\(mailbox)@customers.invalid"
-        guard let recipient = MailAddress(address) else { return nil }
-        self.recipient = recipient
-        let name =
-            message.address == nil ? "user \(message.customerID?.singleLine(limit: 255) ?? "")" : message.name ?? ""
+    /// - Parameter id: Mail programs discard a second email with the same id.
+    package init(
+        id: String,
+        from sender: Mailbox,
+        to recipient: Mailbox,
+        subject: String,
+        text: String,
+        html: String?,
+        at time: Timestamp
+    ) {
+        (self.sender, self.recipient) = (sender.address, recipient.address)
         var lines = [
-            "Date: \(Self.date(message.composedAt))",
+            "Date: \(Self.date(time))",
             "From: \(sender.header)",
-            "To: \(Mailbox(name: name, address: recipient).header)",
-            "Subject: \(MailHeader.encoded(message.subject, after: "Subject: ".count))",
-            "Message-ID: <\(message.safeID)@\(sender.address.domain)>",
+            "To: \(recipient.header)",
+            "Subject: \(MailHeader.encoded(subject, after: "Subject: ".count))",
+            "Message-ID: <\(Self.safeID(id))@\(sender.address.domain)>",
             "Auto-Submitted: auto-generated",
             "MIME-Version: 1.0",
         ]
-        let text = Self.part("text/plain", message.text)
-        if let html = message.html {
+        let text = Self.part("text/plain", text)
+        if let html {
             // The last part is the one that mail programs prefer.
             lines += [
                 "Content-Type: multipart/alternative; boundary=\"\(Self.boundary)\"", "",
@@ -43,6 +45,11 @@ struct Mail: Sendable {
             lines += text
         }
         content = lines.map { $0 + "\r\n" }.joined()
+    }
+
+    /// The id if it can be used in a file name, a `Message-ID` and an HTTP header; otherwise its digest.
+    package static func safeID(_ id: String) -> String {
+        id.wholeMatch(of: /[A-Za-z0-9_\-]{1,120}/) != nil ? id : Hex.text(Digest.sha256(Array(id.utf8)))
     }
 
     private static func part(_ type: String, _ text: String) -> [String] {
@@ -97,41 +104,6 @@ struct Mail: Sendable {
     }
 }
 
-/// An email address with an optional name.
-struct Mailbox: Sendable {
-    var name = ""
-    let address: MailAddress
-
-    /// `"Ada Lovelace" <ada@customers.example>`; a name that is not ASCII is encoded.
-    var header: String {
-        guard !name.isEmpty else { return address.text }
-        let name = name.singleLine()
-        // Some mail programs decode `=?` within quotation marks, too.
-        guard MailHeader.isPlain(name) else {
-            return "\(MailHeader.encoded(name, after: 10)) <\(address.text)>"
-        }
-        let quoted = name.replacing("\\", with: "\\\\").replacing("\"", with: "\\\"")
-        return "\"\(quoted)\" <\(address.text)>"
-    }
-}
-
-extension Mailbox {
-    /// Reads `local@domain`, `Name <local@domain>` or `"Name" <local@domain>`.
-    init?(_ text: String) {
-        guard text.hasSuffix(">"), let open = text.lastIndex(of: "<") else {
-            guard let address = MailAddress(text) else { return nil }
-            self.init(address: address)
-            return
-        }
-        guard let address = MailAddress(String(text[open...].dropFirst().dropLast())) else { return nil }
-        var name = text[..<open]
-        while name.last == " " { name.removeLast() }
-        // A quoted string (RFC 5322, section 3.2.4).
-        if let quoted = name.wholeMatch(of: /\s*"((?:[^"\\]|\\.)*)"/) { name = quoted.1.replacing(/\\(.)/) { $0.1 } }
-        self.init(name: String(name), address: address)
-    }
-}
-
 enum MailHeader {
     /// Whether a string can be used in a header as it is; mail programs would decode a string that looks encoded.
     static func isPlain(_ text: String) -> Bool {
@@ -157,13 +129,5 @@ enum MailHeader {
         }
         return (words + [word]).map { "=?utf-8?B?\(Data($0.utf8).base64EncodedString())?=" }
             .joined(separator: "\r\n ")
-    }
-}
-
-extension Message {
-    /// The event's id if it can be used in a file name, a `Message-ID` and an HTTP header; otherwise its digest.
-    var safeID: String {
-        let isSafe = eventID.wholeMatch(of: /[A-Za-z0-9_\-]{1,120}/) != nil
-        return isSafe ? eventID : Hex.text(Digest.sha256(Array(eventID.utf8)))
     }
 }

@@ -1,0 +1,85 @@
+import Synchronization
+
+/// The server that external handlers call. It runs a handler, and interprets how that has ended.
+final class ExternalServer: Sendable {
+    /// What has reported the last failure, and so what shows that the server works.
+    private enum Source {
+        /// Each result.
+        case serverUnavailable
+        /// A ``CallFailure`` of the handler's own: `done` and `rejected`.
+        case handler
+        /// One of our clients: only its success. A handler may skip an event without a call, even during an outage.
+        case client
+    }
+
+    let breaker: CircuitBreaker
+    /// False if the service has not created the breaker. It then reacts only to ``CallFailure``.
+    private let hasOwnBreaker: Bool
+    /// Whether the service has named the server with a breaker or a rate limit.
+    let isDeclared: Bool
+    private let source: Mutex<Source> = Mutex(.serverUnavailable)
+
+    init(_ breaker: CircuitBreaker, hasOwnBreaker: Bool, hasLimit: Bool) {
+        self.breaker = breaker
+        self.hasOwnBreaker = hasOwnBreaker
+        isDeclared = hasOwnBreaker || hasLimit
+    }
+
+    func run(
+        for event: EventContext,
+        within timeout: Duration,
+        _ handle: @escaping @Sendable () async throws -> HandlerResult
+    ) async -> CircuitBreaker.Outcome {
+        let calls = HandlerCalls(eventID: event.eventID, deadline: .now + timeout)
+        let ending: Result<HandlerResult, any Error>? = await withTimeout(timeout) {
+            do {
+                return .success(try await HandlerCalls.$current.withValue(calls) { try await handle() })
+            } catch {
+                return .failure(error)
+            }
+        }
+        switch ending {
+        case .success(let result): return outcome(of: result, after: calls.latest)
+        case .failure(let failure as CallFailure):
+            return failed(failure, source: calls.latest == nil ? .handler : .client)
+        case .failure(let error as ServerUnavailable):
+            let result: HandlerResult =
+                error.usesAttempt
+                ? .retry(error.reason, after: error.retryAfter)
+                : .postpone(error.reason, after: error.retryAfter ?? .seconds(1))
+            return unavailable(error.reason, result, retryAfter: error.retryAfter, mayWait: true)
+        case .failure(let error): return .decided(.inconclusive(.failure(error)))
+        case nil:
+            if Task.isCancelled { return .decided(.inconclusive(.release)) }
+            let reason = "the handler did not finish within \(timeout.text)"
+            if case .running(let kind) = calls.latest { return failed(CallFailure(kind, reason), source: .client) }
+            // The effect may have happened, so it is not repeated with each probe.
+            return unavailable(reason, .retry(reason), retryAfter: nil, mayWait: false)
+        }
+    }
+
+    private func outcome(of result: HandlerResult, after call: HandlerCalls.Call?) -> CircuitBreaker.Outcome {
+        switch (call, source.withLock { $0 }) {
+        case (.accepted, _): .accepted(result)
+        case (nil, .handler) where result.keepsEffect: .accepted(result)
+        case (nil, .serverUnavailable): .decided(.serverWorks(result))
+        default: .decided(.inconclusive(result))
+        }
+    }
+
+    private func failed(_ failure: CallFailure, source: Source) -> CircuitBreaker.Outcome {
+        self.source.withLock { $0 = source }
+        return .failed(failure)
+    }
+
+    private func unavailable(
+        _ reason: String,
+        _ result: HandlerResult,
+        retryAfter: Duration?,
+        mayWait: Bool
+    ) -> CircuitBreaker.Outcome {
+        guard hasOwnBreaker else { return .decided(.inconclusive(result)) }
+        source.withLock { $0 = .serverUnavailable }
+        return .decided(.serverFailed(result, reason: reason, retryAfter: retryAfter, mayWait: mayWait))
+    }
+}

@@ -1,0 +1,92 @@
+internal import OrderEvents
+internal import SMTP
+internal import Synchronization
+
+/// Sends emails from an external handler through a mail server; see `WorkerSetup.mailer(_:)`.
+public final class Mailer: Sendable {
+    /// The mail server and the sender.
+    public struct Settings: Sendable {
+        fileprivate let smtp: SMTPSettings
+        fileprivate let sender: Mailbox?
+
+        /// Reads `smtp.from`, and the same settings `smtp.*` as notification.
+        public init(reading reader: inout SettingsReader) {
+            smtp = SMTPSettings(reading: &reader)
+            let standard: String = "Orders <orders@localhost>"
+            sender = reader.value("smtp.from", default: Mailbox(standard), shownAs: standard, "sender of the emails") {
+                text throws(InvalidValue) in
+                guard let sender = Mailbox(text) else { throw InvalidValue("must be an address, or Name <address>") }
+                return sender
+            }
+        }
+    }
+
+    /// An email that was sent in a `TestWorker`.
+    public struct Email: Hashable, Sendable {
+        /// The recipient's address.
+        public let to: String
+        /// The subject line.
+        public let subject: String
+        /// The plain text.
+        public let text: String
+        /// The same text as HTML.
+        public let html: String?
+    }
+
+    /// Pass it to `onExternal`. It also limits the handlers that run at the same time to `smtp.connections`.
+    public let breaker: CircuitBreaker
+    private let sender: Mailbox
+    /// Nil in a test without `smtp.url`.
+    private let transport: MailTransport?
+    /// Nil outside of tests.
+    private let record: Mutex<[Email]?>
+
+    package var sent: [Email] { record.withLock { $0 ?? [] } }
+
+    fileprivate init(from sender: Mailbox, _ settings: SMTPSettings, _ breaker: CircuitBreaker, records: Bool) {
+        self.sender = sender
+        self.breaker = breaker
+        transport = MailTransport(settings)
+        record = Mutex(records ? [] : nil)
+        breaker.limitConnections(to: settings.connections, setting: "smtp.connections")
+    }
+
+    /// Returns when the mail server has accepted the email.
+    ///
+    /// Send one email per event, because a failure repeats the whole handler. If the server does not reply, the email is
+    /// repeated once, with the same `Message-ID`. The handler's timeout also limits the wait for that reply.
+    ///
+    /// - Parameters:
+    ///   - recipient: One address, without a name.
+    ///   - subject: Any text; it cannot add a header.
+    ///   - text: The plain text.
+    ///   - html: The same text as HTML. Escape values in it with ``HTMLText``.
+    /// - Throws: ``CallFailure``, which the handler passes on. An invalid or unknown address causes a dead letter.
+    public func send(to recipient: String, subject: String, text: String, html: String? = nil) async throws(CallFailure)
+    {
+        let handler: HandlerCalls? = HandlerCalls.current
+        try await HandlerCalls.report(ifInterrupted: .unknownOutcome) { () async throws(CallFailure) in
+            guard let address = MailAddress(recipient) else { throw .invalidMailAddress }
+            // Other services may send emails about the same event.
+            let id: String = [handler?.eventID ?? "\(UUIDv7.next())", recipient, subject].joined(separator: "\n")
+            let to = Mailbox(address: address)
+            let mail = Mail(id: id, from: sender, to: to, subject: subject, text: text, html: html, at: .now)
+            try await transport?.send(mail, by: handler?.deadline)
+        }
+        record.withLock { $0?.append(Email(to: recipient, subject: subject, text: text, html: html)) }
+    }
+}
+
+extension WorkerSetup {
+    /// Creates the service's mailer, with the circuit breaker `smtp`. Call it once.
+    ///
+    /// - Throws: ``StartError`` if `smtp.url` is not set, except in a `TestWorker`.
+    public func mailer(_ settings: Mailer.Settings) throws(StartError) -> Mailer {
+        guard let sender = settings.sender, settings.smtp.server != nil || isOffline else {
+            throw StartError(.settings, "smtp.url: must be set")
+        }
+        let mailer = Mailer(from: sender, settings.smtp, circuitBreaker("smtp"), records: isOffline)
+        self.mailer = mailer
+        return mailer
+    }
+}

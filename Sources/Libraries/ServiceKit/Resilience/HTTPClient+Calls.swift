@@ -1,0 +1,118 @@
+public import Curl
+internal import RabbitMQ
+
+extension HTTPClient {
+    /// Sends a request for an external handler, and throws unless the server accepts it.
+    ///
+    /// The worker repeats a request whose outcome is unknown, so give it an idempotency key.
+    ///
+    /// - Parameters:
+    ///   - request: The request to send.
+    ///   - server: How errors name the server, such as `the carrier`.
+    ///   - urlSetting: The setting that errors name if the URL has moved or is gone.
+    ///   - quotesBody: Whether errors contain the beginning of the response, without email addresses and the request's
+    ///     secrets. Errors are logged, so pass false if it may contain other personal data.
+    /// - Returns: A response with a status from 200 to 299.
+    /// - Throws: ``CallFailure``, which the handler passes on. The server may have processed the request.
+    @discardableResult
+    public func call(
+        _ request: Request,
+        to server: String = "the server",
+        urlSetting: String? = nil,
+        quotesBody: Bool = true
+    ) async throws(CallFailure) -> Response {
+        try await HandlerCalls.report(ifInterrupted: .server) { () async throws(CallFailure) -> Response in
+            let response: Response
+            do throws(HTTPClientError) {
+                response = try await send(request)
+            } catch {
+                throw CallFailure(error, from: server)
+            }
+            if (200..<300).contains(response.status) { return response }
+            var reason: String = "\(server) returned \(response.status)"
+            if let change = response.changeOfURL {
+                reason += ": \(change); correct \(urlSetting ?? "its URL")"
+            } else if quotesBody, case let text = response.quotation(for: request), !text.isEmpty {
+                reason += ": \(text)"
+            }
+            throw CallFailure(response, reason)
+        }
+    }
+
+    /// Sends a request for an external handler whose event should wait for as long as the server fails.
+    ///
+    /// Prefer ``call(_:to:urlSetting:quotesBody:)``, which needs no list of statuses.
+    ///
+    /// - Parameters:
+    ///   - request: The request to send.
+    ///   - statuses: The errors that concern only this request, such as 422.
+    /// - Returns: A response with a status from 200 to 299, or one of `statuses`.
+    /// - Throws: ``ServerUnavailable``, which uses up no attempt. The server may have processed the request.
+    public func send(_ request: Request, accepting statuses: [Int]) async throws(ServerUnavailable) -> Response {
+        let response: Response
+        do {
+            response = try await send(request)
+        } catch {
+            throw ServerUnavailable(error.reason, usesAttempt: false)
+        }
+        guard (200..<300).contains(response.status) || statuses.contains(response.status) else {
+            let reason = "the server returned \(response.status)"
+            throw ServerUnavailable(reason, retryAfter: response.retryAfter, usesAttempt: false)
+        }
+        return response
+    }
+}
+
+extension CallFailure {
+    /// The reason does not contain the URL, which may have a token.
+    fileprivate init(_ error: HTTPClientError, from server: String) {
+        let kind: Kind =
+            switch error.kind {
+            case .unreachable, .notSentInTime: .busy
+            case .outcomeUnknown, .tooLarge: .server
+            case .badRequest: .content
+            }
+        self.init(kind, "no response from \(server): \(error.reason)")
+        mayHaveTakenEffect = kind == .server
+    }
+
+    fileprivate init(_ response: HTTPClient.Response, _ reason: String) {
+        let status: Int = response.status
+        let kind: Kind = [400, 409, 413, 415, 422].contains(status) ? .content : status == 429 ? .busy : .server
+        self.init(kind, reason, retryAfter: response.retryAfter)
+        self.status = status
+        mayHaveTakenEffect = status == 408 || status >= 500 && status != 503
+    }
+}
+
+extension HTTPClient.Response {
+    /// Names only the new host, because the rest of a URL may contain a token.
+    fileprivate var changeOfURL: String? {
+        guard [301, 302, 303, 307, 308].contains(status) else { return status == 410 ? "it is gone" : nil }
+        let host = header("Location")?.wholeMatch(of: /(https?:\/\/[A-Za-z0-9.:\[\]\-]{1,260})(?:[\/?#][^@]*)?/)?.1
+        return "it has moved\(host.map { " to \($0)" } ?? "")"
+    }
+
+    /// The first 200 bytes of the body. Error pages often repeat the path or a header of the request.
+    fileprivate func quotation(for request: HTTPClient.Request) -> String {
+        let harmless: Set<String> = ["accept", "content-type", "idempotency-key", "user-agent"]
+        let values: [String] = request.headers.filter { !harmless.contains($0.name.lowercased()) }.map(\.value)
+        let words: [Substring] = (values + [request.url]).flatMap { $0.split(whereSeparator: " /?&=:@#,".contains) }
+        // Shorter parts, such as `orders`, are ordinary words.
+        var secrets: [String] = words.filter { $0.count >= 12 || $0.count >= 5 && $0.contains(where: \.isNumber) }
+            .map(String.init)
+        secrets += [request.login?.password, (try? WebAddress(request.url))?.login?.password].compactMap(\.self)
+        var text: String = String(decoding: body.prefix(2_000), as: UTF8.self)
+        for secret in secrets where !secret.isEmpty { text = text.replacing(secret, with: "…") }
+        let isSeparator: (Character) -> Bool = { $0.isWhitespace || #""<>,;()[]{}"#.contains($0) }
+        var (masked, rest): (String, Substring) = ("", text[...])
+        while !rest.isEmpty, masked.utf8.count < 200 {
+            let word: Substring = rest.prefix { !isSeparator($0) }
+            let isAddress: Bool =
+                word.unicodeScalars.contains("@") || ["%40", #"\u0040"#, "&#64"].contains { word.contains($0) }
+            masked += (isAddress ? "…" : word) + rest[word.endIndex...].prefix(1)
+            rest = rest[word.endIndex...].dropFirst()
+        }
+        return masked.split(whereSeparator: \.isWhitespace).joined(separator: " ").singleLine(limit: 200)
+    }
+}

@@ -1,0 +1,194 @@
+import TestSupport
+
+@testable import ServiceKit
+
+/// Workers, their queue and a server in simulated time. The workers use `CallScheduler` as `CircuitBreaker` does.
+final class CallSimulation {
+    struct Server {
+        var latency = Duration.milliseconds(20)
+        var outage: (time: Range<Duration>, kind: CallFailure.Kind)?
+        /// The share of calls that fail at random.
+        var flakiness = 0.0
+        var concurrency: (limit: Int, kind: CallFailure.Kind)?
+        var refuses: [Int: CallFailure.Kind] = [:]
+    }
+
+    struct Event {
+        var arrival: Duration
+        var history = CallHistory()
+        var attempts = 0
+        var calls: [Duration] = []
+        var acceptedAt: [Duration] = []
+        var isDead = false
+    }
+
+    private final class Worker {
+        var scheduler: CallScheduler
+        var waiting: [Int: (event: Int, ticket: CallScheduler.Ticket)] = [:]
+        var occupied = 0
+        var polls: [Duration] = []
+
+        init(_ policy: BreakerPolicy) { scheduler = CallScheduler(policy) }
+    }
+
+    static let retryDelays: [Duration] = [.seconds(1), .seconds(5), .seconds(30)]
+
+    private(set) var events: [Event]
+    private(set) var now = Duration.zero
+    private let server: Server
+    private let workers: [Worker]
+    private let spacing: Duration
+    private var random: SeededGenerator
+    private var record = ServerRecord()
+    private var queue: [Int] = []
+    private var turn = 0
+    private var nextCall = Duration.zero
+    private var running = 0
+    /// The latest is first.
+    private var agenda: [(time: Duration, action: () -> Void)] = []
+
+    init(
+        _ server: Server,
+        arrivals: [Duration],
+        instances: Int = 1,
+        handlers: Int = 8,
+        spacing: Duration = .zero,
+        policy: BreakerPolicy = BreakerPolicy(),
+        seed: UInt64 = 1
+    ) {
+        (self.server, self.spacing, random) = (server, spacing, SeededGenerator(seed: seed))
+        events = arrivals.map { Event(arrival: $0) }
+        workers = (0..<instances).map { _ in Worker(policy) }
+        for worker in workers { worker.scheduler.limits.handlers = handlers }
+    }
+
+    /// Runs until nothing is left to do, or the time is over.
+    func run(until end: Duration) {
+        for index in events.indices { at(events[index].arrival) { self.queue.append(index) } }
+        while let (time, action) = agenda.popLast(), time <= end {
+            now = time
+            action()
+            deliver()
+        }
+        agenda = []
+    }
+
+    private func at(_ time: Duration, _ action: @escaping () -> Void) {
+        var index = agenda.count
+        while index > 0, agenda[index - 1].time <= time { index -= 1 }
+        agenda.insert((time, action), at: index)
+    }
+
+    private func deliver() {
+        var full = 0
+        while !queue.isEmpty, full < workers.count {
+            turn = (turn + 1) % workers.count
+            let worker = workers[turn]
+            full = worker.occupied < worker.scheduler.limits.handlers ? 0 : full + 1
+            guard full == 0 else { continue }
+            let event = queue.removeFirst()
+            worker.occupied += 1
+            let ticket = worker.scheduler.enter(events[event].history, spacing: spacing, at: now)
+            take(.wait, event, ticket, in: worker)
+        }
+    }
+
+    private func take(_ step: CallScheduler.Step, _ event: Int, _ ticket: CallScheduler.Ticket, in worker: Worker) {
+        worker.waiting[ticket.id] = nil
+        switch step {
+        case .call:
+            nextCall = max(now, nextCall) + spacing
+            at(nextCall - spacing) { self.start(event, ticket, in: worker) }
+        case .leave(let result):
+            worker.occupied -= 1
+            events[event].history = ticket.history
+            settle(event, result)
+        case .wait: worker.waiting[ticket.id] = (event, ticket)
+        }
+        if let id = worker.scheduler.candidate(at: now) { ask(id, in: worker) }
+        if step == .wait, worker.waiting[ticket.id] != nil { poll(worker, after: .milliseconds(250)) }
+    }
+
+    private func ask(_ id: Int, in worker: Worker) {
+        guard let (event, waiting) = worker.waiting[id] else { return }
+        var ticket = waiting
+        let step = worker.scheduler.next(&ticket, at: now)
+        if step != .wait { take(step, event, ticket, in: worker) }
+    }
+
+    /// Real workers poll four times per second. To save time, these poll only when something can have changed.
+    private func poll(_ worker: Worker, after delay: Duration) {
+        guard !worker.polls.contains(where: { $0 >= now + delay && $0 <= now + delay + .milliseconds(250) }) else {
+            return
+        }
+        let time = now + delay + .milliseconds(100)
+        worker.polls.append(time)
+        at(time) { [self] in
+            worker.polls.removeAll { $0 == time }
+            if worker.scheduler.isOpen || worker.waiting.values.contains(where: \.ticket.isComparing) {
+                share(with: worker) { _ in }
+            }
+            if let id = worker.scheduler.candidate(at: now) { ask(id, in: worker) }
+            for (id, entry) in worker.waiting.sorted(by: { $0.key < $1.key }) where entry.ticket.history.failures > 0 {
+                ask(id, in: worker)
+            }
+            if worker.waiting.values.contains(where: \.ticket.isComparing) { poll(worker, after: .seconds(1)) }
+            if !queue.isEmpty, !worker.waiting.isEmpty, worker.polls.isEmpty { poll(worker, after: .seconds(1)) }
+        }
+    }
+
+    private func start(_ event: Int, _ ticket: CallScheduler.Ticket, in worker: Worker) {
+        var ticket = ticket
+        guard worker.scheduler.start(&ticket, at: now) == .call else { return take(.wait, event, ticket, in: worker) }
+        events[event].calls.append(now)
+        let failure = response(to: event).map { CallFailure($0, "\($0)") }
+        if failure == nil { running += 1 }
+        at(now + server.latency * Int.random(in: 5...15, using: &random) / (failure == nil ? 10 : 20)) { [self] in
+            var step = CallScheduler.Step.leave(.done)
+            if let failure {
+                share(with: worker) { $0.add(failure, of: Int64(event), ticket.history) }
+                step = worker.scheduler.failed(&ticket, failure, at: now)
+            } else {
+                running -= 1
+                if let start = worker.scheduler.acceptanceToShare(ticket) {
+                    share(with: worker) { $0.accept(begun: now - start) }
+                    for other in workers where other.scheduler.isOpen { poll(other, after: .milliseconds(250)) }
+                }
+                worker.scheduler.accepted(ticket, at: now)
+            }
+            for notice in worker.scheduler.notices {
+                if case .opened(let pause) = notice { poll(worker, after: pause) }
+                if case .probeFailed(let pause) = notice { poll(worker, after: pause) }
+            }
+            worker.scheduler.notices = []
+            take(step, event, ticket, in: worker)
+        }
+        if let id = worker.scheduler.candidate(at: now) { ask(id, in: worker) }
+    }
+
+    private func response(to event: Int) -> CallFailure.Kind? {
+        if let (time, kind) = server.outage, time.contains(now) { return kind }
+        if let (limit, kind) = server.concurrency, running >= limit { return kind }
+        return server.refuses[event] ?? (Double.random(in: 0..<1, using: &random) < server.flakiness ? .server : nil)
+    }
+
+    private func share(with worker: Worker, _ change: (inout ServerRecord) -> Void) {
+        record.time = now + .seconds(1_000_000)
+        change(&record)
+        worker.scheduler.record = record
+    }
+
+    private func settle(_ event: Int, _ result: HandlerResult) {
+        var delay: Duration?
+        switch result {
+        case .done: return events[event].acceptedAt.append(now)
+        case .postpone(_, let requested): delay = Self.retryDelays.first { $0 >= requested } ?? .seconds(30)
+        case .retry:
+            delay = Self.retryDelays.dropFirst(events[event].attempts).first
+            events[event].attempts += 1
+        default: break
+        }
+        guard let delay else { return events[event].isDead = true }
+        at(now + delay) { self.queue.append(event) }
+    }
+}
