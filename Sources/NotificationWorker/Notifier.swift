@@ -14,7 +14,7 @@ import Tracing
 /// ```
 ///
 /// A message is sent twice only if the program crashes, or its database fails, between the last steps, or if the server
-/// does not respond after it has received the message. Both copies have the same id: the email's `Message-ID`, the
+/// does not respond, or a webhook returns `5xx`, after it has received the message. Both copies have the same id: the email's `Message-ID`, the
 /// webhook's `Idempotency-Key`, the name of the file.
 final class Notifier: Sendable {
     private let composer: MessageComposer

@@ -59,7 +59,7 @@ struct ResendRoute: Sendable {
         } catch {
             if error.mayHaveTakenEffect { throw Self.unknownOutcome(of: id, error.reason) }
             try await database.write { try $0.enqueue(sql: "DELETE FROM notification_resends WHERE id = \(id)") }
-            let isTemporary: Bool = [.busy, .server, .own].contains(error.kind)
+            let isTemporary: Bool = [.busy, .server, .recipientDeferred].contains(error.kind)
             throw HTTPProblem(isTemporary ? .serviceUnavailable : .conflict, "Not sent: \(error.reason).")
         }
         logger.info("Message sent again on request", metadata: ["event_id": "\(request.eventID)", "id": "\(id)"])

@@ -7,7 +7,10 @@ struct WaitingBookingTests {
     /// Timers stay in their table. Ordinary events, which have the same handler here, wait in a retry queue.
     @Test(
         "300 of them do not delay the service's other events, and a canceled one is not booked",
-        arguments: [("{}", "1", true), (#"{"status":503}"#, "1000", true), (#"{"status":503}"#, "1000", false)]
+        arguments: [
+            ("{}", "1", true), (#"{"status":503}"#, "1000", true), (#"{"status":503}"#, "1000", false),
+            ("{}", "2", false),
+        ]
     )
     func otherEvents(control: String, rate: String, areTimers: Bool) async throws {
         let system = try await LooseSystem()

@@ -6,10 +6,14 @@ import TestSupport
 final class CallSimulation {
     struct Server {
         var latency = Duration.milliseconds(20)
+        /// How long a failing call takes, if not half as long as another one.
+        var timeout: Duration?
         var outage: (time: Range<Duration>, kind: CallFailure.Kind)?
         /// The share of calls that fail at random.
         var flakiness = 0.0
         var concurrency: (limit: Int, kind: CallFailure.Kind)?
+        /// The first instance gets this response to everything.
+        var blocksInstance: CallFailure.Kind?
         var refuses: [Int: CallFailure.Kind] = [:]
     }
 
@@ -141,9 +145,11 @@ final class CallSimulation {
         var ticket = ticket
         guard worker.scheduler.start(&ticket, at: now) == .call else { return take(.wait, event, ticket, in: worker) }
         events[event].calls.append(now)
-        let failure = response(to: event).map { CallFailure($0, "\($0)") }
+        let kind = (worker === workers[0] ? server.blocksInstance : nil) ?? response(to: event)
+        let failure = kind.map { CallFailure($0, "\($0)") }
         if failure == nil { running += 1 }
-        at(now + server.latency * Int.random(in: 5...15, using: &random) / (failure == nil ? 10 : 20)) { [self] in
+        let latency = server.latency * Int.random(in: 5...15, using: &random) / 10
+        at(now + (failure == nil ? latency : server.timeout ?? latency / 2)) { [self] in
             var step = CallScheduler.Step.leave(.done)
             if let failure {
                 share(with: worker) { $0.add(failure, of: Int64(event), ticket.history) }

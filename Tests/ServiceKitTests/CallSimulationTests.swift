@@ -11,7 +11,8 @@ struct CallSimulationTests {
 
     @Test("good events are accepted, bad ones are dead letters, and an outage has few calls", arguments: Fault.allCases)
     func random(fault: Fault) async throws {
-        for seed in 1...400 as ClosedRange<UInt64> {
+        // With the last two, a slow server recovers during a call that fails.
+        for seed in Array(1...400 as ClosedRange<UInt64>) + [9_752, 12_521] {
             try #require(violation(fault, seed: seed) == nil, "seed \(seed)")
             // Other tests share this thread.
             await Task.yield()
@@ -36,7 +37,7 @@ struct CallSimulationTests {
         if fault == .refusing || pick(0, 0, 0, 1) == 1 {
             for _ in 0..<pick(1, 2, 4) {
                 server.refuses[Int.random(in: 0..<count, using: &random)] =
-                    pick(.server, .server, .content, .permanent, .own, .final)
+                    pick(.server, .server, .content, .permanent, .recipientDeferred, .final)
             }
         }
         // The pauses are as long as permitted if events are rare, which saves time.
@@ -119,5 +120,50 @@ struct CallSimulationTests {
         // Good events that arrived earlier may still wait for the rate limit.
         let calm = bad.compactMap(\.calls.first).reduce(.zero, max) + .seconds(2 + worker.pause + worker.spacing / 20)
         #expect(waits.filter { $0.arrival > calm && $0.wait > .milliseconds(500 + 2 * worker.spacing) }.isEmpty)
+    }
+
+    @Test("once they have failed, events that always time out do not occupy all handlers")
+    func slowFailures() {
+        let simulation = CallSimulation(
+            .init(timeout: .seconds(15), refuses: Dictionary(uniqueKeysWithValues: (0..<20).map { ($0, .server) })),
+            arrivals: Array(repeating: .zero, count: 20) + (400..<500).map { .seconds($0) }
+        )
+        simulation.run(until: .seconds(600))
+        let late = simulation.events.dropFirst(80)
+            .filter { ($0.acceptedAt.first ?? .seconds(600)) > $0.arrival + .seconds(5) }
+        #expect(late.map(\.arrival) == [])
+    }
+
+    @Test("a bad event gets its attempts while new events always wait")
+    func backlog() {
+        let simulation = CallSimulation(
+            .init(refuses: [0: .server]),
+            arrivals: (0..<200).map { .milliseconds($0 * 480) },
+            handlers: 64,
+            spacing: .milliseconds(500)
+        )
+        simulation.run(until: .seconds(90))
+        #expect(simulation.events[0].isDead)
+    }
+
+    @Test("an instance that the server refuses permanently does not make dead letters without their attempts")
+    func blockedInstance() {
+        let arrivals = (0..<100).map { Duration.milliseconds($0 * 300) }
+        let simulation = CallSimulation(.init(blocksInstance: .permanent), arrivals: arrivals, instances: 3)
+        simulation.run(until: .seconds(900))
+        #expect(simulation.events.count { $0.acceptedAt.isEmpty && $0.attempts < Self.attempts } == 0)
+    }
+
+    @Test("when one instance finds that the server works again, the others do not wait for the end of their pauses")
+    func recovery() {
+        let simulation = CallSimulation(
+            .init(outage: (.zero ..< .seconds(400), .busy)),
+            arrivals: (0..<40).map { .seconds($0 * $0 / 8) },
+            instances: 4,
+            handlers: 16
+        )
+        simulation.run(until: .seconds(900))
+        let times = simulation.events.flatMap(\.acceptedAt).sorted()
+        #expect(times.count == 40 && times[39] - times[0] < .seconds(5))
     }
 }

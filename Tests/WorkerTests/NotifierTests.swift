@@ -253,7 +253,7 @@ struct NotifierTests {
 
     @Test(
         "a cancellation replaces an apology only if that was certainly not sent",
-        arguments: [([.final], 2), ([.unknownOutcome], 1), ([.unknownOutcome, .own], 1)]
+        arguments: [([.final], 2), ([.unknownOutcome], 1), ([.unknownOutcome, .recipientDeferred], 1)]
             as [([CallFailure.Kind], Int)]
     )
     func failedApology(failures: [CallFailure.Kind], sent: Int) async throws {

@@ -61,6 +61,8 @@ final class ExternalServer: Sendable {
     private func outcome(of result: HandlerResult, after call: HandlerCalls.Call?) -> CircuitBreaker.Outcome {
         switch (call, source.withLock { $0 }) {
         case (.accepted, _): .accepted(result)
+        // The handler has caught the failure, and taken the response as a valid one.
+        case (.failed, _) where result.keepsEffect: .accepted(result)
         case (nil, .handler) where result.keepsEffect: .accepted(result)
         case (nil, .serverUnavailable): .decided(.serverWorks(result))
         default: .decided(.inconclusive(result))

@@ -31,7 +31,7 @@ package struct MailTransport: Sendable {
                 switch error.kind {
                 case .unsupportedAddress, .unknownAddress: .final
                 case .unavailable: .busy
-                case .recipientDeferred: .own
+                case .recipientDeferred: .recipientDeferred
                 case .deferred: .server
                 case .rejected: .permanent
                 case .outcomeUnknown: .unknownOutcome

@@ -20,7 +20,7 @@ public struct CallFailure: Error, Hashable, Sendable, CustomStringConvertible {
         /// Like `content`, but a later attempt would be refused, too.
         case permanent
         /// A temporary refusal that names the recipient as its cause.
-        case own
+        case recipientDeferred
         /// The recipient does not exist.
         case final
         /// No response, from a server that does not recognize a repeated call.
@@ -33,6 +33,8 @@ public struct CallFailure: Error, Hashable, Sendable, CustomStringConvertible {
     public let retryAfter: Duration?
     /// The status of the HTTP response, if there was one.
     public internal(set) var status: Int?
+    /// The reason without the server's text about this event. Other events that wait report it.
+    var summary: String
     package var kind: Kind
     /// Whether the server may have processed the call.
     package var mayHaveTakenEffect: Bool
@@ -53,7 +55,7 @@ public struct CallFailure: Error, Hashable, Sendable, CustomStringConvertible {
 
     package init(_ kind: Kind, _ reason: String, retryAfter: Duration? = nil) {
         self.kind = kind
-        self.reason = reason
+        (self.reason, summary) = (reason, reason)
         self.retryAfter = retryAfter
         mayHaveTakenEffect = kind == .unknownOutcome
     }

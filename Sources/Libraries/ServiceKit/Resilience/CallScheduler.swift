@@ -13,15 +13,18 @@
 ///
 /// | Failure | Result |
 /// | --- | --- |
-/// | `final`; `own` | A dead letter; an attempt |
+/// | `final`; `recipientDeferred` | A dead letter; an attempt |
 /// | `unknownOutcome` | An outage. The second one is a dead letter |
 /// | Other calls were running, and it is one of the event's first three | The window narrows, and the call is repeated |
 /// | `busy` | An outage |
-/// | Another event was accepted since the first failure, or the last that counted | An attempt. `permanent` is compared again, and a dead letter the third time |
+/// | Another event was accepted since the first failure, or the last that counted | An attempt. If that was at this instance, `permanent` is compared again, and a dead letter the third time |
 /// | `server` | An outage |
 /// | `content`, `permanent` | Compared: repeated once another event is accepted, an outage if three were refused in a row, otherwise an attempt |
 ///
-/// An outage uses up no attempt. This type has no clock, lock or database; ``CircuitBreaker`` provides them, and
+/// A waiting event goes to a retry queue if it exceeds its server's share of the handlers, or if it was refused and all
+/// handlers are occupied, because a new event may be behind it. Neither that nor an outage uses up an attempt.
+///
+/// This type has no clock, lock or database; ``CircuitBreaker`` provides them, and
 /// `CallSimulationTests` runs it against many kinds of servers.
 struct CallScheduler: Sendable {
     /// The place of one delivery, from its arrival until it leaves the worker.
@@ -30,6 +33,7 @@ struct CallScheduler: Sendable {
         var history: CallHistory
         /// The time between two calls that its rate limit requires; zero without a limit.
         fileprivate let spacing: Duration
+        /// Whether an earlier delivery was refused.
         fileprivate let arrivedRefused: Bool
         /// When it began to wait or to call.
         fileprivate var since: Duration = .zero
@@ -37,7 +41,9 @@ struct CallScheduler: Sendable {
         fileprivate var isProbe: Bool = false
         /// The number of calls that were running when its own began.
         fileprivate var overlap: Int = 0
+        /// Whether the acceptance of another event was known when its call began.
         fileprivate var followsAcceptance: Bool = false
+        fileprivate var firstFailedAt: Duration?
         /// The period in which it failed while other calls were running.
         fileprivate var overloadedIn: Int?
         /// The refusal that waits for the responses to other events.
@@ -47,8 +53,8 @@ struct CallScheduler: Sendable {
 
         var isComparing: Bool { compared != nil }
         fileprivate var isNew: Bool { history.failures == 0 }
-        /// Whether the event itself may be the cause of its failures.
-        fileprivate var isSuspect: Bool { history.refusedAt != nil }
+        /// Whether it has failed in a way that the event itself may have caused.
+        fileprivate var isRefused: Bool { history.refusedAt != nil }
     }
 
     enum Step: Equatable {
@@ -98,8 +104,8 @@ struct CallScheduler: Sendable {
     private var waiting: [Ticket] = []
     /// The spacing of each ticket that waits for a rate limit.
     private var starting: [Duration] = []
-    /// Tickets that have the permission to call; of those, the suspects, the new ones, and those that have started.
-    private var active: (all: Int, suspects: Int, new: Int, started: Int) = (0, 0, 0, 0)
+    /// Tickets that have the permission to call; of those, the refused ones, the new ones, and those that have started.
+    private var active: (all: Int, refused: Int, new: Int, started: Int) = (0, 0, 0, 0)
     private var newInARow: Int = 0
 
     /// Incremented when the breaker opens or closes, so that the outcome of an older call has no effect on it.
@@ -112,13 +118,15 @@ struct CallScheduler: Sendable {
     /// The end of the delay that the server has requested.
     private var retryTime: Duration = .zero
     private var isProbing: Bool = false
-    /// The suspects that have made room since a time.
-    private var search: (began: Duration, count: Int) = (.zero, 0)
+    /// The refused events that have left the worker during the current pause.
+    private var madeRoom: (since: Duration, count: Int) = (.zero, 0)
 
     private var window: Int = .max
     private var windowChangedAt: Duration = .zero
-    private var suspectWindow: Int = 1
+    private var refusedWindow: Int = 1
 
+    /// When the latest call that was accepted at this instance began, and the latest that is in the record.
+    private var acceptedAt: Duration = .zero
     private var sharedAt: Duration?
     /// On the local clock and on that of the record.
     private var lastFailureTime: (local: Duration, recorded: Duration)?
@@ -159,34 +167,35 @@ struct CallScheduler: Sendable {
         func isReady(_ ticket: Ticket) -> Bool {
             // Only enough tickets for 100 ms wait for a rate limit, so that the order is still decided here.
             (ticket.spacing == .zero || ticket.spacing * starting.count { $0 == ticket.spacing } <= .milliseconds(100))
-                && (!ticket.isSuspect || active.suspects < suspectWindow)
+                && (!ticket.isRefused || active.refused < refusedWindow)
                 && (!ticket.isComparing || record.hasAcceptance(since: ticket.history))
         }
         let failed: Ticket? = waiting.first { !$0.isNew && isReady($0) }
         guard !isOpen else {
-            func isDue(_ time: Duration) -> Bool { !isProbing && (now >= time || worksElsewhere && now >= retryTime) }
+            func isDue(_ time: Duration) -> Bool { !isProbing && now >= retryTime && (now >= time || hasRecovered) }
             let mayProbeNew: Bool = !holdsNewEvents || isDue(probeTime.new)
             if mayProbeNew, let newest = waiting.last(where: { $0.isNew && isReady($0) }) { return newest.id }
             return isDue(probeTime.failed) ? failed?.id : nil
         }
         guard let failed else { return waiting.first(where: isReady)?.id }
         let new: Ticket? = waiting.first { $0.isNew && isReady($0) }
-        // Without an acceptance in between, another failure of a suspect would show nothing.
+        // Without an acceptance in between, another failure of a refused event would show nothing.
         let due: Ticket? = waiting.first {
-            !$0.isNew && isReady($0) && (!$0.isSuspect || record.hasAcceptance(since: $0.history))
+            !$0.isNew && isReady($0) && (!$0.isRefused || record.hasAcceptance(since: $0.history))
         }
         return ((newInARow < 4 ? new ?? due : due ?? new) ?? failed).id
     }
 
     /// How many further events can arrive without having to make room.
     var room: Int {
-        let waitingCount: Int = waiting.count { !$0.isSuspect }
-        let free: Int = limits.handlers - active.all - waitingCount
+        let waitingCount: Int = waiting.count { !$0.isRefused }
+        let free: Int = max(1, limits.handlers) - active.all - waitingCount
         // The rest is for events that return from a retry queue. An open breaker needs a choice of probes.
         return max(0, isOpen ? free : min(free, max(1, limits.handlers / 2) - waitingCount))
     }
 
-    private var worksElsewhere: Bool { lastFailureTime.map { record.acceptedAt > $0.recorded } ?? false }
+    /// Whether the server has accepted a call of any instance since the last failure of this one.
+    private var hasRecovered: Bool { lastFailureTime.map { record.acceptedAt > $0.recorded } ?? false }
 
     private var holdsNewEvents: Bool { failures.new >= policy.failures }
 
@@ -207,7 +216,7 @@ struct CallScheduler: Sendable {
 
     private mutating func count(_ ticket: Ticket, _ change: Int) {
         active.all += change
-        if ticket.isSuspect { active.suspects += change }
+        if ticket.isRefused { active.refused += change }
         if ticket.isNew { active.new += change }
         if change < 0, ticket.isProbe, ticket.period == period { isProbing = false }
     }
@@ -224,24 +233,26 @@ struct CallScheduler: Sendable {
 
     /// Events wait in the worker, and so leave the rest in the queue, unless that blocks events that can succeed.
     private mutating func reasonToMakeRoom(_ ticket: Ticket, at now: Duration) -> HandlerResult? {
-        // The longer an outage lasts, the less often its events circulate.
-        let delay: Duration = isOpen ? max(min((now - openedAt) / 10, policy.maxPause), .seconds(1)) : .seconds(1)
-        let reason: String = isOpen ? lastFailure : "waiting behind other calls"
-        let others: Int = waiting.count { !$0.isSuspect }
-        let mustShare: Bool = limits.sharesWorker && active.all + waiting.count > limits.handlers
-        guard ticket.isSuspect else {
-            let backlog: Duration = isOpen ? .seconds(5) : ticket.spacing * others
-            guard mustShare, active.all + others > limits.handlers, backlog >= .seconds(1) else { return nil }
-            return .postpone(reason, after: backlog < .seconds(5) ? delay : max(delay, .seconds(5)))
-        }
-        guard active.all + waiting.count >= limits.handlers, now >= ticket.since + .milliseconds(250),
-            !ticket.isComparing, isOpen || ticket.arrivedRefused
+        let occupied: Int = active.all + waiting.count
+        guard occupied >= limits.handlers, !ticket.isComparing,
+            now >= ticket.since + .milliseconds(250) || isOpen && !ticket.isRefused
         else { return nil }
-        guard holdsNewEvents, !mustShare else { return .postpone(reason, after: delay) }
-        // New events would have to wait, too. It is enough to look for one in the next part of the queue now and then.
-        if now >= search.began + delay { search = (now, 0) }
-        guard search.count < max(limits.handlers, 16) else { return nil }
-        search.count += 1
+        let reason: String = isOpen ? lastFailure : "waiting behind other calls"
+        // The longer an outage or a backlog lasts, the less often its events circulate.
+        let delay: Duration =
+            isOpen
+            ? max(min((now - openedAt) / 10, policy.maxPause), .seconds(1))
+            : .seconds(ticket.spacing * limits.handlers < .seconds(5) ? 1 : 5)
+        if limits.sharesWorker, occupied > limits.handlers {
+            let ahead: Int = active.all + waiting.prefix { $0.id != ticket.id }.count { !$0.isRefused }
+            return ticket.isRefused || ahead >= limits.handlers ? .postpone(reason, after: delay) : nil
+        }
+        guard ticket.isRefused, isOpen || ticket.arrivedRefused else { return nil }
+        guard holdsNewEvents else { return .postpone(reason, after: delay) }
+        // New events would have to wait, too, so it is enough to move through the queue slowly.
+        if now >= madeRoom.since + max(policy.pause, .seconds(1)) { madeRoom = (now, 0) }
+        guard madeRoom.count < max(limits.handlers, 16) else { return nil }
+        madeRoom.count += 1
         return .postpone(reason, after: .zero)
     }
 
@@ -275,20 +286,22 @@ struct CallScheduler: Sendable {
 
     /// Returns when an accepted call began, if the record needs that: once per second, and after each failure.
     mutating func acceptanceToShare(_ ticket: Ticket) -> Duration? {
-        let isAwaited: Bool? = lastFailureTime.map { ticket.since >= $0.local && record.acceptedAt < $0.recorded }
-        guard isAwaited == true || sharedAt.map({ ticket.since >= $0 + .seconds(1) }) ?? true else { return nil }
+        let followsFailure: Bool = lastFailureTime.map { ticket.since >= $0.local } ?? false
+        let isDue: Bool = sharedAt.map { ticket.since >= $0 + .seconds(1) } ?? true
+        guard isDue || followsFailure && !hasRecovered else { return nil }
         sharedAt = ticket.since
         return ticket.since
     }
 
     mutating func accepted(_ ticket: Ticket, at now: Duration) {
         abandon(ticket)
+        acceptedAt = max(acceptedAt, ticket.since)
         // The call may be older than the failures that opened the breaker.
         guard !isOpen || ticket.period == period else { return }
         (failures, failingSince) = ((0, 0), nil)
         if isOpen { beginPeriod(open: false, .closed) }
         if ticket.overloadedIn == period { notices.append(.overloaded) }
-        if ticket.isSuspect { suspectWindow += 1 }
+        if ticket.isRefused { refusedWindow += 1 }
         if window < limits.connections, now >= windowChangedAt + .seconds(1) {
             (window, windowChangedAt) = (window < 1_000 ? window + max(1, window / 4) : .max, now)
         }
@@ -300,7 +313,7 @@ struct CallScheduler: Sendable {
     mutating func failed(_ ticket: inout Ticket, _ failure: CallFailure, at now: Duration) -> Step {
         abandon(ticket)
         if failure.kind == .final { return .leave(.deadLetter(failure.reason)) }
-        if failure.kind == .own { return .leave(failure.retried) }
+        if failure.kind == .recipientDeferred { return .leave(failure.retried) }
 
         let (wasNew, wasOpen) = (ticket.isNew, isOpen)
         // If the other call began after this one, the server may have recovered in between.
@@ -308,11 +321,12 @@ struct CallScheduler: Sendable {
             record.hasAcceptance(since: ticket.history)
             && (ticket.followsAcceptance || record.acceptedAt <= record.time - (now - ticket.since))
         let mayBeLoad: Bool = ticket.overlap > 0 && !ticket.isProbe && ticket.history.failures < 3
-        (lastFailure, failingSince) = (failure.reason, now - (record.time - (record.failingSince ?? record.time)))
-        if worksElsewhere { pause = policy.pause / 2 }
+        (lastFailure, failingSince) = (failure.summary, now - (record.time - (record.failingSince ?? record.time)))
+        if hasRecovered { pause = policy.pause / 2 }
         lastFailureTime = (now, record.time)
         ticket.history.failures += 1
-        if ticket.isSuspect { suspectWindow = 1 }
+        ticket.firstFailedAt = ticket.firstFailedAt ?? now
+        if ticket.isRefused { refusedWindow = 1 }
         if failure.kind != .busy {
             // An earlier time stays until it has been used, so that a slow call that spans two failures still counts.
             let earlier: Duration? = othersPassed && !mayBeLoad ? nil : ticket.history.refusedAt
@@ -329,7 +343,10 @@ struct CallScheduler: Sendable {
             let reason = "not sent a third time, because it may have arrived twice: \(failure.reason)"
             return .leave(ticket.history.unknownOutcomes > 1 ? .deadLetter(reason) : failure.postponed)
         case _ where mayBeLoad:
-            if ticket.period == period { (window, windowChangedAt) = (min(window, ticket.overlap), now) }
+            // If a later call was accepted while this one ran, the server had room.
+            if ticket.period == period, acceptedAt <= ticket.since {
+                (window, windowChangedAt) = (min(window, ticket.overlap), now)
+            }
             ticket.overloadedIn = ticket.period
             return failure.retryAfter == nil ? enqueue(&ticket, at: now) : .leave(failure.postponed)
         case .busy:
@@ -338,7 +355,9 @@ struct CallScheduler: Sendable {
         case _ where othersPassed:
             // The event was the cause, not the load.
             if window < limits.connections { window += 1 }
-            guard failure.kind == .permanent, !ticket.arrivedRefused else { return .leave(failure.retried) }
+            // The server may refuse only this instance, so that another one should try.
+            let worksHere: Bool = acceptedAt >= ticket.firstFailedAt ?? now
+            guard failure.kind == .permanent, !ticket.arrivedRefused, worksHere else { return .leave(failure.retried) }
             ticket.strikes += 1
             if ticket.strikes >= 3 { return .leave(.deadLetter(failure.reason)) }
         case _ where failure.kind == .server || record.isOutage:
@@ -382,7 +401,7 @@ struct CallScheduler: Sendable {
         failures = (failures.all + 1, failures.new + (isNew ? 1 : 0))
         guard failures.all >= policy.failures else { return }
         let requested: Duration = min(retryAfter ?? .zero, Self.maxRetryAfter)
-        retryTime = now + requested
+        retryTime = max(isOpen ? retryTime : now, now + requested)
         var wait: Duration = .zero
         if !isOpen || !isNew || concernsAll {
             pause = isOpen ? min(pause * (ticket.isProbe ? 2 : 1), policy.maxPause) : policy.pause

@@ -29,13 +29,9 @@ extension HTTPClient {
                 throw CallFailure(error, from: server)
             }
             if (200..<300).contains(response.status) { return response }
-            var reason: String = "\(server) returned \(response.status)"
-            if let change = response.changeOfURL {
-                reason += ": \(change); correct \(urlSetting ?? "its URL")"
-            } else if quotesBody, case let text = response.quotation(for: request), !text.isEmpty {
-                reason += ": \(text)"
-            }
-            throw CallFailure(response, reason)
+            let change: String? = response.changeOfURL.map { ": \($0); correct \(urlSetting ?? "its URL")" }
+            let quotation: String = quotesBody && change == nil ? response.quotation(for: request) : ""
+            throw CallFailure(response, "\(server) returned \(response.status)\(change ?? "")", quoting: quotation)
         }
     }
 
@@ -76,11 +72,11 @@ extension CallFailure {
         mayHaveTakenEffect = kind == .server
     }
 
-    fileprivate init(_ response: HTTPClient.Response, _ reason: String) {
+    fileprivate init(_ response: HTTPClient.Response, _ summary: String, quoting text: String) {
         let status: Int = response.status
         let kind: Kind = [400, 409, 413, 415, 422].contains(status) ? .content : status == 429 ? .busy : .server
-        self.init(kind, reason, retryAfter: response.retryAfter)
-        self.status = status
+        self.init(kind, text.isEmpty ? summary : "\(summary): \(text)", retryAfter: response.retryAfter)
+        (self.summary, self.status) = (summary, status)
         mayHaveTakenEffect = status == 408 || status >= 500 && status != 503
     }
 }

@@ -187,7 +187,7 @@ public final class WorkerSetup {
         limit: RateLimit? = nil,
         _ handle: @escaping @Sendable (ExternalContext) async throws -> HandlerResult
     ) {
-        let server: ExternalServer = server(types?.first ?? "server", breaker, limit)
+        let server: ExternalServer = server(types?.first ?? "all-events", breaker, limit)
         handlers += ExternalHandlers(transactional: transactional)
             .handler(UntypedEvent.self, timeout: timeout, server: server, limit: limit) { try await handle($1) }
             .copies(for: types)
@@ -211,7 +211,7 @@ public final class WorkerSetup {
             let count: Int = handlers.count { $0.server?.breaker === breaker }
             breaker.changeLimits { limits in
                 limits.sharesWorker = count > 0 && count < handlers.count
-                limits.handlers = limits.sharesWorker ? max(1, concurrency / (servers.count + 1)) : concurrency
+                limits.handlers = limits.sharesWorker ? concurrency / (servers.count + 1) : concurrency
             }
         }
     }
