@@ -34,6 +34,16 @@ struct HTTPClientTests {
         }
     }
 
+    @Test("a request names the program and its version, unless the caller sets the header")
+    func userAgent() async throws {
+        try await withServer { client, url in
+            let own = try await client.send(HTTPRequest("GET", "\(url)/agent", headers: [("user-agent", "shop/7")]))
+            #expect(own.text == "shop/7")
+            let standard = try await client.send(HTTPRequest("GET", "\(url)/agent"))
+            #expect(standard.text == "order-eventsPackageTests.xctest/\(ProgramVersion.text)")
+        }
+    }
+
     private func kind(_ client: HTTPClient, _ request: HTTPRequest) async -> HTTPClientError.Kind? {
         do throws(HTTPClientError) {
             _ = try await client.send(request)

@@ -5,6 +5,7 @@
 /interim               sends endless interim responses
 /vanish                responds to the first request of a connection, and closes it at the next one without a response
 /count                 responds with the number of requests for /vanish so far
+/agent                 responds with the values of the header User-Agent, one per line
 """
 import socketserver
 import threading
@@ -28,10 +29,12 @@ class Handler(socketserver.StreamRequestHandler):
         first = self.rfile.readline().decode()
         if not first:
             return False
-        length = 0
+        length, agents = 0, []
         while (line := self.rfile.readline().decode().strip()):
             if line.lower().startswith("content-length:"):
                 length = int(line.split(":")[1])
+            if line.lower().startswith("user-agent:"):
+                agents.append(line.partition(": ")[2])
         self.rfile.read(length)
         print(first.strip(), flush=True)
         url = urlsplit(first.split()[1])
@@ -56,6 +59,8 @@ class Handler(socketserver.StreamRequestHandler):
         body = b"x" * int(query.get("size", 0))
         if url.path == "/count":
             body = str(vanished).encode()
+        if url.path == "/agent":
+            body = "\n".join(agents).encode()
         self.wfile.write(f"{head}Content-Length: {len(body)}\r\n\r\n".encode() + body)
         return True
 

@@ -17,7 +17,7 @@ extension HTTPClient {
         public var method: String
         /// An `http` or `https` URL.
         public var url: String
-        /// Sent in this order. A body needs a `Content-Type`.
+        /// Sent in this order. A body needs a `Content-Type`. The default `User-Agent` is `<program>/<version>`.
         public var headers: [Header]
         /// Nil for a request without a body.
         public var body: [UInt8]?

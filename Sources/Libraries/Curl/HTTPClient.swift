@@ -211,6 +211,8 @@ private final class HTTPExchange {
         handle.set(CURLOPT_HTTP_VERSION, Int(CURL_HTTP_VERSION_1_1))
         handle.set(CURLOPT_PROTOCOLS_STR, "http,https")
         handle.set(CURLOPT_URL, request.url)
+        // Common firewalls refuse a request without this header. One in `request.headers` replaces it.
+        handle.set(CURLOPT_USERAGENT, ProgramVersion.userAgent)
         if request.isLocal { handle.set(CURLOPT_PROXY, "") }
         if let body = request.body { handle.setBody(body) }
         if request.method == "HEAD" { handle.set(CURLOPT_NOBODY, 1) }

@@ -1,5 +1,6 @@
 import CLinux
 import CoreMetrics
+import Curl
 import FoundationEssentials
 import Glibc
 public import Logging
@@ -165,10 +166,6 @@ public struct ProgramContext: Sendable {
         self.name = name
         self.logger = logger ?? Logger(label: name)
     }
-}
-
-package enum ProgramVersion {
-    package static let text = "1.2.0"
 }
 
 /// The exit codes of all programs, as in `sysexits.h`.

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Curl
 import Glibc
 // The compatibility tests of released versions find `RepairStore` through this module.
 @_exported import Operations

@@ -1,4 +1,5 @@
 public import CoreMetrics
+import Curl
 import FoundationEssentials
 import Glibc
 import Synchronization

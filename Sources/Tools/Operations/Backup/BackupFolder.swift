@@ -1,4 +1,5 @@
 import BrokerNode
+import Curl
 import FoundationEssentials
 import OrderEvents
 import ServiceKit
