@@ -591,7 +591,8 @@ components:
         cloudEvents_time: { type: string, format: date-time, description: The time of the event. }
         cloudEvents_subject:
           type: string
-          description: The id of the order; also the property correlation_id.
+          minLength: 1
+          description: Usually the id of the order; also the property correlation_id. Absent if the event has none.
         event-version:
           type: integer
           minimum: 1

@@ -18,10 +18,13 @@ struct Webhook: Sendable {
         guard let data = try? JSONValue(event.body) else { return nil }
         let time: Timestamp = event.time.flatMap { Timestamp($0) } ?? UUIDv7(event.id)?.timestamp ?? .now
         id = Self.percentEncoded(event.id)
-        subject = event.subject.flatMap { withPersonalData || !$0.contains("@") ? Self.percentEncoded($0) : nil }
+        let plainSubject: String? = event.subject.flatMap { withPersonalData || !$0.contains("@") ? $0 : nil }
+        subject = plainSubject.map(Self.percentEncoded)
         body = JSONWriter.object { json in
             json.member("type", event.type)
             json.member("timestamp", time)
+            json.member("subject", plainSubject)
+            json.member("version", event.version)
             json.member("data", withPersonalData ? data : Self.withoutPersonalData(data))
         }
     }

@@ -24,6 +24,14 @@ struct EventEnvelopeTests {
         #expect(envelope.traceparent == StoredEvent.sample.traceparent)
     }
 
+    @Test("an event without a subject is published without that attribute")
+    func noSubject() {
+        var event = StoredEvent.sample
+        event.subject = ""
+        let properties = event.message(exchange: "orders.events").properties
+        #expect(properties.headers["cloudEvents_subject"] == nil && properties.correlationID == nil)
+    }
+
     @Test("the prefix with a colon is accepted, and so are plain AMQP properties")
     func otherPublishers() throws {
         let colon = MessageProperties(headers: ["cloudEvents:id": "1", "cloudEvents:type": "t"])

@@ -37,12 +37,26 @@ struct WebhooksWorkerTests {
         String(decoding: try #require(try webhook(body, personal: personal)).body, as: UTF8.self)
     }
 
-    @Test("the body has the type, the time of the event, and its data with exact numbers")
+    @Test("the body has the type, time, subject and version of the event, and its data with exact numbers")
     func body() throws {
         #expect(
             try text(Array(#" {"amount": 76.90} "#.utf8))
-                == #"{"type":"a.b","timestamp":"2026-01-02T03:04:05.678Z","data":{"amount":76.90}}"#
+                == #"{"type":"a.b","timestamp":"2026-01-02T03:04:05.678Z","subject":"o1","version":1,"#
+                + #""data":{"amount":76.90}}"#
         )
+    }
+
+    @Test(
+        "the signed subject is not encoded, and is left out if it is empty or personal data",
+        arguments: [
+            ("ä 1.2%", false, "ä 1.2%"), ("", true, nil), ("mira@id.example", false, nil),
+            ("mira@id.example", true, "mira@id.example"),
+        ] as [(String, Bool, String?)]
+    )
+    func signedSubject(subject: String, personal: Bool, expected: String?) throws {
+        let request = try #require(try webhook(Array("{}".utf8), subject: subject, personal: personal))
+        #expect(try JSONValue(request.body).object?["subject"] == expected.map(JSONValue.string))
+        #expect((request.subject == nil) == (expected == nil))
     }
 
     @Test("a body that is not JSON is not sent", arguments: ["", "paid", #"{"a":1},"type":"x""#])

@@ -8,11 +8,15 @@ package struct StoredEvent: Hashable, Sendable {
     package var version: Int
     /// The service that publishes it, for example `/order-service`.
     package var source: String
+    /// Empty if the event has none.
     package var subject: String
     package var at: Timestamp
     package var traceparent: String?
     /// JSON.
     package var body: [UInt8]
+
+    /// CloudEvents forbids an empty subject.
+    package var subjectIfPresent: String? { subject.isEmpty ? nil : subject }
 
     package init(
         id: String,
@@ -57,9 +61,9 @@ package struct StoredEvent: Hashable, Sendable {
             "cloudEvents_source": .string(source),
             "cloudEvents_type": .string(type),
             "cloudEvents_time": .string(at.text),
-            "cloudEvents_subject": .string(subject),
-            EventHeaders.version: .int64(Int64(version)),
         ]
+        if let subjectIfPresent { headers["cloudEvents_subject"] = .string(subjectIfPresent) }
+        headers[EventHeaders.version] = .int64(Int64(version))
         if let traceparent { headers["traceparent"] = .string(traceparent) }
         return OutgoingMessage(
             exchange: exchange,
@@ -68,7 +72,7 @@ package struct StoredEvent: Hashable, Sendable {
                 contentType: "application/json",
                 headers: headers,
                 deliveryMode: .persistent,
-                correlationID: subject,
+                correlationID: subjectIfPresent,
                 messageID: id,
                 timestamp: at.seconds,
                 type: type,
