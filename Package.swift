@@ -53,8 +53,8 @@ func systemLibrary(_ name: String, pkgConfig: String, package: String) -> Target
     .systemLibrary(name: name, path: "Sources/Support/\(name)", pkgConfig: pkgConfig, providers: [.apt([package])])
 }
 
-/// A worker can use only the public API of the libraries, like a service in a package of its own. Inventory and
-/// notification also depend on modules of `Sources/Support`, which other packages cannot import. Notification has
+/// A worker can use only the public API of the libraries, like a service in a package of its own. Inventory,
+/// notification and webhooks also depend on modules of `Sources/Support`, which other packages cannot import. Notification has
 /// `packageAccess`, because it claims each message between the wait for its server and the call.
 func worker(_ name: String, _ dependencies: [Target.Dependency] = [], packageAccess: Bool = false) -> Target {
     .executableTarget(
@@ -176,7 +176,7 @@ let package = Package(
         ),
         worker("InventoryWorker", ["CrashPoints", "ProductCatalog", "RabbitMQ", hummingbird, logging, metrics]),
         worker("AnalyticsWorker", ["CrashPoints", hummingbird, logging, metrics]),
-        worker("WebhooksWorker", ["Curl", "RabbitMQ"]),
+        worker("WebhooksWorker", ["Curl", "DataFiles", "RabbitMQ"]),
         worker("LoyaltyWorker"),
         worker("FulfillmentWorker", ["Curl"]),
         .executableTarget(

@@ -1,3 +1,4 @@
+import DataFiles
 import FoundationEssentials
 import ServiceKit
 
@@ -29,6 +30,11 @@ struct EndpointSettings: Sendable {
                 throw InvalidValue("must be types separated by commas, such as order.reserved,order.canceled, or all")
             }
             return types
+        }
+        // Only `orderctl` can compare other names with `event.types`.
+        for type in events ?? [] {
+            guard let intended = type.intendedBuiltInType else { continue }
+            reader.warn("endpoint.events", because: "has \(type), which is not built in; did you mean \(intended)?")
         }
         sendsPersonalData = reader.value(
             "endpoint.personal",

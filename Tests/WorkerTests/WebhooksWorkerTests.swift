@@ -102,4 +102,30 @@ struct WebhooksWorkerTests {
         }
         #expect(error?.problems.allSatisfy { $0.hasPrefix(key) && !$0.contains("hidden") } == true)
     }
+
+    @Test(
+        "a mistake for a built-in type gives a warning with a suggestion, and a user's own type does not",
+        arguments: [
+            ("order.cancelled", "order.canceled"), ("order.rejected", "inventory.rejected"),
+            ("Order.Created", "order.created"), ("order_reserved", "order.reserved"), ("order.ship", "order.shipped"),
+            ("order.reserved", nil), ("order.updated", nil), ("order.returned", nil), ("order.received", nil),
+            ("payment.rejected", nil),
+        ] as [(String, String?)]
+    )
+    func misspelledType(type: String, intended: String?) {
+        let environment = ["CONFIG_DIRECTORY": "/nonexistent", "ENDPOINT_EVENTS": "order.created,\(type)"]
+        var reader = SettingsReader(
+            SettingsSources(program: "webhooks-worker", arguments: [], environment: environment)
+        )
+        _ = EndpointSettings(reading: &reader)
+        let expected = intended.map { "endpoint.events has \(type), which is not built in; did you mean \($0)?" }
+        #expect(reader.warnings.last == expected)
+    }
+
+    @Test("a type is also compared with the listed ones, unless only their numbers differ")
+    func misspelledListedType() {
+        let listed = ["payment.completed", "report.v1"]
+        #expect(intendedEventType(for: "payment.complete", among: listed) == "payment.completed")
+        #expect(intendedEventType(for: "report.v2", among: listed) == nil)
+    }
 }

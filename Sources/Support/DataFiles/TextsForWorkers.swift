@@ -6,6 +6,9 @@ import ServiceKit
 extension String {
     /// The name that this one may be a misspelling of.
     public func nearest(among names: [String]) -> String? { nearestName(to: self, among: names) }
+
+    /// The built-in type of event that this name is probably a mistake for.
+    public var intendedBuiltInType: String? { intendedEventType(for: self) }
 }
 
 extension Timestamp {

@@ -184,6 +184,11 @@ package actor Supervisor {
             orderService.environment["EVENT_TYPES"] = types
             printer.print("The workers wait for \(added.joined(separator: ", ")), so event.types is \(types).")
         }
+        // Of two similar types, the sorted order names one as the mistake, so that the warning appears once.
+        for (index, type) in added.enumerated() {
+            guard let intended = intendedEventType(for: type, among: listed + added[(index + 1)...]) else { continue }
+            printer.print("Warning: a worker waits for \(type); did you mean \(intended)?")
+        }
         try await withThrowingTaskGroup(of: Void.self) { group in
             for program in [orderService] + plan.programs.dropFirst().filter({ !$0.isWorker }) {
                 group.addTask { try await self.supervise(program) }

@@ -1,3 +1,5 @@
+import OrderEvents
+
 /// Returns the most similar name if at most a third of the letters, and no more than three, are different.
 package func nearestName(to text: String, among candidates: some Sequence<String>) -> String? {
     let limit = max(1, min(3, text.count / 3))
@@ -7,6 +9,25 @@ package func nearestName(to text: String, among candidates: some Sequence<String
         .filter { $0.distance <= limit }
         .min { $0.distance < $1.distance }?
         .name
+}
+
+/// Returns the built-in or other type of event that a type is probably a mistake for; nil if it is one of them.
+///
+/// Any name can be a user's own type, so this is stricter than `nearestName`: `order.updated` is not a mistake for
+/// `order.created`, nor `report.v2` for `report.v1`.
+package func intendedEventType(for type: String, among others: [String] = []) -> String? {
+    let known: [String] = OrderEvents.builtInTypes + [Order.Reserved.eventType] + others
+    guard !known.contains(type) else { return nil }
+    let name: String = type.prefix(255).lowercased()
+    // The events of an order have both prefixes: `order.reserved`, but `inventory.rejected`.
+    let swapped: [String] = [
+        name.replacing("order.", with: "inventory."), name.replacing("inventory.", with: "order."),
+    ]
+    return known.first { candidate in
+        let other: String = candidate.prefix(255).lowercased()
+        if name != other, name.filter({ !$0.isNumber }) == other.filter({ !$0.isNumber }) { return false }
+        return editDistance(name, other) <= 1 || (swapped + [name + "ed", name + "ped"]).contains(other)
+    }
 }
 
 /// The number of letters to insert, delete, replace, or swap with the next one (optimal string alignment).

@@ -70,11 +70,14 @@ package struct AwaitedTypes: Sendable {
             .compactMap { service, types in
                 let missing = types.subtracting(listed).sorted()
                 guard !missing.isEmpty else { return nil }
+                let hints: [String] = missing.compactMap { intendedEventType(for: $0, among: listed) }
+                    .map { " (did you mean \($0)?)" }
                 // Other types still arrive if a worker publishes them, but they are not accepted or kept.
                 return Finding(
                     check: service,
                     state: missing.contains(Order.Reserved.eventType) ? .problem : .warning,
-                    detail: "waits for \(missing.joined(separator: ", ")), which event.types does not list",
+                    detail: "waits for \(missing.joined(separator: ", ")), which event.types does not list"
+                        + hints.joined(),
                     remedy: remedy
                 )
             }
