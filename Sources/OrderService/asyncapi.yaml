@@ -600,6 +600,9 @@ components:
           description: The version of the body. Consumers read older versions and dead-letter newer ones.
         traceparent: { type: string, description: 'W3C trace context, if there is a trace.' }
         replayed: { const: true, description: Present on past events that an operator sends to one service. }
+        replayed-again:
+          const: true
+          description: Asks a service to repeat its effect for an event that it has handled. Only webhooks does.
         order-status:
           enum: [reserved, rejected, canceled]
           description: The stored status of an order whose event is sent to inventory again. Inventory follows it.

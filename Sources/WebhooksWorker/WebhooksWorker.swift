@@ -19,6 +19,7 @@ enum WebhooksWorker {
             summary: "posts events to an HTTP endpoint",
             settings: EndpointSettings.init(reading:)
         ) { settings, worker in
+            worker.permitRepeats()
             let policy = BreakerPolicy(pause: .seconds(1), maxPause: .seconds(30))
             let breaker = worker.circuitBreaker("endpoint", policy: policy)
             let endpoint = Endpoint(settings)

@@ -25,7 +25,7 @@ struct RepairedEventsTests {
             #expect(text.contains("1 discarded event") && text.contains("--include-edited"), "\(text)")
             // Only the service that had the dead letters skips them.
             let other = try await system.orderctl("events", "replay", "--to", "analytics")
-            #expect(other.output == "3 events replayed to analytics.")
+            #expect(other.output.hasPrefix("3 events replayed to analytics.\nEvents that"))
 
             // With this rate, each batch has one event, so some batches are skipped as a whole.
             let report = try await replay(system, "--rate", "4")

@@ -27,6 +27,8 @@ package struct EventReplay {
         /// Missing if an earlier release stored the position.
         var skipped: Skipped?
         var startedAt: String
+        /// Missing if an earlier release stored the position.
+        var again: Bool?
     }
 
     /// The numbers of matching events that are not replayed.
@@ -40,6 +42,8 @@ package struct EventReplay {
     package struct Report: Encodable {
         var service: String
         var dryRun: Bool
+        /// Whether events that the service has handled take effect again.
+        var again: Bool
         package var resumed: Bool
         package var finished = false
         package var replayed: Int
@@ -56,21 +60,35 @@ package struct EventReplay {
     private let rate: Int
     private let client: ServiceClient
     private let includes: (discarded: Bool, edited: Bool)
+    private let again: Bool
 
     package init(
         to service: String,
         rate: Int,
         including: (discarded: Bool, edited: Bool),
+        again: Bool,
         at location: SystemLocation
     ) {
-        (to, self.rate, includes, client) = (service, rate, including, ServiceClient(location))
+        (to, self.rate, includes, self.again, client) = (service, rate, including, again, ServiceClient(location))
+    }
+
+    /// Asks a worker whether its service permits `--again`.
+    package func permitsRepeats(timeout: Duration = .seconds(15)) async throws(CommandError) -> Bool {
+        let response: HTTPResponse = try await client.send("GET", "/event-types", to: to, timeout: timeout)
+        guard [200, 404].contains(response.status) else { throw ServiceClient.error(response, from: to) }
+        return (try? JSONValue(response.body))?.object?["permits_repeats"] == .bool(true)
     }
 
     /// - Parameter filter: Returns the filter of a replay that starts at the given time.
     package func run(dryRun: Bool, restart: Bool, filter: (Timestamp) -> EventQuery) async throws -> Report {
+        if again, try await !permitsRepeats() {
+            throw CommandError.negativeResult(
+                "\(to) does not permit --again, because its events must take effect only once. Nothing was sent."
+            )
+        }
         let position = try await start(dryRun: dryRun, restart: restart, filter: filter)
         let isResumed = position.position != nil
-        var report = Report(service: to, dryRun: dryRun, resumed: isResumed, replayed: position.replayed)
+        var report = Report(service: to, dryRun: dryRun, again: again, resumed: isResumed, replayed: position.replayed)
         report.skipped = position.skipped ?? Skipped()
         let queue = try await BrokerSession.withAdmin(client.location.broker) { broker in
             try await broker.queue(to, within: .seconds(10))
@@ -98,17 +116,18 @@ package struct EventReplay {
         if !restart, let json = try await client.json("/replays/\(to)") {
             let earlier = try Position(snakeCaseJSON: json.bytes)
             // Relative times are relative to the start of the replay.
-            if let start = Timestamp(earlier.startedAt), filter(start) == earlier.filter {
+            let isSame: Bool = Timestamp(earlier.startedAt).map(filter) == earlier.filter
+            if isSame, again == earlier.again ?? false {
                 return earlier
             }
             guard dryRun else {
                 throw CommandError.negativeResult(
-                    "A replay to \(to) with a different filter was interrupted. Repeat that command to resume it, or "
-                        + "use --restart to discard its position."
+                    "A replay to \(to) with a different filter or --again was interrupted. Repeat that command to "
+                        + "resume it, or use --restart to discard its position."
                 )
             }
         }
-        return Position(filter: filter(now), startedAt: now.text)
+        return Position(filter: filter(now), startedAt: now.text, again: again)
     }
 
     private var noQueue: CommandError {
@@ -228,6 +247,7 @@ package struct EventReplay {
             // Through the default exchange, which only the operator's login may use.
             var message = event.message(exchange: "", routingKey: to)
             message.properties.headers[EventHeaders.replayed] = .bool(true)
+            if again { message.properties.headers[EventHeaders.again] = .bool(true) }
             if to == StandardService.inventory.name { message.addDecision(event.orderStatus) }
             return message
         }

@@ -109,6 +109,8 @@ extension MessageProperties {
 package enum EventHeaders {
     package static let version = "event-version"
     package static let replayed = "replayed"
+    /// Set by `events replay --again`. It is not a retry header, so retries and replayed dead letters keep it.
+    package static let again: String = "replayed-again"
     package static let timer: String = "timer"
     /// On an `order.created` that is sent to inventory again: the stored status of the order, which inventory follows.
     package static let decision = "order-status"

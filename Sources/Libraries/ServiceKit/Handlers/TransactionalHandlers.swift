@@ -1,5 +1,6 @@
 import CrashPoints
 import OrderEvents
+import RabbitMQ
 import Synchronization
 
 /// Creates handlers that change the service's database once per event.
@@ -13,6 +14,8 @@ struct TransactionalHandlers: Sendable {
     let outbox: Outbox
     /// Whether `data.retention` deletes rows that the handlers need for later events of the same order.
     var hasRowsPerOrder: Bool = false
+    /// Whether `events replay --again` runs the external handlers for events that have a receipt.
+    var permitsRepeats: Bool = false
 
     /// - Parameter key: Without this function, the handler runs while no other one writes.
     func single<Event: EventPayload>(
@@ -23,7 +26,9 @@ struct TransactionalHandlers: Sendable {
         EventHandler(type) { event, context in
             // The id of the event protects its receipt, also if the key of a repeated event differs.
             let lock: WriteLock = key.map { .keys([context.eventID, $0(event)].compactMap(\.self)) } ?? .exclusive
-            return await commit { try await applyOnce(event, context, lock: lock) { try handle(event, $0, context) } }
+            return await commit {
+                try await applyOnce(event, context, lock: lock, isExternal: false) { try handle(event, $0, context) }
+            }
         }
     }
 
@@ -32,11 +37,15 @@ struct TransactionalHandlers: Sendable {
         _ event: some EventPayload,
         _ context: EventContext,
         lock: WriteLock,
+        isExternal: Bool = true,
         _ handle: @escaping @Sendable (Transaction) throws -> HandlerResult
     ) async throws -> HandlerResult {
         try await database.write(lock: lock) { transaction in
             try Timers.remove([context.envelope], in: transaction)
-            if let earlier = try settledResult(of: event, context, in: transaction) { return earlier }
+            if let earlier = try settledResults(of: [DecodedEvent(event, context)], in: transaction).values.first {
+                // The call was repeated on request, so it does not matter that its receipt has expired.
+                return isExternal && isRepeat(context) && earlier == EventReceipts.expired ? .done : earlier
+            }
             let own = publishing(context, in: transaction)
             let result = try handle(own)
             if case .deadLetter = result, own.publishing?.keepsWrites.load(ordering: .relaxed) == true { return result }
@@ -109,13 +118,17 @@ struct TransactionalHandlers: Sendable {
         return zip(all, actions).map { ($0, $1.list) }
     }
 
-    /// Nil if the event must reach its handler.
+    /// Nil if the event must reach its external handler.
     func settledResult(
         of event: some EventPayload,
         _ context: EventContext,
         in transaction: Transaction
     ) throws -> HandlerResult? {
-        try settledResults(of: [DecodedEvent(event, context)], in: transaction).values.first
+        isRepeat(context) ? nil : try settledResults(of: [DecodedEvent(event, context)], in: transaction).values.first
+    }
+
+    private func isRepeat(_ context: EventContext) -> Bool {
+        permitsRepeats && context.envelope.properties.headers[EventHeaders.again] == .bool(true)
     }
 
     private func settledResults(

@@ -22,7 +22,7 @@ package struct Subscriptions: Sendable {
         }
     }
 
-    func addRoute(to routes: Router<ServiceRequestContext>, database: Database) {
+    func addRoute(to routes: Router<ServiceRequestContext>, database: Database, permitsRepeats: Bool) {
         routes.get("/event-types") { _, _ in
             let rows = try await database.read(timeout: .seconds(10)) {
                 try $0.query(sql: "SELECT type, since_ms FROM event_subscriptions", as: (String, Timestamp).self)
@@ -31,6 +31,7 @@ package struct Subscriptions: Sendable {
                 json.member("handled", JSONValue.array(handled.map { .string($0) }))
                 json.member("awaited", JSONValue.array(awaited.map { .string($0) }))
                 json.member("since", JSONValue.object(JSONObject(members: rows.map { ($0, .string($1.text)) })))
+                json.member("permits_repeats", permitsRepeats)
             }
         }
     }

@@ -302,6 +302,13 @@ public final class WorkerSetup {
         transactional.hasRowsPerOrder = true
     }
 
+    /// Lets `orderctl events replay --again` run the external handlers for events that were handled before. What they
+    /// store and publish still takes effect only once. Call it before the handlers are registered.
+    public func permitRepeats() {
+        if !handlers.isEmpty { mistakes.append("call permitRepeats before the handlers are registered") }
+        transactional.permitsRepeats = true
+    }
+
     /// Adds a function that deletes the service's rows about customers whose ids are email addresses, for
     /// `orderctl erase`. Other ids are not erased. All functions run in one transaction.
     ///
@@ -314,7 +321,9 @@ public final class WorkerSetup {
     func addDataRoutes() {
         // A service that was written for an earlier release may have these paths itself.
         let taken = routes.routes.filter { $0.method == .get }.map(\.path.description)
-        if !taken.contains("/event-types") { subscriptions.addRoute(to: routes, database: database) }
+        if !taken.contains("/event-types") {
+            subscriptions.addRoute(to: routes, database: database, permitsRepeats: transactional.permitsRepeats)
+        }
         if !taken.contains("/timers") { Timers.addRoute(to: routes, database: database) }
         routes.get("/retention") { [database] _, _ in
             let horizon = try await database.read(timeout: .seconds(10)) { try RetentionHorizon(in: $0) }

@@ -21,6 +21,8 @@ struct EventsReplayCommand: AsyncParsableCommand {
     @Flag(help: "Also replay the events that were discarded.") var includeDiscarded: Bool = false
     @Flag(help: "Also replay the originals of edited events; an order can then take effect twice.")
     var includeEdited: Bool = false
+    @Flag(help: "Repeat the effect of events that were handled. The service must permit this, as webhooks does.")
+    var again: Bool = false
     @OptionGroup var options: EventOptions
 
     func validate() throws {
@@ -32,9 +34,15 @@ struct EventsReplayCommand: AsyncParsableCommand {
 
     func run() async throws {
         let location = try await options.location.locate()
-        let replay = EventReplay(to: to, rate: rate, including: (includeDiscarded, includeEdited), at: location)
+        let including: (Bool, Bool) = (includeDiscarded, includeEdited)
+        let replay = EventReplay(to: to, rate: rate, including: including, again: again, at: location)
         let report = try await replay.run(dryRun: dryRun, restart: restart, filter: filter)
         try show(report)
+        if !again, !options.location.json, report.total ?? 0 > 0 {
+            let isPermitted: Bool = (try? await replay.permitsRepeats(timeout: .seconds(2))) ?? false
+            let hint: String = isPermitted ? "; --again sends them again" : ""
+            Console.line("Events that \(to) has already handled have no effect\(hint).")
+        }
         guard dryRun || report.finished else {
             throw CommandError.negativeResult(
                 "Interrupted after \(counted(report.replayed, "event")). The same command resumes the replay."
