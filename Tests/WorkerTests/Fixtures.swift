@@ -71,6 +71,10 @@ struct WorkerFixture {
 
     func advance(by seconds: Int) async throws -> [HandlerResult] { try await worker.advance(by: .seconds(seconds)) }
 
+    func request(_ path: String, json: String? = nil) async throws -> String {
+        try await worker.request(path, method: json == nil ? "GET" : "POST", json: json).body
+    }
+
     /// The events that wait for the broker.
     func published() async throws -> [StoredEvent] { try await worker.worker.published() }
 

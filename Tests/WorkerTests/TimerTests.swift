@@ -115,4 +115,20 @@ struct TimerTests {
         }
         #expect(error?.detail.contains("cannot schedule clock.reminder") == true)
     }
+
+    @Test("only a queued timer is sent again, and a cancellation then still stops its earlier copy")
+    func resent() async throws {
+        let worker = try await worker()
+        for key in ["queued", "waiting"] { try await schedule(Reminder(text: key), in: 0, key: key, worker) }
+        try await worker.database.write {
+            try $0.enqueue(sql: "UPDATE event_timers SET id = key, send_ms = CASE WHEN key = 'waiting' THEN due_ms END")
+        }
+        #expect(try await worker.request("/queued-timers") == #"{"timers":[{"id":"queued","type":"clock.reminder"}]}"#)
+        for count in [1, 0] {
+            let response = try await worker.request("/queued-timers/resend", json: #"{"ids":["queued","waiting"]}"#)
+            #expect(response == #"{"resent":\#(count)}"#)
+        }
+        #expect(try await worker.database.write { try $0.cancelScheduled(Reminder.self, key: "queued") })
+        #expect(try await worker.handle(Reminder(text: "queued"), id: "queued") == .done("The timer was canceled"))
+    }
 }

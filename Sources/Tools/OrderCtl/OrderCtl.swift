@@ -26,6 +26,7 @@ struct OrderCtl: AsyncParsableCommand {
             StockCommand.self, StatsCommand.self, TopologyCommand.self, DeadLettersCommand.self, EventsCommand.self,
             DoctorCommand.self, AuditCommand.self, DashboardCommand.self, BrokerCommand.self, DatabaseCommand.self,
             KeyCommand.self, BackupCommand.self, RestoreCommand.self, EraseCommand.self, MessageCommand.self,
+            TimersCommand.self,
         ]
     )
 

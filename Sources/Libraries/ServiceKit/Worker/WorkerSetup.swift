@@ -335,6 +335,7 @@ public final class WorkerSetup {
         }
         purge.add(to: routes)
         TimerErasureRoute(database: database).add(to: routes)
+        if !taken.contains("/queued-timers") { QueuedTimers.addRoutes(to: routes, database: database) }
     }
 
     /// `GET /receipts?after=<event id>&limit=N`: the events that the service has applied, for `orderctl audit`.

@@ -9,6 +9,8 @@ struct ServiceQueues {
     var dead: [String: String]
     /// What the broker login may not read.
     var skipped: [String] = []
+    /// False if the broker has not reported the unacknowledged messages of each queue.
+    var hasStatistics: Bool = true
 
     static func read(of service: String, _ location: SystemLocation) async throws -> ServiceQueues {
         var queues = try await count(of: service, location)
@@ -36,10 +38,12 @@ struct ServiceQueues {
             queues = ServiceTopology(service).topology(retry: location.retry).queues.map { .init(name: $0.name) }
             result.skipped.append("the messages that its workers hold (no tag management)")
         }
+        let own: [BrokerObjects.Queue] = queues.filter { $0.name == service || $0.name.hasPrefix("\(service).retry.") }
+        result.hasStatistics = own.allSatisfy { $0.messages != nil }
         do {
             result.waiting = try await BrokerSession.withAdmin(location.broker) { broker in
                 var waiting = 0
-                for queue in queues where queue.name == service || queue.name.hasPrefix("\(service).retry.") {
+                for queue in own {
                     // The API includes unacknowledged messages, but its numbers are up to 5 s old.
                     let ready = try await broker.queue(queue.name, within: .seconds(10))?.messages ?? 0
                     waiting += max(ready, queue.messages ?? 0)

@@ -32,6 +32,9 @@ package struct Doctor {
         var findings = await services()
         let (ofBroker, consumers) = await broker()
         findings += await AwaitedTypes(at: location).findings(for: location.servicesWithWorkers, consumers: consumers)
+        for service in location.servicesWithWorkers {
+            findings += await LostTimers(of: service, at: location).findings()
+        }
         findings += ofBroker
         for index in findings.indices { findings[index].remedy = findings[index].remedy.map(adapted) }
         return findings

@@ -7,8 +7,8 @@ struct DoctorCommand: AsyncParsableCommand {
         abstract:
             "Reports what is wrong with the system and how to fix it; exit code 1 if there is a problem.",
         discussion: """
-            Examines the services and their recent database errors, the broker (version, plugins, alarms, limits, queues \
-            and their arguments, policies, consumers, logins and permissions) and the clocks. Changes nothing.
+            Examines the services, their timers and recent database errors, the broker (version, plugins, alarms, limits, \
+            queues and their arguments, policies, consumers, logins and permissions) and the clocks. Changes nothing.
             """
     )
 

@@ -1,0 +1,109 @@
+import Curl
+import OrderEvents
+import RabbitMQ
+import ServiceKit
+
+/// Finds the due timers of a service that the broker has lost, for example with a purged queue, and sends them again.
+///
+/// The row of a lost timer is the same as that of a queued one, and a second copy could repeat an external call. So a
+/// timer counts as lost only if it stays queued while all queues of the service stay empty.
+package struct LostTimers: Sendable {
+    private struct Timer: Decodable, Sendable {
+        var id: String
+        var type: String
+        var orderId: String?
+    }
+
+    /// Only the broker's statistics count unacknowledged messages. A queue reports them every 5 s, and the management
+    /// plugin collects the reports every 5 s.
+    private static let observation: Duration = .seconds(12)
+
+    private let service: String
+    private let client: ServiceClient
+    private var location: SystemLocation { client.location }
+
+    package init(of service: String, at location: SystemLocation) {
+        (self.service, client) = (service, ServiceClient(location))
+    }
+
+    /// Empty if a server does not respond, because other checks report that.
+    func findings() async -> [Finding] {
+        let lost: [Timer]? = try? await find {
+            try await DeadLetterQueue.withLock(of: service, at: location.broker, timeout: .seconds(5)) { queue, _ in
+                try await withoutDeadLetters(in: queue)
+            }
+        }
+        guard let lost, !lost.isEmpty else { return [] }
+        let names: [String] = lost.prefix(3).map { "\($0.type) \($0.orderId.map { "of order \($0)" } ?? $0.id)" }
+        let detail: String =
+            "the broker has lost \(counted(lost.count, "due timer")): "
+            + (names + (lost.count > names.count ? ["…"] : [])).joined(separator: ", ")
+        return [.problem(service, detail, "orderctl timers resend \(service)")]
+    }
+
+    /// Returns the number of timers that are sent again, at most `QueuedTimers.limit`.
+    package func resend() async throws -> Int {
+        struct Result: Decodable { var resent: Int }
+        guard try await !queued().isEmpty else { return 0 }
+        if let skipped = try await ServiceQueues.count(of: service, location).skipped.first {
+            throw CommandError.settings("Cannot check \(service), because the broker login cannot read \(skipped).")
+        }
+        // The lock excludes a second run of this command, and a replay of dead letters.
+        return try await DeadLetterQueue.withLock(of: service, at: location.broker) { queue, _ in
+            // After a purge, the statistics still count the messages.
+            let deadline: ContinuousClock.Instant = .now + Self.observation
+            while .now < deadline, try await !queuesAreEmpty() { try await Task.sleep(for: .seconds(1)) }
+            guard let lost = try await find(filter: { try await withoutDeadLetters(in: queue) }) else {
+                throw CommandError.negativeResult(
+                    "The queues of \(service) are not empty, so they may contain its timers. Nothing was sent. Try "
+                        + "again when its workers have handled all events."
+                )
+            }
+            let body: [UInt8] = JSONWriter.object { $0.member("ids", JSONValue.array(lost.map { .string($0.id) })) }
+            let path: String = "/queued-timers/resend"
+            let response: HTTPResponse = try await client.send("POST", path, to: service, body: body)
+            return try ServiceClient.decode(Result.self, response, to: path, from: service).resent
+        }
+    }
+
+    private typealias Filter = @Sendable (Timer) -> Bool
+
+    /// Nil if a queue has a message.
+    private func find(filter: () async throws -> Filter) async throws -> [Timer]? {
+        var timers: [Timer] = try await queued()
+        guard !timers.isEmpty else { return [] }
+        guard try await queuesAreEmpty() else { return nil }
+        timers = timers.filter(try await filter())
+        let end: ContinuousClock.Instant = .now + Self.observation
+        while !timers.isEmpty, .now < end {
+            try await Task.sleep(for: .seconds(1))
+            guard try await queuesAreEmpty() else { return nil }
+            let remaining: Set<String> = Set(try await queued().map(\.id))
+            timers.removeAll { !remaining.contains($0.id) }
+        }
+        return timers.isEmpty ? [] : timers.filter(try await filter())
+    }
+
+    private func queued() async throws(CommandError) -> [Timer] {
+        struct List: Decodable { var timers: [Timer] }
+        return try await client.get(List.self, "/queued-timers", from: service, timeout: .seconds(5)).timers
+    }
+
+    private func queuesAreEmpty() async throws -> Bool {
+        let queues: ServiceQueues = try await ServiceQueues.count(of: service, location)
+        return queues.waiting == 0 && queues.hasStatistics && queues.skipped.isEmpty
+    }
+
+    /// A timer keeps its row if the broker dead-letters it, also after an operator has discarded or edited it.
+    private func withoutDeadLetters(in queue: DeadLetterQueue) async throws -> Filter {
+        let letters: [DeadLetter] = try await queue.count() == nil ? [] : queue.read(limit: .max, with: location.broker)
+        let dead: Set<String> = Set(letters.compactMap(\.id))
+        let repairs: RepairHistory? = try await location.withExistingRepairs {
+            try await RepairHistory($0.database, at: .now)
+        }
+        return { [service] timer in
+            !dead.contains(timer.id) && repairs?.isSetAside(timer.id, for: service) != true
+                && repairs?.lastCopy(of: timer.id, for: service) ?? timer.id == timer.id
+        }
+    }
+}
