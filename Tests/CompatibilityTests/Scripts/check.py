@@ -60,6 +60,8 @@ def timers_and_posted_events(release):
         orders = system.restore(release / "timers")
         timers.assert_continued(system, orders)
     with System.current(release) as system:
+        # A restore is much faster if the queues exist. `backup` covers an empty broker.
+        system.broker("POST", "definitions/{}", load(release / "timers/topology.json"))
         restore_backup(system, release / "timers" / system.engine)
         timers.assert_continued(system, orders)
 
