@@ -76,8 +76,7 @@ struct ResendTests {
     func failures() async throws {
         let transport = RecordingTransport(failures: [.busy, .unknownOutcome])
         let route = try route(transport)
-        for detail in ["Not sent: unavailable", "may have been sent: outcomeUnknown", "may have been sent: an earlier"]
-        {
+        for detail in ["Not sent: busy", "may have been sent: unknownOutcome", "may have been sent: an earlier"] {
             let problem = await #expect(throws: HTTPProblem.self) { try await route.resend(request()) }
             #expect(problem?.detail.contains(detail) == true)
         }
