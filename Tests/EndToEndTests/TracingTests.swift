@@ -33,7 +33,7 @@ struct TracingTests {
                     _ = try await system.place(
                         #"{"user_id":1,"product_id":1,"quantity":1,"price":2,"phone":"+491701234567"}"#
                     )
-                    try await eventually("the message was sent at the third attempt") {
+                    try await eventually("the message was sent with the third request") {
                         try webhook.events("request").count == 3
                     }
                     try await eventually("all spans have arrived") { try spans(of: receiver).count == 10 }
@@ -105,8 +105,8 @@ struct TracingTests {
             #expect(span.parent == event.id && span.service == "\(service)-worker" && !span.failed)
         }
         let attempts = spans.filter { $0.name == "process notification" }
-            .sorted { ($0.attempt ?? "") < ($1.attempt ?? "") }
-        #expect(attempts.map(\.attempt) == ["1", "2", "3"] && attempts.map(\.failed) == [true, true, false])
+        // The server has accepted no other message, so its failures use up no attempts.
+        #expect(attempts.map(\.attempt) == ["1", "1", "1"] && attempts.count(where: \.failed) == 2)
         #expect(attempts.allSatisfy { $0.parent == event.id && $0.kind == "consumer" })
         let calls = spans.filter { $0.name == "send sms" && $0.kind == "client" }
         #expect(Set(calls.map(\.parent)) == Set(attempts.map(\.id)))

@@ -254,7 +254,10 @@ package final class Worker: Service {
             if let span { event.describe(span, queue: service.queue) }
             do throws(UndecodableEvent) {
                 let result = try await handler.handle(context)
-                if let error = result.error { span?.setStatus(SpanStatus(code: .error, message: error)) }
+                var error: String? = result.error
+                // A failed call is an error even if it does not count as an attempt.
+                if case .postpone(let reason, _) = result, context.callHistory != nil { error = reason }
+                if let error { span?.setStatus(SpanStatus(code: .error, message: error)) }
                 return .success(result)
             } catch {
                 span?.setStatus(SpanStatus(code: .error, message: error.description))
