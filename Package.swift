@@ -191,7 +191,7 @@ let package = Package(
         .executableTarget(
             name: "Examples",
             dependencies: ["Curl", "OrderEvents", "ServiceKit", hummingbird, metrics],
-            exclude: ["shipping.py"],
+            exclude: ["shipping.py", "stripe_webhooks.py"],
             packageAccess: false,
             swiftSettings: settings
         ),

@@ -4,6 +4,7 @@
 #   docker compose --profile cluster up --build     # three RabbitMQ nodes
 #   docker compose --profile observe up --build     # with Prometheus and Grafana
 #   docker compose --profile webhooks up --build    # posts events to ENDPOINT_URL, signed with ENDPOINT_SECRET
+#   EVENT_TYPES=order.reserved,payment.completed,payment.refunded docker compose --profile fulfillment up --build
 #
 # Ports are published on 127.0.0.1 only. To use other ports, set HTTP_PORT, DASHBOARD_PORT, MANAGEMENT_PORT or
 # RABBITMQ_PORT. The first start creates a password for each service and for the operator, and the operator's API key; a
@@ -60,6 +61,8 @@ x-operator: &operator
     ANALYTICS_URL: http://analytics-worker:9100
     # With the profile `webhooks`: http://webhooks-worker:9100
     WEBHOOKS_URL: ${WEBHOOKS_URL:-}
+    # With the profile `fulfillment`: http://fulfillment-worker:9100
+    FULFILLMENT_URL: ${FULFILLMENT_URL:-}
   volumes:
     - operator-login:/run/login:ro
 
@@ -93,6 +96,7 @@ services:
       - inventory-login:/logins/inventory
       - analytics-login:/logins/analytics
       - webhooks-login:/logins/webhooks
+      - fulfillment-login:/logins/fulfillment
       - postgres-logins:/logins/postgresql
 
   rabbitmq: &rabbitmq
@@ -277,6 +281,26 @@ services:
     volumes:
       - webhooks-login:/run/login:ro
 
+  # Ships paid orders, and cancels unpaid ones.
+  fulfillment-worker:
+    <<: *program
+    profiles: [fulfillment]
+    command: ["fulfillment-worker"]
+    environment:
+      <<: *worker-environment
+      ORDER_SERVICE_URL: http://order-service:8001
+      # A key with the scope orders:write, if HTTP_KEYS is set.
+      ORDER_SERVICE_KEY: ${FULFILLMENT_KEY:-}
+      PAYMENT_DEADLINE: ${PAYMENT_DEADLINE:-}
+      PAYMENT_GRACE: ${PAYMENT_GRACE:-}
+      PAYMENT_REQUIRE: ${PAYMENT_REQUIRE:-}
+      SHIPPING_MANUAL: ${SHIPPING_MANUAL:-}
+      CARRIER_URL: ${CARRIER_URL:-}
+      CARRIER_RATE: ${CARRIER_RATE:-}
+      CARRIER_TIMEOUT: ${CARRIER_TIMEOUT:-}
+    volumes:
+      - fulfillment-login:/run/login:ro
+
   # Prints its address, which contains a token: docker compose logs dashboard
   dashboard:
     <<: *operator
@@ -325,6 +349,7 @@ services:
       INVENTORY_DATABASE_FILE: /run/logins/inventory/database
       ANALYTICS_DATABASE_FILE: /run/logins/analytics/database
       WEBHOOKS_DATABASE_FILE: /run/logins/webhooks/database
+      FULFILLMENT_DATABASE_FILE: /run/logins/fulfillment/database
     volumes:
       - ./backups:/backups
       - operator-login:/run/login:ro
@@ -333,6 +358,7 @@ services:
       - inventory-login:/run/logins/inventory:ro
       - analytics-login:/run/logins/analytics:ro
       - webhooks-login:/run/logins/webhooks:ro
+      - fulfillment-login:/run/logins/fulfillment:ro
 
   prometheus:
     image: prom/prometheus:v3
@@ -368,6 +394,7 @@ volumes:
   inventory-login:
   analytics-login:
   webhooks-login:
+  fulfillment-login:
   notification-data:
   postgres-data:
   postgres-logins:

@@ -1,5 +1,5 @@
 # For the Debian package on one machine. Add a target for each further worker: instance n listens at 127.0.0.<n>.
-# If you have enabled webhooks, add 127.0.0.1:9110.
+# If you have enabled webhooks, add 127.0.0.1:9110; for fulfillment, 127.0.0.1:9109.
 global:
   scrape_interval: 5s
   evaluation_interval: 15s

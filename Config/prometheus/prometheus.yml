@@ -14,8 +14,8 @@ scrape_configs:
     authorization: *key
     dns_sd_configs:
       - { names: [notification-worker, inventory-worker, analytics-worker], type: A, port: 9100 }
-      # Without the profile `webhooks`, this name has no address, so there is no target.
-      - { names: [webhooks-worker], type: A, port: 9100 }
+      # Without their profiles, these names have no address, so there is no target.
+      - { names: [webhooks-worker, fulfillment-worker], type: A, port: 9100 }
   - job_name: rabbitmq
     # All nodes, because each reports only the queues that it leads.
     dns_sd_configs:

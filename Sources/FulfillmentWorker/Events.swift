@@ -1,8 +1,13 @@
 import OrderEvents
+import ServiceKit
 
 /// Only its subject matters.
 struct Payment: EventPayload, Codable {
     static let eventType: String = "payment.completed"
+}
+
+struct Refund: EventPayload, Codable {
+    static let eventType: String = "payment.refunded"
 }
 
 // The service's timers.
@@ -10,6 +15,20 @@ struct Payment: EventPayload, Codable {
 struct Deadline: EventPayload, Codable {
     static let eventType: String = "fulfillment.deadline"
     var orderID: String
+    /// Earlier than the timer's own time if `order.created` was handled after the deadline. Missing in release 1.1.0.
+    var dueAt: Timestamp?
+    var isExtended: Bool?
+}
+
+/// Asks the order service whether a parcel can be booked.
+struct Check: EventPayload, Codable {
+    static let eventType: String = "fulfillment.check"
+    var orderID: String
+    var paymentID: String?
+    var subject: String { orderID }
+
+    /// A timer that is due at once: unlike a published event, it reaches only this service, and is in its backup.
+    func schedule(in tx: Transaction) throws { try tx.schedule(self, at: .now, key: UUIDv7.next().description) }
 }
 
 struct Booking: EventPayload, Codable {

@@ -1,7 +1,30 @@
 import Metrics
+import OrderEvents
 import ServiceKit
 
 extension PrometheusRegistry {
+    /// Adds the gauges of the orders whose payment needs an operator. All instances report the same values.
+    func addPaymentMetrics(_ database: Database) {
+        let due = gauge("orders_refund_due", help: "Orders whose payment status is refund_due.")
+        let partial = gauge("orders_partially_paid", help: "Orders that are still partially paid after an hour.")
+        addCollector {
+            // A partial refund of a shipped order needs no action.
+            let select: SQLStatement = """
+                SELECT (SELECT COUNT(*) FROM orders WHERE \(sql: Payments.condition(.refundDue))),
+                    (SELECT COUNT(*) FROM orders WHERE \(sql: Payments.condition(.partial))
+                        AND accepted_ms + 0 < \(Timestamp.now + .seconds(-3_600))
+                        AND (status <> 'shipped' OR paid_minor < total_minor))
+                """
+            // The health checks report a database that cannot be read.
+            let counts: (Int, Int)? = try? await database.read(timeout: .seconds(2)) {
+                try $0.queryOne(sql: select, as: (Int, Int).self)
+            }
+            guard let counts else { return }
+            due.set(counts.0)
+            partial.set(counts.1)
+        }
+    }
+
     /// Adds the gauges of the order service's outbox.
     func addOrderMetrics(outbox: Outbox, limit: Int) {
         gauge("outbox_limit", help: "Maximum number of pending events; beyond it, orders are refused.").set(limit)

@@ -35,6 +35,10 @@ enum OrderService {
             connections: settings.databaseConnections,
             logger: logger
         )
+        if settings.eventTypes.countsPayments {
+            try await Payments.start(database, logger: logger)
+            context.metrics.addPaymentMetrics(database)
+        }
         let databaseHealth = DatabaseHealth(logger: logger)
         let outbox = await openOutbox(settings, database: database, health: databaseHealth, context)
         context.health.addOrderChecks(outbox: outbox, database: database, health: databaseHealth)
@@ -104,7 +108,9 @@ enum OrderService {
         let outbox = Outbox(
             database,
             broker: settings.broker,
-            topology: .sharedExchanges,
+            // A payment without an order must reach the service's own queue, even before its consumer has connected.
+            topology: settings.eventTypes.countsPayments
+                ? .orderService(retry: settings.retry, types: settings.eventTypes.external) : .sharedExchanges,
             limit: settings.outboxLimit,
             keepsHistory: true,
             metrics: context.metrics,

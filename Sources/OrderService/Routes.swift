@@ -15,7 +15,8 @@ extension Router where Context == ServiceRequestContext {
         metrics: PrometheusRegistry
     ) -> Router {
         let router = Router(keys: keys, rate: rate, access: RouteAccess.orderService, metrics: metrics)
-        orders.add(to: router)
+        orders.add(to: router, keys: keys)
+        OrderStateRoute(database: database, countsPayments: orders.eventTypes.countsPayments).add(to: router)
         let external = ExternalEvents(database, outbox: outbox, journeys: orders.journeys)
         ExternalEventRoutes(
             events: external,
@@ -44,6 +45,7 @@ extension Router where Context == ServiceRequestContext {
 extension RouteAccess {
     static func orderService(_ method: HTTPRequest.Method, route: String) -> RouteAccess {
         switch route {
+        case OrderStateRoute.path: .scope(.writeOrders)
         case _ where route.hasPrefix("/orders"): .scope(method == .get ? .readOrders : .writeOrders)
         case "/health/accepting", "/openapi.yaml", "/asyncapi.yaml": .everyone
         case "/events" where method == .post: .scope(.writeEvents)

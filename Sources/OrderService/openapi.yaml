@@ -95,6 +95,10 @@ paths:
           in: query
           description: With `failing`, only orders with an event that failed and has not been handled since.
           schema: { enum: [accepted, reserved, rejected, canceled, unknown, shipped, failing] }
+        - name: payment
+          in: query
+          description: Listed under `ignored` unless `event.types` has `payment.completed`.
+          schema: { $ref: '#/components/schemas/PaymentStatus' }
         - name: since
           in: query
           description: >-
@@ -131,6 +135,10 @@ paths:
       operationId: showOrder
       summary: Shows an order, the state of its event, and its journey.
       parameters:
+        - name: personal
+          in: query
+          description: Adds name, contact, language and metadata. Always requires a key with the scope `admin`.
+          schema: { type: boolean, default: false }
         - { name: id, in: path, required: true, schema: { type: string } }
       responses:
         '200':
@@ -141,6 +149,32 @@ paths:
         '401': { $ref: '#/components/responses/Unauthorized' }
         '403': { $ref: '#/components/responses/Problem' }
         '404': { $ref: '#/components/responses/Problem' }
+        '429': { $ref: '#/components/responses/TryLater' }
+        '503': { $ref: '#/components/responses/TryLater' }
+        '422': { $ref: '#/components/responses/Invalid' }
+  /orders/{id}/state:
+    get:
+      operationId: showOrderState
+      summary: Shows an order to a client that ships or cancels it. Needs the scope `orders:write`.
+      parameters:
+        - { name: id, in: path, required: true, schema: { type: string } }
+        - { name: event, in: query, description: The id of an event., schema: { type: string, pattern: '^[^\x00]*$' } }
+      responses:
+        '200':
+          description: The order.
+          content:
+            application/json:
+              schema:
+                allOf:
+                  - $ref: '#/components/schemas/Order'
+                  - type: object
+                    properties:
+                      has_event: { type: boolean, description: 'Whether `event` is stored, and so counted in `payment`.' }
+                      service_started_at: { type: string, format: date-time, description: The latest start of any instance. }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Problem' }
+        '404': { $ref: '#/components/responses/Problem' }
+        '422': { $ref: '#/components/responses/Invalid' }
         '429': { $ref: '#/components/responses/TryLater' }
         '503': { $ref: '#/components/responses/TryLater' }
   /orders/{id}/cancel:
@@ -250,6 +284,9 @@ paths:
     post:
       operationId: postEvent
       summary: Stores an event of a type in `event.types`, and publishes it. Needs the scope `events:write`.
+      description: >-
+        A request with the header `ce-specversion` is a CloudEvent in binary mode: its body is `data`, and its other
+        members are headers, such as `ce-type` and `ce-reference`.
       parameters:
         - name: Idempotency-Key
           in: header
@@ -767,6 +804,17 @@ components:
           description: The SKUs that were out of stock, or the reason for the cancellation.
           type: string
         erased: { type: boolean, description: Only present after the personal data was erased. }
+        payment:
+          description: Only present if `event.types` lists `payment.completed`.
+          type: object
+          required: [status, paid, refunded]
+          properties:
+            status: { $ref: '#/components/schemas/PaymentStatus' }
+            paid: { $ref: '#/components/schemas/Price' }
+            refunded: { $ref: '#/components/schemas/Price' }
+    PaymentStatus:
+      description: '`refund_due` if more than the total is held, or anything for a canceled or rejected order.'
+      enum: [unpaid, partial, paid, refund_due, refunded]
     Item:
       type: object
       required: [sku, quantity, price]
@@ -797,6 +845,16 @@ components:
         - $ref: '#/components/schemas/ListedOrder'
         - type: object
           required: [journey]
+          properties:
+            ignored:
+              description: The members of a repeated shipment that differ from the first one.
+              type: array
+              items: { type: string }
+            name: { type: string, description: This member and the following ones need `personal=true`. }
+            email: { type: string }
+            phone: { type: string }
+            language: { type: string }
+            metadata: { type: object }
     JourneyEntry:
       type: object
       required: [service, state, attempt, at, event_type, event_id]
@@ -821,6 +879,11 @@ components:
       properties:
         type: { type: string, examples: [payment.completed] }
         subject: { type: [string, 'null'], maxLength: 255, description: 'One line, such as the id of an order.' }
+        reference:
+          description: >-
+            Names the order instead of `subject`. It must match one order, or one that is neither canceled nor
+            rejected. A repeated request keeps the order of the first.
+          $ref: '#/components/schemas/Identifier'
         data:
           description: The body, nested at most 28 levels deep; `{}` by default. Personal data belongs under `metadata`.
           anyOf: [{ type: object }, { enum: [null, ''] }]

@@ -36,15 +36,7 @@ struct EndpointSettings: Sendable {
             guard let intended = type.intendedBuiltInType else { continue }
             reader.warn("endpoint.events", because: "has \(type), which is not built in; did you mean \(intended)?")
         }
-        sendsPersonalData = reader.value(
-            "endpoint.personal",
-            default: false,
-            shownAs: "false",
-            "whether names, addresses and metadata are sent"
-        ) { text throws(InvalidValue) in
-            guard let value = Bool(text.lowercased()) else { throw InvalidValue("must be true or false") }
-            return value
-        }
+        sendsPersonalData = reader.flag("endpoint.personal", "whether names, addresses and metadata are sent")
         timeout = reader.duration(
             "endpoint.timeout",
             in: .milliseconds(100) ... .seconds(60),

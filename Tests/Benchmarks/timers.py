@@ -57,6 +57,10 @@ class Carrier(BaseHTTPRequestHandler):
         self.reply({})
 
     def do_GET(self) -> None:
+        if self.path.startswith("/orders/"):
+            order = {"id": self.path.split("/")[2], "status": "reserved", "total": 0, "currency": "USD"}
+            self.reply({**order, "created_at": "", "items": [{"sku": "1", "quantity": 1, "price": 0}]})
+            return
         calls.sort()
         busiest = max(bisect.bisect_left(calls, call + 1) - index for index, call in enumerate(calls))
         self.reply({"rate": (len(calls) - 1) / (calls[-1] - calls[0]), "busiest_second": busiest})

@@ -25,7 +25,7 @@ struct AddedServiceTests {
         var shipped: String
     }
 
-    private static let environment = ["EVENT_TYPES": "payment.completed,order.reserved"]
+    private static let environment = ["EVENT_TYPES": "payment.completed,order.reserved", "PAYMENT_GRACE": "1s"]
 
     @Test("the audit finds a lost payment, and a restore sends it and the timers, but no older orders")
     func auditAndRestore() async throws {
@@ -54,6 +54,7 @@ struct AddedServiceTests {
             try await forgetReservation(of: orders.shipped, system)
             try await succeed(system.orderctl("backup", backup.text))
             (found, settings) = (orders, try system.host.environment)
+            settings["PAYMENT_GRACE"] = "1s"
             settings["DATABASE_URL"] = system.databaseURL
         }
         let orders = try #require(found)

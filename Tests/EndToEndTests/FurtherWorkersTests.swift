@@ -33,7 +33,7 @@ struct FurtherWorkersTests {
         struct UpFile: Decodable { var environments: [String: [String: String]] }
         let environment = Self.environment.merging(["EVENT_TYPES": "parcel.scanned", "PAYMENT_DEADLINE": "1s"]) { $1 }
         try await OrderSystem.run(["--workers", "fulfillment=1"], environment: environment) { system in
-            let types = ["order.reserved", "parcel.scanned", "payment.completed"]
+            let types = ["order.reserved", "parcel.scanned", "payment.completed", "payment.refunded"]
             #expect(try await listed(system) == types)
             #expect(try await system.orderctl("topology", "check").exit == .code(0))
             let doctor = try await system.orderctl("doctor")

@@ -18,7 +18,7 @@ struct WaitingBookingTests {
             try carrier.control(control)
             let caller = Caller(kind: .carrier, system: system, server: carrier)
             var settings = ["CARRIER_URL": "http://127.0.0.1:\(carrier.port)/api", "CARRIER_RATE": rate]
-            settings["ORDER_SERVICE_URL"] = "http://127.0.0.1:1"
+            settings["ORDER_SERVICE_URL"] = "http://127.0.0.1:\(carrier.port)"
             let ids = Caller.ids(0..<300)
             // The worker takes ten at first, and the next one after its first call.
             let canceled = areTimers ? [ids[10], ids[299]] : []

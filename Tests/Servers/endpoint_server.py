@@ -7,6 +7,8 @@ DIRECTORY/control.json is read for each other request:
 {"status": 503, "headers": {"Retry-After": "1"}, "body": "text", "delay": 2, "only": "text"}. Status 0 closes the connection
 without a response; `only` limits all this to the ids that contain the text. With {"concurrent": 2}, a third request at a
 time gets 429. DIRECTORY/log.jsonl has a line for each request.
+
+For bookings of invented orders, /orders reports each one as reserved and paid, and accepts its shipment without a log line.
 """
 
 import argparse
@@ -38,8 +40,21 @@ def control(event_id):
 class Handler(BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
 
+    disable_nagle_algorithm = True
+
+    def do_GET(self):
+        order = {"id": self.path.split("/")[2], "status": "reserved", "total": 0, "currency": "USD", "created_at": ""}
+        text = json.dumps({**order, "items": [{"sku": "1", "quantity": 1, "price": 0}]}).encode()
+        self.send_response(200)
+        self.send_header("Content-Length", str(len(text)))
+        self.end_headers()
+        self.wfile.write(text)
+
     def do_POST(self):
         body = self.rfile.read(int(self.headers["Content-Length"]))
+        if self.path.startswith("/orders/"):
+            self.do_GET()
+            return
         event_id = self.headers.get("webhook-id") or self.headers.get("Idempotency-Key", "")
         try:
             payload = None if self.path.startswith("/api") else options.secret.verify(body, dict(self.headers))

@@ -20,6 +20,9 @@ struct FulfillmentTests {
         struct Record {
             var status = "reserved"
             var isPaid = false
+            var total = 5
+            var payment: String?
+            var hasEvent = true
             var bookings: [String] = []
             var shipments: [String] = []
             var cancellations = 0
@@ -38,8 +41,17 @@ struct FulfillmentTests {
             return result
         }
 
-        func run(_ body: (TestWorker) async throws -> Void) async throws {
+        func run(_ extra: [String: String] = [:], _ body: (TestWorker) async throws -> Void) async throws {
             let router = Router()
+            router.get("/orders/{id}/state") { request, context in
+                let id = try context.parameters.require("id")
+                let order = self[id]
+                return """
+                    {"id":"\(id)","reference":"W","items":[{"sku":"1","quantity":1,"price":5}],"total":\(order.total),
+                    "currency":"USD","created_at":"","status":"\(order.status)","has_event":\(order.hasEvent || request.uri.query == nil),
+                    "payment":{"status":"\(order.payment ?? (order.isPaid ? "paid" : "unpaid"))","paid":0,"refunded":0}}
+                    """
+            }
             router.post("/parcels") { request, _ in
                 let key = request.headers.first { $0.name.canonicalName == "idempotency-key" }?.value ?? ""
                 let text = try await String(buffer: request.body.collect(upTo: 1_000))
@@ -66,7 +78,7 @@ struct FulfillmentTests {
             }
             try await TestServer.run(router) { url in
                 let settings = ["carrier.url": "\(url)/parcels", "order.service.url": url, "order.service.key": "key"]
-                try await body(TestWorker(FulfillmentWorker.program, settings: settings))
+                try await body(TestWorker(FulfillmentWorker.program, settings: settings.merging(extra) { $1 }))
             }
         }
     }
@@ -82,6 +94,63 @@ struct FulfillmentTests {
         }
     }
 
+    @Test("an order that is handled long after its deadline waits once more")
+    func lateDeadline() async throws {
+        var order = Order.example()
+        order.createdAt = (Timestamp.now + .seconds(-7_300)).text
+        try await Shop()
+            .run(["payment.deadline": "2h"]) { worker throws in
+                try await worker.deliver(Order.Created(order))
+                #expect("\(try await worker.advance(by: .seconds(3_500)))".contains("After an outage"))
+                #expect(try await worker.advance(by: .seconds(100)) == [.done("Canceled")])
+            }
+    }
+
+    @Test("a total of 0 that has a deadline from release 1.1.0 is shipped")
+    func oldDeadline() async throws {
+        let (shop, id) = (Shop(), Order.example().id)
+        shop.change(id) { ($0.total, $0.payment) = (0, "paid") }
+        try await shop.run { worker throws in
+            try await worker.deliver(Deadline(orderID: id))
+            try await worker.advance(by: .zero)
+            #expect(shop[id].status == "shipped")
+        }
+    }
+
+    @Test("a payment or refund that reaches the worker first is awaited", arguments: ["paid", "refunded"])
+    func uncounted(result: String) async throws {
+        struct Refunded: EventPayload, Codable {
+            static let eventType = "payment.refunded"
+            var subject: String
+        }
+        let (shop, id) = (Shop(), Order.example().id)
+        shop.change(id) { ($0.hasEvent, $0.isPaid) = (false, result == "refunded") }
+        try await shop.run(["payment.require": "full"]) { worker throws in
+            try await worker.deliver(Paid(subject: id))
+            if result == "refunded" { try await worker.deliver(Refunded(subject: id)) }
+            #expect("\(try await worker.advance(by: .zero))".contains("has not counted") && shop[id].bookings.isEmpty)
+            shop.change(id) { ($0.hasEvent, $0.payment) = (true, result) }
+            try await worker.advance(by: .zero)
+            #expect(shop[id].bookings.count == (result == "paid" ? 1 : 0))
+        }
+    }
+
+    @Test(
+        "a partial payment is shipped only by default",
+        arguments: [[:], ["payment.require": "full"], ["shipping.manual": "true"]]
+    )
+    func partial(settings: [String: String]) async throws {
+        let (shop, paid, unpaid) = (Shop(), Order.example(), Order.example())
+        shop.change(paid.id) { $0.payment = "partial" }
+        try await shop.run(settings) { worker throws in
+            for order in [paid, unpaid] { try await worker.deliver(Order.Created(order)) }
+            try await worker.deliver(Paid(subject: paid.id))
+            try await worker.advance(by: .seconds(1_800))
+            #expect(shop[paid.id].status == (settings.isEmpty ? "shipped" : "reserved"))
+            #expect(shop[unpaid.id].status == "canceled")
+        }
+    }
+
     @Test("a booking waits while the carrier fails, and repeats its idempotency key")
     func carrierOutage() async throws {
         let (shop, order) = (Shop(), Order.example())
@@ -91,14 +160,15 @@ struct FulfillmentTests {
             try await worker.deliver(Paid(subject: order.id.uppercased()))
             try await worker.deliver(Order.Reserved.example(order))
             #expect(
-                try await worker.advance(by: .zero) == [
+                try await worker.advance(by: .zero).filter { $0 != .done("Reserved and paid") } == [
                     .postpone("the carrier returned 503: Back soon", after: .seconds(1))
                 ]
             )
             shop.carrierStatus.withLock { $0 = .created }
             shop.carrierReply.withLock { $0 = nil }
             #expect(try await worker.advance(by: .zero) == [.done("The carrier is booked"), .done("Shipped")])
-            #expect(shop[order.id].bookings == Array(repeating: #"{"order_id":"\#(order.id)"}"#, count: 2))
+            let body = #"{"order_id":"\#(order.id)","reference":"W","items":[{"sku":"1","quantity":1,"price":5}]}"#
+            #expect(shop[order.id].bookings == [body, body])
             #expect(shop[order.id].shipments == [#"{"tracking_number":"T-\#(order.id)"}"#])
         }
     }
@@ -118,7 +188,7 @@ struct FulfillmentTests {
             try await worker.deliver(Paid(subject: order.id))
             try await worker.deliver(Order.Reserved.example(order))
             let missing = shipment.contains("number") ? "" : ", but the tracking number is missing"
-            #expect(try await worker.advance(by: .zero).first == .done("The carrier is booked\(missing)"))
+            #expect(try await worker.advance(by: .zero).contains(.done("The carrier is booked\(missing)")))
             #expect(shop[order.id].shipments == [shipment] && shop[order.id].bookings.count == 1)
         }
     }
@@ -163,10 +233,11 @@ struct FulfillmentTests {
         var actions = Array(repeating: "pay", count: payments) + ["deadline", "deadline", "moment", "moment"]
         if Int.random(in: 0..<4, using: &random) == 0 { actions.append("cancel") }
         actions.shuffle(using: &random)
-        var (handled, refunds, steps) = (Set<String>(), Set<String>(), [String]())
-        var (announced, mayBook, wasPaidInTime, wasCanceledByShop) = (isRejected, false, false, false)
+        var (refunds, steps) = (Set<String>(), [String]())
+        var (announced, wasPaidInTime, wasCanceledByShop) = (isRejected, false, false)
 
         func advance(by seconds: Int) async throws {
+            let mayBook = shop[order.id].isPaid && shop[order.id].status == "reserved"
             let before = shop[order.id].bookings.count
             try await worker.advance(by: .seconds(seconds))
             #expect(mayBook || shop[order.id].bookings.count == before, "\(steps)")
@@ -191,8 +262,6 @@ struct FulfillmentTests {
                     #expect(!refunds.contains(id), "a repeated dead letter has another result: \(steps)")
                     #expect("\(result)".hasPrefix("done"), "\(steps)")
                 }
-                handled.insert(id.hasPrefix("pay") ? "pay" : id)
-                mayBook = handled.isSuperset(of: ["pay", "reserved"]) && !handled.contains("canceled")
             } else if let action = actions.popLast() {
                 steps.append("<\(action)>")
                 if action == "pay" {

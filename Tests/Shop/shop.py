@@ -3,9 +3,9 @@
 usage: .build/test-python/bin/python Tests/Shop/shop.py [--orders FILE] [--restore] [--programs DIRECTORY]
 
 FILE has the columns of the data set Online Retail; without it, the orders are generated. Each service has two instances.
-Some products are short. A fifth of the orders is never paid; some payments come twice, before the reservation, or after
-the deadline. Each program and the broker are killed once, and the webhook receiver is down at first. With --restore, the
-second half of the day runs in an empty system that was restored from a backup. For PostgreSQL, set DATABASE_URL and
+Some products are short. Payments are whole, split, doubled, short, refunded, late or missing. Each program and the broker are
+killed once, and the webhook receiver is down at first. At noon, the whole system stays down past a deadline, and the provider
+repeats its calls afterwards. With --restore, the afternoon runs in an empty system that was restored from a backup. For PostgreSQL, set DATABASE_URL and
 RESTORED_DATABASE_URL to two empty databases.
 """
 
@@ -20,25 +20,31 @@ from collections import Counter
 from contextlib import ExitStack
 from dataclasses import dataclass, field
 from datetime import datetime
+from decimal import Decimal
 from pathlib import Path
 
-from cloudevents.core.bindings.http import to_structured_event
+from cloudevents.core.bindings.http import to_binary_event, to_structured_event
 from cloudevents.core.v1.event import CloudEvent
 from results import check
 from servers import Servers
-from system import DEADLINE, System, wait_for
+from system import DEADLINE, GRACE, System, wait_for
 
 
 @dataclass
 class Order:
     reference: str
     items: list = field(default_factory=list)
-    # never, late, twice, once
     payment: str = "once"
     id: str = ""
     created: float = 0
     payments: list = field(default_factory=list)
     is_paid_in_time: bool = False
+    paid: Decimal = Decimal(0)
+    refunded: Decimal = Decimal(0)
+
+    @property
+    def total(self):
+        return sum(Decimal(str(line["price"])) * line["quantity"] for line in self.items)
 
 
 def read_orders(path):
@@ -63,7 +69,8 @@ def plan(orders):
     """Chooses the payments, and returns the stock. A product of every eleventh order is sold out."""
     stock = Counter()
     for number, order in enumerate(orders):
-        order.payment = "never" if number % 5 == 4 else {3: "late", 6: "twice", 7: "twice"}.get(number % 10, "once")
+        kinds = ("once", "split", "short", "late", "never", "refunded", "twice", "surplus refunded", "once", "never")
+        order.payment = kinds[number % 10] if order.total else "never"
         for line in order.items:
             stock[line["sku"]] += line["quantity"]
     demand = Counter(line["sku"] for order in orders for line in order.items)
@@ -79,16 +86,34 @@ def place(system, order):
 
 
 def pay(system, order):
-    attributes = {"type": "payment.completed", "source": "/bank", "id": order.reference, "subject": order.id}
-    message = to_structured_event(CloudEvent({**attributes, "specversion": "1.0"}, {"currency": "GBP"}))
-    headers, body = message.headers, message.body
-    order.payments.append(system.post("/events", body.decode(), headers)["event"]["id"])
+    def report(kind, amount, encode=to_structured_event):
+        """The provider repeats each call."""
+        attributes = {"type": f"payment.{kind}", "source": "/bank", "id": f"{order.id}-{kind}-{len(order.payments)}"}
+        attributes |= {"reference": order.reference} if order.payments else {"subject": order.id.upper()}
+        message = encode(CloudEvent({**attributes, "specversion": "1.0"}, {"amount": str(amount), "currency": "GBP"}))
+        (event,) = {system.post("/events", message.body.decode(), message.headers)["event"]["id"] for _ in range(2)}
+        if kind == "completed":
+            order.payments.append(event)
+            order.paid += amount
+        else:
+            order.refunded += amount
+
+    cent = Decimal("0.01")
+    # The refund overtakes its payment; otherwise, the parcel could be booked in between.
+    if order.payment == "refunded":
+        report("refunded", order.total)
+    report("completed", order.total - cent if order.payment in ("split", "short") else order.total)
     order.is_paid_in_time = time.time() < order.created + DEADLINE
-    if order.payment == "twice":
-        # The provider repeats its call, and the customer pays again.
-        assert system.post("/events", body.decode(), headers)["event"]["id"] == order.payments[0]
-        again = json.dumps({"type": "payment.completed", "subject": order.id.upper(), "data": {}})
-        order.payments.append(system.post("/events", again, {"Idempotency-Key": order.id})["event"]["id"])
+    if order.payment in ("split", "twice", "surplus refunded"):
+        report("completed", cent if order.payment == "split" else order.total, to_binary_event)
+    if order.payment == "surplus refunded":
+        report("refunded", order.total)
+
+
+def pay_in_time(system, orders):
+    for order in orders:
+        if order.payment not in ("never", "late"):
+            pay(system, order)
 
 
 def sell(system, orders, faults=()):
@@ -96,22 +121,20 @@ def sell(system, orders, faults=()):
     steps = {(number + 1) * len(orders) // (len(faults) + 1): name for number, name in enumerate(faults)}
     for number, order in enumerate(orders):
         place(system, order)
-        if order.payment in ("once", "twice"):
-            pay(system, order)
+        pay_in_time(system, [order])
         if number in steps:
             system.kill(steps[number])
 
 
-def back_up(system, orders, folder):
-    """Makes a backup with deadlines whose payments are still in the queue."""
+def go_down(system, orders, folder):
+    """Stops with a backup. Half of the orders have their payments in the queue, and the others have none yet."""
     for order in orders:
         place(system, order)
     wait_for("the deadlines are set", lambda: all(system.has_handled(order.id, "order.created") for order in orders))
     system.orderctl("scale", "fulfillment=0")
-    for order in orders:
-        if order.payment in ("once", "twice"):
-            pay(system, order)
+    pay_in_time(system, orders[::2])
     system.orderctl("backup", folder)
+    system.stop()
     wait_for("the deadlines have passed", lambda: time.time() > orders[-1].created + DEADLINE)
 
 
@@ -140,13 +163,18 @@ def run(options, work, stack):
     servers.set_receiver_status(200)
     services = ("inventory", "fulfillment", "notification", "webhooks", "analytics")
     sell(system, orders[8 : middle - 6], [f"{service}-worker" for service in services])
+    noon = orders[middle - 6 : middle]
+    go_down(system, noon, work / "backup")
     if options.restore:
-        back_up(system, orders[middle - 6 : middle], work / "backup")
-        system.stop()
         database = os.environ.get("RESTORED_DATABASE_URL")
         system = System(options.programs, work / "second", settings, database, stack, backup=work / "backup")
     else:
-        sell(system, orders[middle - 6 : middle])
+        system = System(options.programs, work / "first", settings, os.environ.get("DATABASE_URL"), stack)
+    for order in noon[1::2]:
+        # The deadline cannot have been extended before the order service started.
+        wait_for("the deadline is handled", lambda o=order: not o.total or system.is_past_deadline(o.id))
+        order.created = system.started + GRACE - DEADLINE
+        pay_in_time(system, [order])
     sell(system, orders[middle:], ["order-service", "rabbitmq"])
     pay_late(system, orders)
     print(wait_for("the results are right", lambda: check(orders, stock, system, servers), seconds=240, pause=1))

@@ -11,8 +11,10 @@ import subprocess
 import time
 import urllib.error
 import urllib.request
+from datetime import datetime
 
 DEADLINE = 12
+GRACE = 20
 SERVICES = ("analytics", "fulfillment", "inventory", "notification", "webhooks")
 HTTP = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
@@ -64,6 +66,7 @@ class System:
         common = {**self.environment, "LOG_FORMAT": "json", "RETRY_DELAYS": "500ms,2s"}
         settings = {**common, **settings, **stored, "HTTP_PORT": free_port(), "DASHBOARD_PORT": "0"}
         settings |= {"PAYMENT_DEADLINE": f"{DEADLINE}s", "CARRIER_RATE": "20", "NOTIFICATION_CONFIRM": "reserved"}
+        settings |= {"PAYMENT_REQUIRE": "full", "PAYMENT_GRACE": f"{GRACE}s"}
         workers = [argument for service in SERVICES for argument in ("--workers", f"{service}=2")]
         log = stack.enter_context(directory.with_suffix(".log").open("a"))
         output = {"stdout": log, "stderr": log, "cwd": directory.parent}
@@ -72,6 +75,7 @@ class System:
         assert self.up.poll() is None, "orderctl up has ended"
         self.key = json.loads((directory / "logins.json").read_text())["operator key"]
 
+        self.started = self.first_start()
         port = free_port()
         second = {
             **common,
@@ -79,11 +83,22 @@ class System:
             "RABBITMQ_URL": self.state()["rabbitmq"],
             "HTTP_PORT": port,
             "HTTP_KEYS": f"open,operator/admin/{hashlib.sha256(self.key.encode()).hexdigest()}",
-            "EVENT_TYPES": "order.reserved,payment.completed",
+            "EVENT_TYPES": "order.reserved,payment.completed,payment.refunded",
         }
         self.second = start([self.programs / "order-service"], stack, env=second, **output)
         self.addresses = itertools.cycle([self.state()["order_service"], f"http://127.0.0.1:{port}"])
         wait_for("the second order service is ready", lambda: self.get(f"http://127.0.0.1:{port}/health/ready"))
+
+    def first_start(self):
+        url = self.state()["order_service"]
+        for order in self.get(f"{url}/orders?limit=1")["orders"]:
+            return datetime.fromisoformat(self.get(f"{url}/orders/{order['id']}/state")["service_started_at"]).timestamp()
+        return None
+
+    def is_past_deadline(self, order):
+        shown = self.get(f"/orders/{order}")
+        steps = {(entry["event_type"], entry["state"]) for entry in shown["journey"]}
+        return shown["status"] in ("rejected", "canceled") or ("fulfillment.deadline", "done") in steps
 
     def state(self):
         return json.loads((self.directory / "up.json").read_text())

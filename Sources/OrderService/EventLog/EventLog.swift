@@ -94,6 +94,15 @@ struct EventLog: Sendable {
                     ON CONFLICT DO NOTHING
                     """
             )
+            try tx.enqueue(
+                sql: """
+                    INSERT INTO expired_payments (order_id, event_id, key)
+                    SELECT subject, id, key FROM events LEFT JOIN event_keys ON event_id = id
+                    WHERE id \(in: ids) AND type \(in: PaymentEvent.types)
+                        AND EXISTS (SELECT 1 FROM orders WHERE orders.id = events.subject)
+                    ON CONFLICT DO NOTHING
+                    """
+            )
             try tx.enqueue(sql: "DELETE FROM event_keys WHERE event_id \(in: ids)")
             try RetentionHorizon.advance(.events, past: ids.filter(RetentionHorizon(time).covers), in: tx)
             return try tx.execute(sql: "DELETE FROM events WHERE id \(in: ids)")

@@ -1,9 +1,10 @@
 import Hummingbird
 import OrderEvents
+import RabbitMQ
 import ServiceKit
 
-/// A valid `POST /events`, in the plain form or as a CloudEvent in structured mode
-/// (https://github.com/cloudevents/spec/blob/main/cloudevents/formats/json-format.md).
+/// A valid `POST /events`, in the plain form or as a CloudEvent in structured or binary mode
+/// (https://github.com/cloudevents/spec/blob/main/cloudevents/bindings/http-protocol-binding.md).
 struct EventRequest: Sendable {
     /// `GET /events` embeds a body at the fourth level, and ``JSONValue`` reads 32 levels.
     static let maxDepth: Int = 28
@@ -12,6 +13,8 @@ struct EventRequest: Sendable {
     let type: String
     /// Empty if there is none.
     let subject: String
+    /// Names the order if there is no subject.
+    let reference: String?
     let data: JSONValue
     private(set) var version: Int = 1
     /// A digest, because a key can be long, and can contain an email address that an erasure would have to delete.
@@ -21,7 +24,8 @@ struct EventRequest: Sendable {
     var traceParent: String?
 
     init(_ request: Request, body: [UInt8], types: EventTypes) throws(HTTPProblem) {
-        var reader = try FieldReader(requestBody: body)
+        let isBinary: Bool = request.isBinaryCloudEvent
+        var reader = try isBinary ? FieldReader(Self.members(of: request, body: body)) : FieldReader(requestBody: body)
         let rule = "must be listed in the order service's setting event.types; built-in types cannot be posted"
         let type = reader.value("type", isRequired: true, rule) { value in
             types.external.first { $0 == value.string }
@@ -30,8 +34,9 @@ struct EventRequest: Sendable {
             $0.singleLine(limit: 255) == $0
         }
         let data = reader.value("data", Self.dataRule) { Self.isValidData($0) ? $0 : nil }
+        reference = subject == nil ? reader.identifier("reference", limit: String.maxIdentifierLength) : nil
         let keyParts: [String]
-        if request.headers[.contentType]?.lowercased().hasPrefix("application/cloudevents+json") == true {
+        if isBinary || request.isStructuredCloudEvent {
             // Other members are optional attributes and extensions.
             _ = reader.value("specversion", isRequired: true, "must be 1.0") { $0.string == "1.0" ? true : nil }
             _ = reader.text("data_base64", "is not supported; send a JSON object as data") { _ in false }
@@ -45,6 +50,7 @@ struct EventRequest: Sendable {
                 }
             try reader.finish()
         } else {
+            if subject != nil { _ = reader.text("reference", "cannot be combined with subject") { _ in false } }
             reader.rejectUnknownMembers()
             keyName = "Idempotency-Key"
             keyParts = [try reader.finish(requiringIdempotencyKeyOf: request)]
@@ -55,13 +61,41 @@ struct EventRequest: Sendable {
         key = Hex.text(Digest.sha256(JSONValue.array(keyParts.map { .string($0) }).bytes))
     }
 
+    /// An event in binary mode as the members of the structured mode.
+    private static func members(of request: Request, body: [UInt8]) throws(HTTPProblem) -> JSONObject {
+        var object: JSONObject = JSONObject(members: [("data", body.isEmpty ? .null : try JSONValue(requestBody: body))]
+        )
+        for field in request.headers where field.name.canonicalName.hasPrefix("ce-") {
+            let name: String = String(field.name.canonicalName.dropFirst(3))
+            // Some SDKs do not encode a percent sign.
+            let text: String =
+                URLLogin.percentDecoded(field.value[...]).flatMap { String(validating: $0, as: UTF8.self) }
+                ?? field.value
+            let number: Int? = name == "eventversion" ? Int(text) : nil
+            object.members.append((name, number.map { .number("\($0)") } ?? .string(text)))
+        }
+        return object
+    }
+
     static func isValidData(_ data: JSONValue) -> Bool { data.object != nil && data.depth <= maxDepth }
 
     /// Whether an earlier request with this content has created the event. After an erasure, only the type can be compared.
-    func isRepeat(of event: StoredEvent, isErased: Bool) throws -> Bool {
+    func isRepeat(of event: StoredEvent, isErased: Bool, in tx: Transaction) throws -> Bool {
         guard (event.type, event.version) == (type, version) else { return false }
         if isErased { return true }
-        return try ExactText(event.subject) == ExactText(subject)
-            && JSONValue(event.body).normalized.bytes == data.normalized.bytes
+        guard try JSONValue(event.body).normalized.bytes == data.normalized.bytes else { return false }
+        guard let reference else { return ExactText(event.subject) == ExactText(subject) }
+        return try tx.queryOne(sql: "SELECT 1 FROM orders WHERE id = \(event.subject) AND reference = \(reference)")
+            != nil
+    }
+}
+
+extension Request {
+    fileprivate var isStructuredCloudEvent: Bool {
+        headers[.contentType]?.lowercased().hasPrefix("application/cloudevents+json") == true
+    }
+
+    var isBinaryCloudEvent: Bool {
+        !isStructuredCloudEvent && headers.contains { $0.name.canonicalName == "ce-specversion" }
     }
 }

@@ -22,6 +22,7 @@ struct EventTypes: Sendable {
         self.init(names)
     }
 
+    var countsPayments: Bool { listed.contains(PaymentEvent.completed) }
     var publishesReservations: Bool { listed.contains(Order.Reserved.eventType) }
 
     /// The types that clients can post and workers can publish.

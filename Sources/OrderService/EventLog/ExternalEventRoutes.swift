@@ -21,7 +21,13 @@ struct ExternalEventRoutes: Sendable {
 
     func add(to router: Router<ServiceRequestContext>) {
         router.post("/events") { request, _ in
-            try await request.withJSONBody(timeout: bodyTimeout) { try await post(request, body: $0) }
+            var head: HTTPRequest = request.head
+            // SDKs send no content type for an event without the attribute `datacontenttype`.
+            if request.isBinaryCloudEvent, head.headerFields[.contentType] == nil {
+                head.headerFields[.contentType] = "application/json"
+            }
+            return try await Request(head: head, body: request.body)
+                .withJSONBody(timeout: bodyTimeout) { try await post(request, body: $0) }
         }
         router.get("/event-types") { _, _ in
             Response.json { $0.member("listed", JSONValue.array(types.listed.map { .string($0) })) }
@@ -44,6 +50,7 @@ struct ExternalEventRoutes: Sendable {
             response.headers[.idempotentReplay] = "true"
             return response
         case .keyTaken: throw HTTPProblem.invalid(posted.keyName, "was already used for a different event")
+        case .unresolved(let reason): throw HTTPProblem.invalid("reference", reason)
         case .outboxFull: throw HTTPProblem.outboxFull("The event was not accepted.")
         }
     }

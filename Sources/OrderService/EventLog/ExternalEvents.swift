@@ -12,6 +12,8 @@ struct ExternalEvents: Sendable {
         case replayed(StoredEvent)
         /// The key belongs to an event with other content. Nothing was stored.
         case keyTaken
+        /// The reference does not identify one order, for this reason. Nothing was stored.
+        case unresolved(String)
         /// The outbox is full. Nothing was stored.
         case outboxFull
     }
@@ -58,7 +60,17 @@ struct ExternalEvents: Sendable {
         var accepted: [StoredEvent] = []
         let results: [Result] = try posts.map { request, bytes, hasPlace in
             if let (earlier, isErased) = keyed[request.key] {
-                return try request.isRepeat(of: earlier, isErased: isErased) ? .replayed(earlier) : .keyTaken
+                return try request.isRepeat(of: earlier, isErased: isErased, in: tx) ? .replayed(earlier) : .keyTaken
+            }
+            var subject: String = request.subject
+            if let reference = request.reference {
+                let ids: [String] = try orders(with: reference, in: tx)
+                guard ids.count == 1 else {
+                    return .unresolved(
+                        ids.isEmpty ? "matches no order" : "matches several orders; send the order's id as the subject"
+                    )
+                }
+                subject = ids[0]
             }
             guard hasPlace else { return .outboxFull }
             let event = StoredEvent(
@@ -66,7 +78,7 @@ struct ExternalEvents: Sendable {
                 type: request.type,
                 version: request.version,
                 source: OrderEvents.source,
-                subject: request.subject,
+                subject: subject,
                 at: .now,
                 traceparent: request.traceParent,
                 body: bytes
@@ -77,11 +89,22 @@ struct ExternalEvents: Sendable {
             accepted.append(event)
             return .accepted(event)
         }
-        try journeys.recordArrival(of: accepted, in: tx)
+        try journeys.recordArrival(of: accepted, uncounted: Payments.count(accepted, in: tx), in: tx)
         return results
     }
 
+    /// Up to two ids. Canceled and rejected orders count only if there is no other.
+    private static func orders(with reference: String, in tx: Transaction) throws -> [String] {
+        let select: SQLStatement = "SELECT id FROM orders WHERE reference = \(reference)"
+        let open: [String] = try tx.query(
+            sql: "\(sql: select) AND status NOT IN ('canceled', 'rejected') LIMIT 2",
+            as: String.self
+        )
+        return try open.isEmpty ? tx.query(sql: "\(sql: select) LIMIT 2", as: String.self) : open
+    }
+
     /// Adds an event from the broker to the log. One that is there already, such as a posted one, changes nothing.
+    /// A payment or refund without an order also becomes a dead letter.
     func keep(_ envelope: EventEnvelope) async throws -> HandlerResult {
         guard envelope.body.count <= Self.maxBodySize, let data = try? JSONValue(envelope.body),
             EventRequest.isValidData(data)
@@ -103,7 +126,15 @@ struct ExternalEvents: Sendable {
         var seen = Set(stored.map { ExactText($0) })
         let new = events.filter { seen.insert(ExactText($0.id)).inserted }
         for event in new { try Outbox.store(event, in: tx) }
-        try journeys.recordArrival(of: new, in: tx)
-        return events.map { _ in .done }
+        try journeys.recordArrival(of: new, uncounted: Payments.count(new, in: tx), in: tx)
+        let paid: [String] = events.filter { PaymentEvent.types.contains($0.type) }.map(\.subject)
+        let orders: [String] =
+            try paid.isEmpty ? [] : tx.query(sql: "SELECT id FROM orders WHERE id \(in: paid)", as: String.self)
+        return events.map { event in
+            guard PaymentEvent.types.contains(event.type), !orders.contains(event.subject) else { return .done }
+            return .deadLetter(
+                "unknown order: no order has the id in the subject of this \(event.type), so it is not counted"
+            )
+        }
     }
 }

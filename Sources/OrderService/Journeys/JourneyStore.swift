@@ -83,7 +83,9 @@ struct JourneyStore: Sendable {
     }
 
     /// Adds an entry of the order service for each event, so that a journey also shows one that no worker handles.
-    func recordArrival(of events: [StoredEvent], in transaction: Transaction) throws {
+    ///
+    /// - Parameter uncounted: By the id of a payment, why it has added nothing to the sums.
+    func recordArrival(of events: [StoredEvent], uncounted: [String: String], in transaction: Transaction) throws {
         let outcomes = events.filter { UUIDv7($0.subject) != nil }
             .map {
                 Outcome(
@@ -93,7 +95,7 @@ struct JourneyStore: Sendable {
                     state: .done,
                     attempt: 1,
                     at: $0.at,
-                    detail: "Received"
+                    detail: uncounted[$0.id].map { "Received, but not counted: \($0)" } ?? "Received"
                 )
             }
         guard !outcomes.isEmpty else { return }

@@ -4,6 +4,7 @@ import ServiceKit
 /// Selects the orders that meet all conditions.
 struct OrderFilter: Sendable {
     var status: OrderStatus?
+    var payment: OrderPayment.Status?
     /// Only orders with an event that failed and has not been handled since.
     var isFailing: Bool = false
     var customerID: String?
@@ -16,7 +17,7 @@ struct OrderFilter: Sendable {
     /// The query for the next rows, newest first.
     ///
     /// It reads one index in its order, so no page sorts the rest of the result. SQLite has no statistics, so `|| ''` and
-    /// `+ 0` hide all indexes but the most selective one: that of the reference, the customer, the time, or the status.
+    /// `+ 0` hide all indexes but the most selective one: that of the reference, the customer, the time, or the statuses.
     func query(after id: String?, count: Int, in tx: Transaction) throws -> SQLStatement {
         let isByTime = (since ?? until) != nil && reference == nil && customerID == nil && !isFailing
         var conditions: [SQLStatement] = []
@@ -29,6 +30,9 @@ struct OrderFilter: Sendable {
             conditions.append("orders.id < \(id ?? "z")")
             if let since { conditions.append("accepted_ms + 0 >= \(since)") }
             if let until { conditions.append("accepted_ms + 0 < \(until)") }
+        }
+        if let payment {
+            conditions.append(Payments.condition(payment, usingIndex: !isByTime && (reference ?? customerID) == nil))
         }
         var hasIndex = isByTime
         let columns = [("reference", reference), ("customer_id", customerID), ("status", status?.rawValue)]

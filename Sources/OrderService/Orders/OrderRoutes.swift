@@ -41,7 +41,7 @@ struct OrderRoutes: Sendable {
         shipped = metrics.counter("orders_shipped_total", help: "Orders shipped.")
     }
 
-    func add(to router: Router<ServiceRequestContext>) {
+    func add(to router: Router<ServiceRequestContext>, keys: APIKeys) {
         router.post("/orders") { request, _ in
             try await request.withJSONBody(timeout: bodyTimeout) { try await place(request, body: $0) }
         }
@@ -52,7 +52,7 @@ struct OrderRoutes: Sendable {
             try await withOptionalBody(of: request) { try await ship(request, context, body: $0) }
         }
         router.get("/orders") { request, _ in try await list(request) }
-        router.get("/orders/{id}") { _, context in try await show(context) }
+        router.get("/orders/{id}") { request, context in try await show(request, context, keys) }
         router.get("/orders/{id}/events") { request, context in try await follow(request, context) }
     }
 
@@ -93,6 +93,7 @@ struct OrderRoutes: Sendable {
                 object: { writer in
                     order.writeWithoutPersonalData(to: &writer)
                     writer.member("status", OrderStatus.accepted.rawValue)
+                    if eventTypes.countsPayments { writer.member("payment", OrderPayment(total: order.total)) }
                 }
             )
             writer.member(ignored: ignored)
@@ -152,6 +153,10 @@ struct OrderRoutes: Sendable {
         let change = try await OTLPTracer.withSpan("create \(Order.Shipped.eventType)", ofKind: .producer) { _ in
             try await store.ship(id, shipment, traceParent: request.traceParent)
         }
+        if case .unchanged(let order) = change, order.status == .shipped {
+            let ignored: [String] = shipment.differences(from: try await store.shipment(of: order.id))
+            return show(order, journey: try await journeys.entries(of: order.id)) { $0.member(ignored: ignored) }
+        }
         return try await response(to: change, toward: .shipped, counter: shipped)
     }
 
@@ -200,6 +205,8 @@ struct OrderRoutes: Sendable {
         }
         let filter = OrderFilter(
             status: status.flatMap { OrderStatus(rawValue: $0) },
+            payment: eventTypes.countsPayments
+                ? query.value("payment", OrderPayment.Status.rule) { OrderPayment.Status(rawValue: $0) } : nil,
             isFailing: status == "failing",
             customerID: query.text("customer_id")?.withoutOuterSpaces ?? userID,
             reference: query.text("reference")?.withoutOuterSpaces,
@@ -213,7 +220,7 @@ struct OrderRoutes: Sendable {
         let entries = hasJourneys ? try await journeys.entries(of: page.elements.map(\.id)) : [:]
         return Response.json { writer in
             writer.member("orders", objects: page.elements) { writer, order in
-                writer.members(of: order)
+                writer.members(of: order, eventTypes)
                 if hasJourneys { writer.member(journey: entries[order.id] ?? []) }
             }
             writer.member(next: page.next)
@@ -221,15 +228,27 @@ struct OrderRoutes: Sendable {
         }
     }
 
-    private func show(_ context: ServiceRequestContext) async throws -> Response {
+    private func show(_ request: Request, _ context: ServiceRequestContext, _ keys: APIKeys) async throws -> Response {
+        var query: QueryReader = QueryReader(request)
+        let isPersonal: Bool = query.value("personal", "must be true or false") { Bool($0) } ?? false
+        try query.finish()
+        if isPersonal, let problem = APIKeys.refusal(of: request.bearerToken.flatMap(keys.key), for: .admin) {
+            throw problem
+        }
         // The journey is read first, so that the status is never older than it.
         let journey = try await journeys.entries(of: id(context).description)
-        return show(try await order(context), journey: journey)
+        let stored: StoredOrder = try await order(context)
+        return show(stored, journey: journey) { if isPersonal { stored.order.writePersonalData(to: &$0) } }
     }
 
-    private func show(_ order: StoredOrder, journey: [JourneyEntry]) -> Response {
+    private func show(
+        _ order: StoredOrder,
+        journey: [JourneyEntry],
+        adding members: (inout JSONWriter) -> Void = { _ in }
+    ) -> Response {
         Response.json { writer in
-            writer.members(of: order)
+            writer.members(of: order, eventTypes)
+            members(&writer)
             writer.member(journey: journey)
         }
     }
@@ -240,7 +259,7 @@ struct OrderRoutes: Sendable {
         return try streams.response(to: request, context, order: id, after: lastNumber)
     }
 
-    private static let notFound: HTTPProblem = HTTPProblem(.notFound, "There is no order with this id.")
+    static let notFound: HTTPProblem = HTTPProblem(.notFound, "There is no order with this id.")
 
     private func id(_ context: ServiceRequestContext) throws(HTTPProblem) -> UUIDv7 {
         guard let id = context.parameters.get("id").flatMap({ UUIDv7($0) }) else { throw Self.notFound }
@@ -269,10 +288,11 @@ extension JSONWriter {
         )
     }
 
-    fileprivate mutating func members(of stored: StoredOrder) {
+    fileprivate mutating func members(of stored: StoredOrder, _ types: EventTypes) {
         stored.order.writeWithoutPersonalData(to: &self)
         member("status", stored.status.rawValue)
         member("status_reason", stored.statusReason)
+        if types.countsPayments { member("payment", stored.payment) }
         if stored.order.isErased { member("erased", true) }
         member(
             "event",

@@ -182,6 +182,7 @@ enum OrderSchema {
                     CREATE INDEX orders_accepted ON orders (accepted_ms, id);
                     """
             ),
+            Payments.migration,
         ]
 
     /// What `data.retention` deletes. An order stays until its event is published.
@@ -189,6 +190,6 @@ enum OrderSchema {
         "orders",
         id: "id",
         condition: "NOT EXISTS (SELECT 1 FROM outbox WHERE outbox.event_id = orders.event_id)",
-        dependents: ["idempotency_keys", "journey", "expired_events"]
+        dependents: ["idempotency_keys", "journey", "expired_events", "expired_payments"]
     )
 }

@@ -93,7 +93,7 @@ struct OrderStore: Sendable {
             let now = Timestamp.now
             order.createdAt = now.text
             let event = try StoredEvent(Order.Created(order), id: .next(), at: now, traceParent: traceParent)
-            let stored = StoredOrder(order: order, eventID: event.id)
+            let stored = StoredOrder(order: order, eventID: event.id, payment: OrderPayment(total: order.total))
             new.append((order, event))
             try outbox.append(event, in: tx)
             if let key { keyed[key.text] = try KeyedOrder.insert(stored, key: key, of: draft, in: tx) }
@@ -153,6 +153,10 @@ struct OrderStore: Sendable {
             )
             let eventID = UUIDv7.next(after: UUIDv7(stored.eventID))
             try outbox.append(StoredEvent(payload, id: eventID, at: now, traceParent: traceParent), in: tx)
+            // The database derives that a refund is due.
+            if stored.status == .canceled, stored.payment.status != .unpaid {
+                stored = try StoredOrder.find(id, in: tx) ?? stored
+            }
             orders[id] = stored
             return .changed(stored)
         }
@@ -160,6 +164,15 @@ struct OrderStore: Sendable {
 
     func order(_ id: UUIDv7) async throws -> StoredOrder? {
         try await database.read(timeout: Self.timeout) { try StoredOrder.find(id.description, in: $0) }
+    }
+
+    /// The body of an order's `order.shipped`; nil if it has expired.
+    func shipment(of id: String) async throws -> JSONObject? {
+        try await database.read(timeout: Self.timeout) { tx in
+            try tx.queryOne(sql: "SELECT body FROM events WHERE subject = \(id) AND type = \(Order.Shipped.eventType)")?
+                .json("body")?
+                .object
+        }
     }
 
     /// Orders, newest first; with `after`, only older ones.

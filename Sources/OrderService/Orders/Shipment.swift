@@ -6,7 +6,7 @@ struct Shipment: Sendable {
     private let carrier: String?
     private let trackingNumber: String?
     private let trackingURL: String?
-    private let notify: Bool
+    private let notify: Bool?
 
     init(_ reader: inout FieldReader) {
         carrier = reader.identifier("carrier", limit: String.maxIdentifierLength)
@@ -18,12 +18,20 @@ struct Shipment: Sendable {
         }
         notify =
             reader.value("notify", "must be true or false") { if case .bool(let value) = $0 { value } else { nil } }
-            ?? true
+    }
+
+    /// The names of the given members that differ from the event of an earlier shipment.
+    func differences(from earlier: JSONObject?) -> [String] {
+        let texts: [(String, String?)] = [
+            ("carrier", carrier), ("tracking_number", trackingNumber), ("tracking_url", trackingURL),
+        ]
+        return texts.filter { $1 != nil && $1 != earlier?[$0]?.string }.map(\.0)
+            + (notify == (earlier?["notify"] == .bool(false)) ? ["notify"] : [])
     }
 
     func event(for stored: StoredOrder, at time: Timestamp) -> Order.Shipped {
         var event = Order.Shipped(stored.order, createdEventID: stored.eventID, shippedAt: time)
-        (event.carrier, event.notify) = (carrier, notify)
+        (event.carrier, event.notify) = (carrier, notify ?? true)
         // The carrier's page would show the address that was erased.
         if !stored.order.isErased { (event.trackingNumber, event.trackingURL) = (trackingNumber, trackingURL) }
         return event

@@ -6,6 +6,7 @@ struct StoredOrder: Equatable, Sendable {
     let order: Order
     /// The id of its `order.created`, the same however often that is published.
     let eventID: String
+    var payment: OrderPayment
     var status: OrderStatus = .accepted
     var statusReason: String?
     /// False while `order.created` is in the outbox.
@@ -18,7 +19,8 @@ extension StoredOrder {
     static let select: SQLStatement = """
         SELECT orders.id AS id, status, status_reason, orders.event_id AS event_id, event_version, accepted_ms,
             customer_id, reference, currency, shipping_minor, tax_minor, discount_minor, total_minor, name, email,
-            phone, language, metadata, items, is_erased, is_tax_included, outbox.event_id AS unpublished
+            phone, language, metadata, items, is_erased, is_tax_included, outbox.event_id AS unpublished,
+            paid_minor, refunded_minor, \(unescaped: Payments.status) AS payment
         FROM orders LEFT JOIN outbox ON outbox.event_id = orders.event_id
         """
 
@@ -77,6 +79,7 @@ extension StoredOrder {
         self.init(
             order: order,
             eventID: try row.text("event_id"),
+            payment: try OrderPayment(.init(rawValue: row.text("payment")) ?? .unpaid, PaymentEvent.Sums(row: row)),
             status: OrderStatus(rawValue: try row.text("status")) ?? .unknown,
             statusReason: try row.textIfPresent("status_reason"),
             isPublished: try row.textIfPresent("unpublished") == nil

@@ -1,5 +1,6 @@
 import HummingbirdCore
 import Operations
+import ServiceKit
 
 /// The pages of the dashboard.
 ///

@@ -1,5 +1,6 @@
 import HummingbirdCore
 import Operations
+import ServiceKit
 
 /// The address of a page within the dashboard.
 struct PageAddress: Sendable {

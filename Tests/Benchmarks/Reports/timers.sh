@@ -53,7 +53,7 @@ round_timers() {
   with_timers fulfillment.deadline 0 0
   drain_orders yardstick
 
-  with_timers payment.completed 100000 0
+  with_timers payment.refunded 100000 0
   begin_fulfillment fulfillment "$database"
   run "$work/drained" python3 Tests/Benchmarks/handled.py "$database" 100000
   end fulfillment

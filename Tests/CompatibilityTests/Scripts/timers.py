@@ -36,7 +36,10 @@ def assert_continued(system, orders):
     def statuses():
         return {name: system.get(f"/orders/{order['id']}")["status"] for name, order in orders.items()}
 
+    system.settings["PAYMENT_GRACE"] = "1s"
     with system.up(*NO_WORKERS, *WITH_FULFILLMENT):
         eventually("the statuses", statuses, {"paid": "shipped", "unpaid": "canceled"})
         assert_kept(orders["paid"]["payment"], pay(system, orders).body)
+        assert_kept({"status": "paid", "paid": 76.4}, system.get(f"/orders/{orders['paid']['id']}")["payment"])
+        assert_kept({"status": "unpaid"}, system.get(f"/orders/{orders['unpaid']['id']}")["payment"])
         assert_kept([{"data": {"amount": 76.4}}], system.get("/events?type=payment.completed")["events"])

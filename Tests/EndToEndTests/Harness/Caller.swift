@@ -75,11 +75,10 @@ struct Caller {
             switch kind {
             case .email: ["NOTIFICATION_TRANSPORT": "smtp", "SMTP_URL": "smtp://\(address)", "SMTP_TLS": "none"]
             case .webhooks: server.endpointSettings
-            // The shipments wait, because nothing listens at this address.
             case .carrier:
                 [
                     "CARRIER_URL": "http://\(address)/api", "CARRIER_RATE": "100",
-                    "ORDER_SERVICE_URL": "http://127.0.0.1:1",
+                    "ORDER_SERVICE_URL": "http://\(address)",
                 ]
             case .billing: ["EXAMPLE": "billing", "ACCOUNTING_URL": "http://\(address)/api"]
             }

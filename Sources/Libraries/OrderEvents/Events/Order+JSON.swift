@@ -65,12 +65,16 @@ extension Order {
     /// Writes all members, for an event.
     package func write(to writer: inout JSONWriter) {
         writeWithoutPersonalData(to: &writer)
+        writePersonalData(to: &writer)
+        if isErased { writer.member("erased", true) }
+    }
+
+    package func writePersonalData(to writer: inout JSONWriter) {
         writer.member("name", name)
         writer.member("email", email)
         writer.member("phone", phone)
         writer.member("language", language)
         writer.member("metadata", metadata.map { JSONValue.object($0) })
-        if isErased { writer.member("erased", true) }
     }
 
     /// Writes the members that HTTP clients receive.

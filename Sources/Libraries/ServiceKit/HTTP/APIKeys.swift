@@ -123,6 +123,16 @@ package struct APIKeys: Sendable {
         request.bearerToken.flatMap { key($0) }
     }
 
+    /// The response to a request whose key is missing or lacks the scope.
+    package static func refusal(of key: Key?, for scope: Scope) -> HTTPProblem? {
+        guard let key else {
+            let detail: String = "This call requires an API key: Authorization: Bearer <key>."
+            return HTTPProblem(.unauthorized, detail, headers: [.wwwAuthenticate: "Bearer"])
+        }
+        guard key.scopes.isDisjoint(with: [scope, .admin]) else { return nil }
+        return HTTPProblem(.forbidden, "This API key does not have the scope \(scope.rawValue).")
+    }
+
     /// The key with this secret.
     package func key(_ secret: String) -> Key? {
         let digest = Digest.sha256(Array(secret.utf8))

@@ -1,12 +1,26 @@
 internal import Curl
-internal import OrderEvents
+public import OrderEvents
 
-/// Ships and cancels orders over HTTP, for an external handler. Repeating a call is safe.
+/// Reads, ships and cancels orders over HTTP, for an external handler. Repeating a call is safe.
 ///
-/// Each method returns the handler's result: `done`, also for a repetition; `rejected` if the order's status or the
+/// Each change returns the handler's result: `done`, also for a repetition; `rejected` if the order's status or the
 /// condition prevents the change; `deadLetter` if the order is unknown or the request invalid. It throws
 /// ``ServerUnavailable`` for all other responses, so the event waits.
 public struct OrderServiceClient: Sendable {
+    /// What the order service has stored about an order.
+    public struct State: Sendable {
+        /// The order without personal data.
+        public let order: Order
+        /// For example `reserved`.
+        public let status: String
+        /// Nil unless `event.types` lists `payment.completed`.
+        public let payment: OrderPayment?
+        /// True if the request named an event that the order service has not stored, so that `payment` lacks it.
+        public let lacksEvent: Bool
+        /// The latest start of an instance of the order service; nil if `payment` is.
+        public let serviceStartedAt: Timestamp?
+    }
+
     private let url: String
     private let key: String?
     private let client: HTTPClient = HTTPClient(connections: 16)
@@ -31,6 +45,35 @@ public struct OrderServiceClient: Sendable {
             parse: SettingsReader.line
         )
     }
+
+    /// Calls `GET /orders/{id}/state`, and returns nil if the order does not exist.
+    ///
+    /// An event from the broker can reach a worker before the order service. Pass its id to find out.
+    public func state(of orderID: String, after eventID: String? = nil) async throws(ServerUnavailable) -> State? {
+        guard let id = UUIDv7(orderID) else { return nil }
+        let query: String = eventID.map { "?event=\($0.percentEncoded)" } ?? ""
+        let request: HTTPClient.Request = HTTPClient.Request(
+            "GET",
+            "\(url)/orders/\(id)/state\(query)",
+            headers: authorization
+        )
+        let response: HTTPClient.Response = try await client.send(request, accepting: [404])
+        do {
+            let fields: JSONObject = try JSONObject(body: response.body)
+            if fields["code"] == .string("unknown_order") { return nil }
+            return State(
+                order: try Order(fields),
+                status: try fields.string("status"),
+                payment: try fields["payment"].map { try OrderPayment(eventBody: $0.bytes) },
+                lacksEvent: fields["has_event"] == .bool(false),
+                serviceStartedAt: fields["service_started_at"]?.string.flatMap { Timestamp($0) }
+            )
+        } catch {
+            throw ServerUnavailable("order.service.url is not an order service of 1.2.0 or later", usesAttempt: false)
+        }
+    }
+
+    private var authorization: [(String, String)] { key.map { [("Authorization", "Bearer \($0)")] } ?? [] }
 
     /// Calls `POST /orders/{id}/ship`.
     public func ship(
@@ -62,8 +105,7 @@ public struct OrderServiceClient: Sendable {
     ) async throws(ServerUnavailable) -> HandlerResult {
         guard let id = UUIDv7(orderID) else { return .deadLetter("cannot \(action): not the id of an order") }
         let body = JSONWriter.object { json in for (name, value) in members { json.member(name, value) } }
-        var headers = [("Content-Type", "application/json")]
-        if let key { headers.append(("Authorization", "Bearer \(key)")) }
+        let headers = [("Content-Type", "application/json")] + authorization
         let request = HTTPClient.Request("POST", "\(url)/orders/\(id)/\(action)", headers: headers, body: body)
         let response = try await client.send(request, accepting: [404, 409, 422])
         if response.status < 300 { return .done(success) }

@@ -151,20 +151,9 @@ private struct RequestMiddleware: RouterMiddleware {
             }
         }
         guard needsKey else { return }
-        guard let key else {
+        if let problem = APIKeys.refusal(of: key, for: scope) {
             unauthorized.increment()
-            throw HTTPProblem(
-                .unauthorized,
-                "This call requires an API key: Authorization: Bearer <key>.",
-                headers: [.wwwAuthenticate: "Bearer"]
-            )
-        }
-        guard key.scopes.contains(scope) || key.scopes.contains(.admin) else {
-            unauthorized.increment()
-            throw HTTPProblem(
-                .forbidden,
-                "This API key does not have the scope \(scope.rawValue)."
-            )
+            throw problem
         }
     }
 

@@ -141,6 +141,14 @@ public struct SettingsReader {
         }
     }
 
+    /// Reads `true` or `false`, which is the default.
+    public mutating func flag(_ key: String, _ help: String) -> Bool {
+        value(key, default: false, shownAs: "false", help) { text throws(InvalidValue) in
+            guard let value = Bool(text.lowercased()) else { throw InvalidValue("must be true or false") }
+            return value
+        }
+    }
+
     /// Reads one line of text without control characters.
     public mutating func text(
         _ key: String,

@@ -180,6 +180,12 @@ package final class Worker: Service {
             await deadLetter(delivery, nil, .undecodable, error.description)
             return
         }
+        guard isAuthentic(delivery, event) else {
+            let error: String =
+                "\(event.type) was not published to \(OrderEvents.exchange), and \(settings.exchange) carries only "
+                + "outcomes; it may be forged, so check its origin before you replay it"
+            return await deadLetter(delivery, event, .permanent, error)
+        }
         guard event.isTimer || settings.filter?.accepts(event) ?? true else {
             consumer.settle(delivery.tag, .acknowledge)
             metrics.count(.filtered)
@@ -190,6 +196,12 @@ package final class Worker: Service {
         let run: HandlerRun = await runHandler(delivery, event)
         await settle(delivery, event, after: run)
         poisonMessages.endConcurrentRun()
+    }
+
+    /// Every worker's login can write to the outcomes exchange, also through an exchange of its own that it binds to it.
+    private func isAuthentic(_ delivery: Delivery, _ event: EventEnvelope) -> Bool {
+        settings.exchange != OrderEvents.outcomesExchange || event.type == OutcomeBatch.eventType
+            || handlers[event.type] == nil || ["", OrderEvents.exchange, service.failures].contains(delivery.exchange)
     }
 
     private enum HandlerRun {

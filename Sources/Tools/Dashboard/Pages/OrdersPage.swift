@@ -1,5 +1,6 @@
 import Operations
 import OrderEvents
+import ServiceKit
 
 extension DashboardPages {
     /// `/orders`

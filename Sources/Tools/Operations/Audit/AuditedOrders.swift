@@ -21,6 +21,7 @@ struct AuditedOrders {
     }
 
     private(set) var sums: AuditSums = AuditSums()
+    private(set) var payments: PaymentAudit = PaymentAudit()
     private var orders: [UUIDv7: Facts] = [:]
 
     var oldestID: UUIDv7? { orders.keys.min() }
@@ -35,6 +36,8 @@ struct AuditedOrders {
 
     mutating func record(_ event: LoggedEvent) {
         guard let id = UUIDv7(event.subject) else { return }
+        payments.record(event)
+        if event.type == Order.Created.eventType, orders[id] == nil { orders[id] = Facts() }
         if event.type == Order.Rejected.eventType { orders[id, default: Facts()].hasRejectionEvent = true }
         if event.type == Order.Canceled.eventType { orders[id, default: Facts()].hasCancellationEvent = true }
     }

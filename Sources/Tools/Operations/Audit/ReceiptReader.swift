@@ -1,3 +1,5 @@
+import ServiceKit
+
 /// Reads the receipts of a service in the order of their event ids.
 struct ReceiptReader {
     struct Receipt: Decodable {

@@ -2,7 +2,7 @@ import OrderEvents
 import RabbitMQ
 import ServiceKit
 
-/// Compares the status of each order with inventory's receipt, which was read earlier.
+/// Compares the status of each order with inventory's receipt, and its sums with its events. Both were read earlier.
 struct StatusAudit {
     /// Three times the interval after which inventory repeats an unconfirmed decision.
     private static let timeout: Duration = .seconds(15)
@@ -14,7 +14,9 @@ struct StatusAudit {
     func run(_ report: inout AuditReport) async throws {
         var undecided: Set<UUIDv7> = []
         var unknown = 0
-        try await forEachOrder(from: orders.oldestID) { id, status in
+        try await forEachOrder(from: orders.oldestID) { id, listed in
+            try await orders.payments.check(listed, client, &report)
+            let status: OrderStatus = listed.status
             // An order can be canceled at any time, also during the audit.
             guard let expected = orders.expectedStatus(of: id), status.decision != expected, status != .canceled else {
                 return
@@ -73,7 +75,7 @@ struct StatusAudit {
     private func forEachOrder(
         from oldest: UUIDv7?,
         filter: String = "",
-        _ body: (UUIDv7, OrderStatus) -> Void
+        _ body: (UUIDv7, ListedOrder) async throws -> Void
     ) async throws {
         guard let oldest else { return }
         var next: String?
@@ -81,7 +83,7 @@ struct StatusAudit {
             let page = try await client.orders("limit=500\(filter)", after: next)
             for listed in page.orders {
                 guard let id = UUIDv7(listed.order.id), id >= oldest else { return }
-                body(id, listed.status)
+                try await body(id, listed)
             }
             next = page.next
         } while next != nil

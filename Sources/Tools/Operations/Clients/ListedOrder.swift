@@ -5,6 +5,8 @@ package struct ListedOrder: Sendable {
     package let order: Order
     package let status: OrderStatus
     package let statusReason: String?
+    /// Nil if the order service does not count payments.
+    package let payment: OrderPayment?
     /// All members, including the event and the journey.
     package let json: JSONValue
 
@@ -12,6 +14,7 @@ package struct ListedOrder: Sendable {
         let fields = json.object ?? JSONObject()
         do {
             order = try Order(fields)
+            payment = try fields["payment"].map { try OrderPayment(eventBody: $0.bytes) }
         } catch {
             throw ServiceClient.undecodable(error)
         }

@@ -1,5 +1,6 @@
 import Curl
 import RabbitMQ
+import ServiceKit
 
 /// RabbitMQ's management API, with the operator's login.
 package struct ManagementAPI: Sendable {

@@ -38,6 +38,11 @@ extension ServiceClient {
         return order
     }
 
+    /// Unlike `GET /event-types`, this needs only the scope `orders:read`.
+    package func countsPayments() async throws(CommandError) -> Bool {
+        try await json("/orders?limit=1&payment=refund_due")?.object?["ignored"] == nil
+    }
+
     /// Reads a page of orders, newest first. A page with large orders is shorter than its limit, so only a missing
     /// `next` marks the last one.
     package func orders(

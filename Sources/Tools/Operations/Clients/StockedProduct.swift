@@ -1,6 +1,7 @@
 import Curl
 import OrderEvents
 import ProductCatalog
+import ServiceKit
 
 /// A product as inventory returns it.
 package struct StockedProduct: Codable {

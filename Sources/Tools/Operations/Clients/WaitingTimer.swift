@@ -1,3 +1,5 @@
+import ServiceKit
+
 /// A timer that a service has not handled yet.
 package struct WaitingTimer: Decodable, Sendable {
     package var type: String

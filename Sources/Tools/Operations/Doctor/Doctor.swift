@@ -78,7 +78,7 @@ package struct Doctor {
             return [.warning(check, detail, "curl \(address)/metrics  # if it requires a key, set ORDER_SERVICE_KEY")]
         }
         return Finding.databaseErrors(in: metrics, of: instance, check: check)
-            + Finding.oversizedEvents(in: metrics, of: instance, check: check)
+            + Finding.oversizedEvents(in: metrics, of: instance, check: check) + Finding.payments(in: metrics)
     }
 
     private func broker() async -> ([Finding], [BrokerFacts.Consumer]) {

@@ -73,6 +73,21 @@ extension Finding {
             }
     }
 
+    static func payments(in metrics: MetricSamples) -> [Finding] {
+        let checks: [(metric: String, status: OrderPayment.Status, text: String)] = [
+            ("orders_refund_due", .refundDue, "a refund is due"),
+            ("orders_partially_paid", .partial, "the payment is still partial after an hour"),
+        ]
+        return checks.compactMap { metric, status, text in
+            guard case let count = Int(metrics.sum(metric)), count > 0 else { return nil }
+            return .warning(
+                "payments",
+                "\(text) for \(counted(count, "order"))",
+                "orderctl orders --payment \(status.rawValue)"
+            )
+        }
+    }
+
     /// Compares a server's clock, as the `Date` of its HTTP response shows it, with the local clock.
     static func clock(of name: String, date: String?, now: Timestamp) -> [Finding] {
         // Sun, 06 Nov 1994 08:49:37 GMT

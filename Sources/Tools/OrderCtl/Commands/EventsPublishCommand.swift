@@ -14,6 +14,7 @@ struct EventsPublishCommand: AsyncParsableCommand {
 
     @Argument(help: "The type, such as payment.completed.", transform: textArgument) var type: String
     @Option(help: "What the event concerns, such as the id of an order.") var subject: String?
+    @Option(help: "The reference of the order, instead of --subject.", transform: textArgument) var reference: String?
     @Option(help: "The body, a JSON object.") var data: String = "{}"
     @Option(help: "The idempotency key. A second run with the same key publishes nothing. The default is a new key.")
     var key: String?
@@ -34,6 +35,7 @@ struct EventsPublishCommand: AsyncParsableCommand {
         let body = try JSONWriter.object { writer in
             writer.member("type", type)
             writer.member("subject", subject)
+            writer.member("reference", reference)
             writer.member("data", try JSONValue(Array(data.utf8)))
         }
         let response = try await client.post(body, "/events", key: key ?? UUIDv7.next().description)

@@ -16,6 +16,8 @@ struct OrdersCommand: AsyncParsableCommand {
     @Option(help: "Only orders from this time or date on.") var since: String?
     @Option(help: "Only orders before this time, or up to the end of this date.") var until: String?
     @Option(help: "Only orders with this status; `failing` selects those with a failed event.") var status: String?
+    @Option(help: "Only orders with this payment status: unpaid, partial, paid, refund_due or refunded.")
+    var payment: String?
     @Option(
         name: [.long, .customLong("customer-id")],
         help: "Only orders of the customer with this id.",
@@ -36,6 +38,9 @@ struct OrdersCommand: AsyncParsableCommand {
         if let status, !statuses.contains(status) {
             throw ValidationError("--status must be one of \(statuses.joined(separator: ", "))")
         }
+        if let payment, OrderPayment.Status(rawValue: payment) == nil {
+            throw ValidationError("--payment \(OrderPayment.Status.rule)")
+        }
         // An unset shell variable must not select all orders.
         for (flag, text) in [("--customer", customer), ("--reference", reference)] where text == "" {
             throw ValidationError("\(flag) must not be empty")
@@ -47,7 +52,7 @@ struct OrdersCommand: AsyncParsableCommand {
         let period = try Period(since: since, until: until, now: now)
         let filters: [(String, String?)] = [
             ("since", period.start?.text), ("until", period.end?.text), ("status", status), ("customer_id", customer),
-            ("reference", reference),
+            ("reference", reference), ("payment", payment),
         ]
         return filters.compactMap { name, value in value.map { "&\(name)=\($0.percentEncoded)" } }.joined()
     }
@@ -60,6 +65,17 @@ struct OrdersCommand: AsyncParsableCommand {
         repeat {
             let count = min(Self.pageSize, (limit ?? .max) - listing.count)
             let page = try await Self.page("limit=\(count)\(filters)", after: next, client)
+            if listing.count == 0 {
+                listing.hasPayments = page.orders.first?.payment != nil
+                if page.orders.isEmpty, csv || payment != nil {
+                    listing.hasPayments = try await client.countsPayments()
+                }
+            }
+            guard payment == nil || listing.hasPayments else {
+                throw CommandError.settings(
+                    "--payment needs payment.completed in the order service's setting event.types."
+                )
+            }
             guard try listing.add(page.orders) else { return }
             next = page.next
         } while next != nil && listing.count < (limit ?? .max)

@@ -27,14 +27,16 @@ struct ShipCommand: AsyncParsableCommand {
             writer.member("carrier", carrier)
             writer.member("tracking_number", trackingNumber)
             writer.member("tracking_url", trackingURL)
-            writer.member("notify", notify)
+            writer.member("notify", notify ? nil : false)
         }
         var failures: [String] = []
         for order in orders {
             do throws(CommandError) {
                 let id = try orderID(order)
                 let shipped = try await client.shipOrder(id, body: body)
-                Console.line(location.json ? LogText.escapedJSON(shipped.bytes) : "Order \(id) is shipped.")
+                let ignored: String? = shipped.object?["ignored"]?.array?.compactMap(\.string).joined(separator: ", ")
+                let text: String = ignored.map { "was already shipped; ignored: \($0)" } ?? "is shipped"
+                Console.line(location.json ? LogText.escapedJSON(shipped.bytes) : "Order \(id) \(text).")
             } catch {
                 failures.append("\(order): \(error.message)")
                 guard error.code == CommandError.negativeResult.code else {

@@ -13,6 +13,8 @@ struct ShowCommand: AsyncParsableCommand {
 
     @Argument(help: "The order's id or reference.", transform: textArgument) var order: String
     @Flag(help: "Show the journey as it happens, until Ctrl-C.") var follow = false
+    @Flag(help: "Add the customer's name and contact, and the metadata. Needs a key with the scope admin.")
+    var personal: Bool = false
     @OptionGroup var location: LocationOptions
 
     func run() async throws {
@@ -21,7 +23,7 @@ struct ShowCommand: AsyncParsableCommand {
         }
         let client = ServiceClient(try await location.locate())
         let listed = try await find(order.withoutOuterSpaces, client)
-        let json = listed.json
+        let json = try await (personal ? client.json("/orders/\(listed.order.id)?personal=true") : nil) ?? listed.json
         guard follow || !location.json else { return Console.line(LogText.escapedJSON(json.bytes)) }
         if !location.json { Console.line("\(Self.table(json))\n\n\(Self.lines(of: listed))\n") }
         guard follow else { return Console.line(Journey(json).text) }
@@ -64,6 +66,10 @@ struct ShowCommand: AsyncParsableCommand {
         let currency = order.object?["currency"]?.string ?? ""
         let members = (order.object?.members ?? []).filter { !["items", "journey"].contains($0.name) }
             .map { name, value -> (String, JSONValue) in
+                if name == "payment", let payment = try? OrderPayment(eventBody: value.bytes) {
+                    let sums: [String] = [payment.paid, payment.refunded].map { $0.decimalText(in: currency) }
+                    return (name, .string("\(payment.status.rawValue) (\(sums[0]) received, \(sums[1]) refunded)"))
+                }
                 let isAmount = ["price", "shipping", "tax", "discount", "total"].contains(name)
                 guard isAmount, let amount = value.money else { return (name, value) }
                 return (name, .number(amount.decimalText(in: currency)))

@@ -11,10 +11,12 @@ struct OrderListing {
         case csv
     }
 
-    private static let csvHeader: String =
+    private var csvHeader: String {
         "id,reference,created_at,local_time,status,customer_id,currency,units,subtotal,shipping,tax,tax_included,"
-        + "discount,total,status_reason\n"
+            + "discount,total,status_reason\(hasPayments ? ",payment_status,paid,refunded" : "")\n"
+    }
 
+    var hasPayments: Bool = false
     private let format: Format
     private(set) var count: Int = 0
 
@@ -29,13 +31,17 @@ struct OrderListing {
         count += orders.count
         switch format {
         case .table:
-            var table = Table("ID", "LOCAL TIME", "STATUS", "TOTAL", "CURRENCY", "CUSTOMER", "REFERENCE")
+            var table = Table(
+                ["ID", "LOCAL TIME", "STATUS", "TOTAL", "CURRENCY", "CUSTOMER", "REFERENCE"]
+                    + (hasPayments ? ["PAYMENT"] : [])
+            )
             for listed in orders {
                 let order = listed.order
-                table.add([
+                let cells: [String] = [
                     order.id, Self.localTime(of: order), listed.status.rawValue, listed.text(of: order.total),
                     order.currency, order.customerID ?? "-", order.reference ?? "-",
-                ])
+                ]
+                table.add(cells + (hasPayments ? [listed.payment?.status.rawValue ?? "-"] : []))
             }
             // Each page has its own column widths, and therefore its own heading.
             return try Console.export((isFirst ? "" : "\n") + table.text + "\n")
@@ -43,7 +49,7 @@ struct OrderListing {
             let elements = orders.map { LogText.escapedJSON($0.json.bytes) }
             return try Console.export((isFirst ? "[" : ",") + elements.joined(separator: ","))
         case .csv:
-            return try Console.export((isFirst ? Self.csvHeader : "") + orders.map(Self.record).joined())
+            return try Console.export((isFirst ? csvHeader : "") + orders.map(Self.record).joined())
         }
     }
 
@@ -51,7 +57,7 @@ struct OrderListing {
         switch format {
         case .table: _ = try Console.export(count == 0 ? "No orders.\n" : "")
         case .json: _ = try Console.export(count == 0 ? "[]\n" : "]\n")
-        case .csv: _ = try Console.export(count == 0 ? Self.csvHeader : "")
+        case .csv: _ = try Console.export(count == 0 ? csvHeader : "")
         }
     }
 
@@ -66,7 +72,10 @@ struct OrderListing {
             .value(String(order.isTaxIncluded)), amount(order.discount), amount(order.total),
             .text(listed.statusReason),
         ]
-        return CSVCell.record(cells) + "\n"
+        let payment: [CSVCell]? = listed.payment.map {
+            [.value($0.status.rawValue), amount($0.paid), amount($0.refunded)]
+        }
+        return CSVCell.record(cells + (payment ?? [])) + "\n"
     }
 
     private static func localTime(of order: Order) -> String { Timestamp(order.createdAt)?.localText ?? "" }
