@@ -36,7 +36,7 @@ outbox:
 
 event:
   # Further types of events that the service accepts with POST /events, and keeps in its log if a worker publishes them,
-  # such as [payment.completed]. With order.reserved in the list, the service publishes that event.
+  # such as [payment.completed, payment.refunded]. With order.reserved in the list, the service publishes that event.
   # types: none
   # retention: 30d           # how long published events and journeys are kept: 1h to 3650d; off: forever
 
