@@ -30,7 +30,7 @@ struct OrderSchemaDescriptionTests {
     func http() async throws {
         let document = APIDescriptions.openAPI(isOpen: true)
         try expect([JSONValue(Array(Self.basket.utf8))], match: "Basket", in: document)
-        let rig = try await OrderRig()
+        let rig = try await OrderRig(types: OrderRig.types)
         var orders: [JSONValue?] = []
         for body in [Self.basket] + document.matches(of: /value: (\{.*\})/).map({ String($0.1) }) {
             let placed = try await rig.post(body)

@@ -37,6 +37,7 @@ everything_else() {
   step 'API reference' Config/api-reference
   step 'compose file' compose
   step 'alert rules' alerts
+  step 'Python types' .build/test-python/bin/python -m mypy --strict --cache-dir=/dev/null --exclude shipping.py Sources/Examples
   step 'RabbitMQ version' ls /usr/lib/rabbitmq/lib
   step 'tests with servers, release build' together suites serial_checks other_builds
 }

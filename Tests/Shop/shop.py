@@ -132,10 +132,12 @@ def go_down(system, orders, folder):
         place(system, order)
     wait_for("the deadlines are set", lambda: all(system.has_handled(order.id, "order.created") for order in orders))
     system.orderctl("scale", "fulfillment=0")
+    stopped = time.time()
     pay_in_time(system, orders[::2])
     system.orderctl("backup", folder)
     system.stop()
     wait_for("the deadlines have passed", lambda: time.time() > orders[-1].created + DEADLINE)
+    return stopped
 
 
 def pay_late(system, orders):
@@ -164,16 +166,17 @@ def run(options, work, stack):
     services = ("inventory", "fulfillment", "notification", "webhooks", "analytics")
     sell(system, orders[8 : middle - 6], [f"{service}-worker" for service in services])
     noon = orders[middle - 6 : middle]
-    go_down(system, noon, work / "backup")
+    stopped = go_down(system, noon, work / "backup")
     if options.restore:
         database = os.environ.get("RESTORED_DATABASE_URL")
         system = System(options.programs, work / "second", settings, database, stack, backup=work / "backup")
     else:
         system = System(options.programs, work / "first", settings, os.environ.get("DATABASE_URL"), stack)
     for order in noon[1::2]:
-        # The deadline cannot have been extended before the order service started.
         wait_for("the deadline is handled", lambda o=order: not o.total or system.is_past_deadline(o.id))
-        order.created = system.started + GRACE - DEADLINE
+        # On a slow machine, the deadline can pass before the worker stops.
+        if stopped < order.created + DEADLINE:
+            order.created = system.started + GRACE - DEADLINE
         pay_in_time(system, [order])
     sell(system, orders[middle:], ["order-service", "rabbitmq"])
     pay_late(system, orders)
