@@ -12,7 +12,10 @@ extension DocumentationTests {
         #expect(rows.map { String($0.1) }.sorted() == help.keys.sorted())
         for row in rows {
             for flag in Self.flags(in: String(row.2)) {
-                #expect(help[String(row.1)]?.contains("\(flag) ") == true, "\(row.1) has no \(flag)")
+                #expect(
+                    help[String(row.1)]?.replacing(",", with: " ").contains("\(flag) ") == true,
+                    "\(row.1) has no \(flag)"
+                )
             }
         }
     }
