@@ -308,6 +308,7 @@ services:
     environment:
       <<: *operator-environment
       DASHBOARD_HOST: 0.0.0.0
+      DASHBOARD_MANAGEMENT: http://127.0.0.1:${MANAGEMENT_PORT:-15672}
       DASHBOARD_PORT: ${DASHBOARD_PORT:-8002}
     ports:
       - "127.0.0.1:${DASHBOARD_PORT:-8002}:${DASHBOARD_PORT:-8002}"

@@ -78,5 +78,16 @@ extension NotificationClaims {
             "notification-7",
             sql: "CREATE TABLE notification_resends (id TEXT PRIMARY KEY, is_sent BIGINT NOT NULL) WITHOUT ROWID"
         ),
+        Migration(
+            "notification-8",
+            sql: """
+                CREATE TABLE notification_orders (
+                    order_id TEXT NOT NULL,
+                    kind TEXT NOT NULL,
+                    PRIMARY KEY (order_id, kind)
+                ) WITHOUT ROWID
+                """
+        ),
+        .comparingBytes("notification-retention-3", in: ["notification_orders"]),
     ]
 }

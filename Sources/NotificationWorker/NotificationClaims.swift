@@ -9,8 +9,9 @@ import ServiceKit
 ///
 /// A rejection or a cancellation *closes* its order, in the transaction of its claim. After that, no claim is granted
 /// for the confirmation. Another closing event gets a claim only if the first one certainly sent nothing.
-/// A closing event waits for a confirmation that is being sent, because a short apology would overtake a long list.
-/// A shipment waits likewise, but neither closes the order nor is prevented by another event.
+///
+/// The messages of an order are sent one at a time, because a short apology would overtake a long list. Each kind is
+/// sent once per order, even if its event is published again with another id.
 ///
 /// Claims and receipts are written in batches that lock only their events and orders, so instances do not wait for each
 /// other.
@@ -20,6 +21,7 @@ struct NotificationClaims: Sendable {
         let id: String
         let eventID: String
         let orderID: String
+        let kind: CustomerEvent.Kind
         /// Milliseconds since 1970; also distinguishes this claim from later ones of the same event.
         var expiresAt: Int64
         /// Whether an earlier attempt may have sent the message.
@@ -68,6 +70,8 @@ struct NotificationClaims: Sendable {
         requests = BatchedWrite(database, keys: { [$0.claimID, $0.eventID, $0.orderID] }, Self.claim)
         completions = BatchedWrite(database, keys: \.claim.keys) { completions, tx in
             try Self.complete(completions, in: tx)
+            let rows: SQLStatement = "\(rows: completions.map { [$0.claim.orderID, $0.claim.kind.rawValue] })"
+            try tx.enqueue(sql: "INSERT INTO notification_orders (order_id, kind) \(sql: rows) ON CONFLICT DO NOTHING")
             return completions.map { _ in }
         }
         releases = BatchedWrite(database, keys: \.claim.keys) { releases, tx in
@@ -93,17 +97,20 @@ struct NotificationClaims: Sendable {
     private static func claim(_ requests: [Request], in tx: Transaction) throws -> [ClaimResult] {
         let reserved: [String] = requests.filter { $0.claimID != $0.eventID }.map(\.claimID)
         let events: [String] = requests.flatMap { [$0.eventID, $0.rejectionID] } + reserved
-        let waiting: [String] = requests.filter { $0.kind != .confirmation }.map(\.orderID)
+        let orders: [String] = requests.map(\.orderID)
         let rows = try tx.query(
-            together: [EventReceipts.select(events), SQL.claims(events), SQL.closings(requests.map(\.orderID))]
-                + (waiting.isEmpty ? [] : [SQL.claims(ofOrders: waiting)])
+            together: [
+                EventReceipts.select(events), SQL.claims(events), SQL.closings(orders), SQL.claims(ofOrders: orders),
+                "SELECT kind || order_id AS message FROM notification_orders WHERE order_id \(in: orders)",
+            ]
                 + (reserved.isEmpty ? [] : [ConfirmationChoice.select(reserved)])
         )
         let receipts = try EventReceipts(rows[0])
         let expiries = try rows[1].keyed(by: "event_id") { try $0.integer("expires_at") }
         let closings = try rows[2]
             .keyed(by: "order_id") { (try $0.text("event_id"), try $0.integer("may_have_sent") == 1) }
-        let sending = try (waiting.isEmpty ? [] : rows[3]).keyed(by: "order_id") { try $0.integer("expires_at") }
+        let sending = try rows[3].keyed(by: "order_id") { try $0.integer("expires_at") }
+        let finished: [ExactText: Bool] = try rows[4].keyed(by: "message") { _ in true }
         let skipped = try (reserved.isEmpty ? [] : rows[rows.count - 1])
             .keyed(by: "event_id") { try $0.text("skipped") }
         var superseded: [Completion] = []
@@ -118,6 +125,7 @@ struct NotificationClaims: Sendable {
                 id: id,
                 eventID: eventID,
                 orderID: orderID,
+                kind: request.kind,
                 expiresAt: expiry,
                 isRepeat: expiries[id] != nil
             )
@@ -138,8 +146,11 @@ struct NotificationClaims: Sendable {
                 guard case .done = created else { return .handled(created) }
                 return supersede("order.created has already caused the confirmation")
             }
+            if finished[request.kind.rawValue + orderID] != nil {
+                return supersede("an event with another id has already caused this message")
+            }
             if request.closesOrder { newClosings.append([orderID, eventID]) }
-            if request.kind != .confirmation, remaining(sending[orderID], at: request.now) != nil {
+            if remaining(sending[orderID], at: request.now) != nil {
                 return .claimedElsewhere(.seconds(1))
             }
             newClaims.append([id, expiry, 1, orderID])

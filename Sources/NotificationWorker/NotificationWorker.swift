@@ -44,6 +44,7 @@ enum NotificationWorker {
         resend.add(to: worker.routes)
         worker.expireOrders(in: "notification_claims", id: "event_id")
         worker.expireOrders(in: "notification_closings", id: "order_id")
+        worker.expireOrders(in: "notification_orders", id: "order_id")
         worker.expireOrders(in: "notification_skips", id: "event_id")
         worker.onExternalWithoutReceipt(Order.Created.self) { event, context in
             await notifier.notify(about: .created(event), context)

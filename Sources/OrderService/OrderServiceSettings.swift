@@ -62,6 +62,6 @@ struct OrderServiceSettings: Sendable {
             reader.refuse("data.retention", because: "must be at least as long as event.retention, or off")
         }
         retry = RetrySchedule(reading: &reader)
-        broker = BrokerSettings(reading: &reader, connectionName: "order-service")
+        broker = BrokerSettings(reading: &reader, connectionName: "order-service").namedAfterInstance()
     }
 }

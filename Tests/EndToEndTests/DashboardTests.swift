@@ -22,12 +22,12 @@ struct DashboardTests {
                 for service in ["inventory", "notification", "analytics"] {
                     try await browser.shows("\(service) ✓ done")
                 }
+                try await browser.takePicture("dashboard", height: 800)
                 try await repairFailure(system, browser)
                 let order = try await cancelBasket(system, browser)
                 try await checkAccessibility(dashboard, order: order, browser)
                 try await useKeyboard(dashboard, browser)
                 try await stopBroker(system, browser)
-                try await openManagementUI(system, browser)
             }
         }
     }
@@ -133,16 +133,6 @@ struct DashboardTests {
         kill(try system.pid(of: "rabbitmq"), SIGKILL)
         try await browser.shows("No connection to RabbitMQ")
         try await browser.shows("Everything is working", within: .brokerStart)
-    }
-
-    private func openManagementUI(_ system: OrderSystem, _ browser: Browser) async throws {
-        let (user, password) = try system.host.login
-        try await browser.open(try system.state().management)
-        try await browser.fill("username", with: user)
-        try await browser.fill("password", with: password)
-        _ = try await browser.script(String?.self, "document.querySelector('[type=submit]').click()")
-        try await browser.click("Queues")
-        try await browser.shows("inventory.dead")
     }
 
     // MARK: - HTTP

@@ -127,7 +127,8 @@ struct InstallTests {
             try await machine.shell("cat calls") == """
                 systemctl enable --now rabbitmq-server
                 rabbitmqctl await_startup
-                rabbitmq-plugins enable \(plugins.joined(separator: " "))
+                rabbitmq-plugins enable \(plugins.prefix(2).joined(separator: " "))
+                rabbitmq-plugins enable \(plugins.dropFirst(2).joined(separator: " "))
                 """
         )
     }

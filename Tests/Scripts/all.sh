@@ -90,7 +90,7 @@ on_rabbitmq_4() {
     return 0
   fi
   [ "$status" -eq 0 ] || return "$status"
-  SERVERS=Config/rabbitmq-4 tests --no-parallel --filter '^BrokerTests|FirstOrderTests' --skip "$independent"
+  SERVERS=Config/rabbitmq-4 tests --no-parallel --filter '^BrokerTests|FirstOrderTests|ManagementGuideTests' --skip "$independent"
 }
 
 # The fault scripts run two instances of each service here. Of the scripts that concern only the broker, wire-cut is

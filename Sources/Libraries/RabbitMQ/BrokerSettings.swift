@@ -17,6 +17,10 @@ public struct BrokerSettings: Hashable, Sendable {
     public var clientProperties: FieldTable = [:]
     /// The time limit for one attempt to connect and log in, and then for each declaration of the topology; default 10 s.
     public var connectTimeout: Duration
+    /// The name of a consumer in the management UI.
+    package var consumerTag: String = "worker"
+    /// Replaces `connectionName` in the management UI, but not in the log.
+    package var instanceName: String?
 
     /// Creates settings with at least one endpoint.
     public init(
@@ -38,6 +42,7 @@ public struct BrokerSettings: Hashable, Sendable {
     public func named(_ suffix: String) -> BrokerSettings {
         var settings = self
         settings.connectionName += " \(suffix)"
+        settings.instanceName? += " \(suffix)"
         return settings
     }
 }

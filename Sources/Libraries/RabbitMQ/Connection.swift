@@ -169,7 +169,7 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
     private var clientProperties: FieldTable {
         let properties: FieldTable = [
             "product": .string(BrokerSettings.product), "platform": "Swift, librabbitmq",
-            "connection_name": .string(handle.settings.connectionName),
+            "connection_name": .string(handle.settings.instanceName ?? handle.settings.connectionName),
             // Without these, a consumer whose queue is deleted receives no error, a resource alarm looks like a broker
             // that does not respond, and a wrong password like a broken connection.
             "capabilities": .table([

@@ -48,6 +48,7 @@ public final class Consumer: Service {
         let isDeclared = topology.queues.contains { $0.name == queue }
         configuration = ConsumerChannel.Configuration(
             queue: queue,
+            consumerTag: settings.consumerTag,
             // Quorum queues support at most 2,000.
             prefetch: UInt16(clamping: min(max(prefetch, 1), 2_000)),
             checks: (isDeclared ? topology : topology + Topology(queues: [QueueDeclaration(queue)])).checks,

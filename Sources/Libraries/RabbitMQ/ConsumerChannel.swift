@@ -12,6 +12,7 @@ struct ConsumerChannel: BrokerChannel {
 
     struct Configuration: Sendable {
         let queue: String
+        var consumerTag: String = "worker"
         let prefetch: UInt16
         /// They include the queue, because the reply contains the number of waiting messages.
         let checks: [OutboundMethod]
@@ -30,7 +31,6 @@ struct ConsumerChannel: BrokerChannel {
 
     static let operation = RabbitMQError.Operation.consume
     static let pausesWhileBlocked = false
-    private static let consumerTag = "worker"
 
     // For each frame of acknowledgements, the broker delivers the same number of messages. If they were sent one by
     // one, the messages would arrive one by one, and each commit would contain one event. A crash within this time
@@ -77,7 +77,7 @@ struct ConsumerChannel: BrokerChannel {
         guard !isCancelled else { return [] }
         return [
             .basicQos(prefetch: configuration.prefetch),
-            .basicConsume(queue: configuration.queue, consumerTag: Self.consumerTag),
+            .basicConsume(queue: configuration.queue, consumerTag: configuration.consumerTag),
         ]
     }
 
@@ -166,7 +166,7 @@ struct ConsumerChannel: BrokerChannel {
         // Before the settlements, so that a requeued message goes to another consumer.
         if mustSendCancel {
             mustSendCancel = false
-            try sink.write(.basicCancel(consumerTag: Self.consumerTag))
+            try sink.write(.basicCancel(consumerTag: configuration.consumerTag))
             cancelDeadline = now.advanced(by: Self.cancelTimeout)
         }
         // If nothing else is in progress, the next message may depend on this acknowledgement.

@@ -76,6 +76,7 @@ extension RabbitMQError: CustomStringConvertible {
         case .refused(let code): "the broker refused the request to \(operation.rawValue): \(code) \(detail)"
         case .insecure: "no secure connection: \(detail)"
         case .malformed: "protocol error: \(detail)"
+        case .silent where operation == .publish: detail
         case .silent: "the broker does not respond: \(detail)"
         case .outcomeUnknown: "the outcome of the request to \(operation.rawValue) is unknown: \(detail)"
         case .deadlineExceeded: "\(operation.rawValue) timed out: \(detail)"

@@ -29,7 +29,7 @@ public enum PublishOutcome: Hashable, Sendable, CustomStringConvertible {
         switch self {
         case .confirmed: "confirmed"
         case .unroutable(let reason): "unroutable: \(reason)"
-        case .refused: "refused by the broker"
+        case .refused: "refused by the broker: a queue refuses messages, for example because it is full"
         case .unknown(let reason): "outcome unknown: \(reason)"
         case .notSent(let reason): "not sent: \(reason)"
         case .unsendable(let reason): "cannot be sent: \(reason)"
@@ -416,6 +416,7 @@ struct ConfirmWatchdog {
         guard deadline?.isPast(at: now) == true else { return }
         let timeout = timeout
         if hasRefused { refusalTimeout = min(refusalTimeout * 2, Self.maxRefusalTimeout) }
-        throw RabbitMQError(.silent, during: .publish, "no confirm for \(timeout)")
+        let cause: String = hasRefused ? "a queue refuses messages" : "the broker does not respond"
+        throw RabbitMQError(.silent, during: .publish, "\(cause): no confirm for \(timeout)")
     }
 }

@@ -29,7 +29,7 @@ package struct LostTimers: Sendable {
     /// Empty if a server does not respond, because other checks report that.
     func findings() async -> [Finding] {
         let lost: [Timer]? = try? await find {
-            try await DeadLetterQueue.withLock(of: service, at: location.broker, timeout: .seconds(5)) { queue, _ in
+            try await DeadLetterQueue.withLock(of: service, at: location, timeout: .seconds(5)) { queue, _ in
                 try await withoutDeadLetters(in: queue)
             }
         }
@@ -49,7 +49,7 @@ package struct LostTimers: Sendable {
             throw CommandError.settings("Cannot check \(service), because the broker login cannot read \(skipped).")
         }
         // The lock excludes a second run of this command, and a replay of dead letters.
-        return try await DeadLetterQueue.withLock(of: service, at: location.broker) { queue, _ in
+        return try await DeadLetterQueue.withLock(of: service, at: location) { queue, _ in
             // After a purge, the statistics still count the messages.
             let deadline: ContinuousClock.Instant = .now + Self.observation
             while .now < deadline, try await !queuesAreEmpty() { try await Task.sleep(for: .seconds(1)) }

@@ -97,6 +97,18 @@ struct Browser: Sendable {
         _ = try await Self.value(Nothing.self, http, "POST", "\(session)/goog/cdp/execute", body)
     }
 
+    /// Saves a picture of the page from the top of an element, in the folder that the variable `PICTURES` names.
+    func takePicture(_ name: String, from selector: String = "html", height: Int) async throws {
+        struct Picture: Decodable { var data: Data }
+        let code = "return [document.querySelector(arguments[0]).getBoundingClientRect().top + scrollY, innerWidth]"
+        let place = try await script([Double].self, code, selector)
+        let clip = #"{"x":0,"y":\#(place[0]),"width":\#(place[1]),"height":\#(height),"scale":1}"#
+        let body = #"{"cmd":"Page.captureScreenshot","params":{"captureBeyondViewport":true,"clip":\#(clip)}}"#
+        let picture = try await Self.value(Picture.self, http, "POST", "\(session)/goog/cdp/execute", body)
+        guard let folder = ProcessInfo.processInfo.environment["PICTURES"] else { return }
+        try picture.data.write(to: URL(filePath: "\(folder)/\(name).png"))
+    }
+
     private func json(_ value: some Encodable) throws -> String {
         String(decoding: try JSONEncoder().encode(value), as: UTF8.self)
     }

@@ -1,3 +1,4 @@
+import BrokerNode
 import Curl
 import FoundationEssentials
 import OrderEvents
@@ -26,6 +27,51 @@ extension OrderSystem {
                 .filter { !$0.name.hasSuffix(".dead") && !idle.contains($0.name) }
             return !queues.isEmpty && queues.allSatisfy { $0.messages == 0 }
         }
+    }
+
+    /// Places an order for one item, and returns its id.
+    @discardableResult
+    func order(_ sku: String = "8") async throws -> String {
+        try await place(#"{"email":"ann@example.com","items":[{"sku":"\#(sku)","quantity":1,"price":2}]}"#).accepted()
+    }
+
+    /// Runs `orderctl` until it prints a text.
+    @discardableResult
+    func prints(
+        _ text: String,
+        _ arguments: String...,
+        within timeout: Duration = .seconds(60)
+    ) async throws -> FinishedProgram {
+        var printed = ""
+        return try await eventualValue(within: timeout, "orderctl \(arguments) prints \(text):\n\(printed)") {
+            let result = try await ProgramUnderTest.run(
+                "orderctl",
+                arguments,
+                environment: ["UP_DIRECTORY": directory.text]
+            )
+            printed = result.output + result.error
+            return printed.contains(text) ? result : nil
+        }
+    }
+
+    func scale(_ counts: String) async throws {
+        let result = try await orderctl("scale", counts)
+        guard result.exit == .code(0) else { throw TestFailure(description: result.error) }
+    }
+
+    /// Waits until the journey of an order has entries of a service with this state.
+    func journey(of order: String, has service: String, _ state: String, count: Int = 1) async throws {
+        try await eventually(within: .seconds(60), "\(service) reports \(state)") {
+            let response = try await send(to: "\(self.state().order_service)/orders/\(order)")
+            let entries = try JSONValue(response.body).object?["journey"]?.array?.compactMap(\.object) ?? []
+            return entries.count { $0["service"]?.string == service && $0["state"]?.string == state } >= count
+        }
+    }
+
+    /// The emails of the transport `file`.
+    func mails() throws -> [String] {
+        try FileManager.default.contentsOfDirectory(atPath: directory.text(of: "mail/new"))
+            .map { try String(contentsOfFile: directory.text(of: "mail/new/\($0)"), encoding: .utf8) }
     }
 
     /// Publishes the event of an order once more to all services.

@@ -67,11 +67,20 @@ public struct EventEnvelope: Hashable, Sendable {
         type = try required(shared.value.type, .type)
         version = try Self.version(headers)
         attempts = RetryHeaders.attempts(in: headers)
-        subject = shared.value.subject
+        let (properties, type, body) = (shared.value, type, body)
+        subject = properties.subject ?? Self.orderID(in: body, of: type, properties)
         isTimer = headers[EventHeaders.timer] == .bool(true)
     }
 
     private static let attributeLimit = 255
+
+    /// A message that was published by hand often lacks the subject. Other events with a source have none on purpose.
+    private static func orderID(in body: [UInt8], of type: String, _ properties: MessageProperties) -> String? {
+        guard StandardService.notification.eventTypes.contains(type) || properties.attribute(.source) == nil else {
+            return nil
+        }
+        return checked((try? JSONValue(body))?.object?[type == Order.Created.eventType ? "id" : "order_id"]?.string)
+    }
 
     private static func version(_ headers: FieldTable) throws(UndecodableEvent) -> Int {
         guard let value = headers[EventHeaders.version] else { return 1 }

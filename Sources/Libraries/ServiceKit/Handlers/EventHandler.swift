@@ -54,7 +54,14 @@ package struct EventHandler: Sendable {
         do {
             return try Event(json: envelope.body, version: envelope.version)
         } catch {
-            throw UndecodableEvent("the body is not a valid \(envelope.type): \(error)")
+            var reason: String = "the body is not a valid \(envelope.type): \(error)"
+            if envelope.version < type.eventVersion,
+                (try? Event(json: envelope.body, version: type.eventVersion)) != nil
+            {
+                reason +=
+                    " in version \(envelope.version); set the header \(EventHeaders.version) to \(type.eventVersion)"
+            }
+            throw UndecodableEvent(reason)
         }
     }
 

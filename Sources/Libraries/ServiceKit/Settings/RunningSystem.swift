@@ -18,6 +18,9 @@ package struct RunningSystem: Sendable {
         package let admin: String
     }
 
+    /// Each process that `up` starts has this variable, with the value `<directory>/<name of the process>`.
+    package static let processVariable: String = "ORDERCTL_UP"
+
     let directory: String
     /// The values for settings that no other source has, by key. They contain secrets.
     let settings: [String: String]

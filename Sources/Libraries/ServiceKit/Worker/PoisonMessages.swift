@@ -56,7 +56,10 @@ package final class PoisonMessages: Sendable {
         self.database = database
         self.logger = logger
         isolationLog = OutageLog(
-            began: "Possible poison messages: processing them one at a time",
+            began: """
+                Possible poison messages: processing them one at a time. They were redelivered after crashes, lost \
+                connections, or Get messages in the management UI
+                """,
             ended: "Processing events concurrently again",
             logger: logger
         )

@@ -126,7 +126,7 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
     private func allSettings(reading reader: inout SettingsReader) -> AllSettings {
         AllSettings(
             system: reader.useRunningSystem(as: service),
-            broker: BrokerSettings(reading: &reader, connectionName: name),
+            broker: BrokerSettings(reading: &reader, connectionName: name).namedAfterInstance(),
             database: DatabaseLocation(reading: &reader, service: service),
             connections: reader.databaseConnections(),
             retention: reader.dataRetention(),

@@ -233,19 +233,19 @@ actor SystemMonitor {
         }
         if let reading = readingFailures[service] { return try await reading.value }
         // Unstructured because all pages that are open wait for the same result.
-        let task = Task { try await self.readFailures(of: service, at: location.broker) }
+        let task = Task { try await self.readFailures(of: service, at: location) }
         readingFailures[service] = task
         defer { readingFailures[service] = nil }
         return try await task.value
     }
 
-    private func readFailures(of service: String, at settings: BrokerSettings) async throws -> [FailureGroup] {
+    private func readFailures(of service: String, at location: SystemLocation) async throws -> [FailureGroup] {
         let known = failures[service]?.groups
         let timeout = Duration.seconds(known == nil ? 30 : 1)
         do {
-            let (count, letters) = try await DeadLetterQueue.withLock(of: service, at: settings, timeout: timeout) {
+            let (count, letters) = try await DeadLetterQueue.withLock(of: service, at: location, timeout: timeout) {
                 @Sendable queue, _ in
-                (try await queue.count() ?? 0, try await queue.read(with: settings))
+                (try await queue.count() ?? 0, try await queue.read(with: location.broker))
             }
             let groups = FailureGroup.groups(letters)
             failures[service] = (groups, count, .now)

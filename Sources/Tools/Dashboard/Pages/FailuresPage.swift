@@ -5,14 +5,25 @@ extension DashboardPages {
     /// `/failures`
     func failuresPage(_ address: PageAddress, _ state: SystemMonitor.State) async throws -> Page {
         let repairs = try await Repairs(store, root: address.root, mayChange: address.mayChange)
-        let regions = [region("replays", repairs), region("failures", try await failures(state, root: address.root))]
-        return Page(title: "Failures", section: "failures", regions: regions)
+        var problems: [Problems.Problem] = []
+        let list: FailureList = try await failures(state, root: address.root, &problems)
+        let regions = [region("replays", repairs), region("failures", list)]
+        return Page(title: "Failures", section: "failures", regions: regions, problems: problems)
     }
 
-    private func failures(_ state: SystemMonitor.State, root: String) async throws -> FailureList {
+    private func failures(
+        _ state: SystemMonitor.State,
+        root: String,
+        _ problems: inout [Problems.Problem]
+    ) async throws -> FailureList {
         var services: [FailureList.Service] = []
         for service in state.services where service.dead > 0 {
-            let groups = try await monitor.failures(of: service.name)
+            var groups: [FailureGroup] = []
+            do {
+                groups = try await monitor.failures(of: service.name)
+            } catch let error as CommandError {
+                problems.append(Problems.Problem(error.message))
+            }
             let references = try await references(
                 of: groups.prefix(100).flatMap { $0.letters.prefix(GroupSummary.named) }
             )

@@ -20,6 +20,9 @@ extension DashboardPages {
 struct Flow {
     struct Service {
         let name: String
+        /// Addresses in the management UI.
+        let queuePage: String?
+        let deadLetterPage: String?
         let waiting: Int
         let workers: String
         let retrying: Int
@@ -46,6 +49,8 @@ struct Flow {
             .map { service in
                 Service(
                     name: service.name,
+                    queuePage: state.location?.page(ofQueue: service.name),
+                    deadLetterPage: state.location?.page(ofQueue: ServiceTopology(service.name).deadLetters),
                     waiting: service.waiting,
                     workers: counted(service.workers, "worker"),
                     retrying: service.retrying,

@@ -19,6 +19,8 @@ package struct Audit {
     private var open: [String: [OpenEvent]] = [:]
     /// Receipts without an event.
     private var unmatchedReceipts: [(service: String, event: String)] = []
+    /// Receipts with ids that the order service cannot have created.
+    private var foreignReceipts: [String: [String]] = [:]
     private var period: AuditPeriod = AuditPeriod()
     /// The ids of events that an operator sent with an edited body, by service.
     private var editedEvents: [String: Set<String>] = [:]
@@ -54,6 +56,7 @@ package struct Audit {
         }
         try await checkUnmatchedReceipts()
         try await compareSums()
+        try await reportForeignReceipts()
         try await StatusAudit(client: client, orders: orders, readsQueues: readsQueues).run(&report)
         if oldRejections > 0 {
             report.hints.append(
@@ -89,7 +92,7 @@ package struct Audit {
         progress.finish()
         lastEvent = previous
         for (index, service) in services.enumerated() {
-            let rest = try await readers[index].receipt(for: period.endID).before
+            let rest = try await readers[index].receipt(for: "\u{10FFFF}").before
             addUnmatched(rest, of: service, isBetweenEvents: false)
         }
     }
@@ -99,8 +102,29 @@ package struct Audit {
         // Timers have receipts, but are not in the log. By convention, their types begin with the service's name.
         let hasTimers = handledTypes[service]?.since.keys.contains { $0.hasPrefix("\(service).") } == true
         guard !hasTimers || StandardService.names.contains(service) else { return }
-        unmatchedReceipts += ids.filter { isBetweenEvents || RetentionHorizon(period.end).covers($0) }
-            .map { (service, $0) }
+        for id in ids {
+            if isBetweenEvents || RetentionHorizon(period.end).covers(id) {
+                unmatchedReceipts.append((service, id))
+            } else if StandardService.names.contains(service), !RetentionHorizon(.now).covers(id) {
+                foreignReceipts[service, default: []].append(id)
+            }
+        }
+    }
+
+    /// An invented order changes the sums. An event of a real order with a new id has no effect.
+    private mutating func reportForeignReceipts() async throws {
+        let missing: Set<String> = try await missingEvents(among: Set(foreignReceipts.values.joined()))
+        for (service, ids) in foreignReceipts.sorted(by: { $0.key < $1.key }) {
+            let ids: [String] = ids.filter(missing.contains)
+            if report.findings.contains(where: { $0.service == service && $0.kind == .double }) {
+                for id in ids { report.add(.double, service, nil, "receipt for event \(id), which does not exist") }
+            } else if !ids.isEmpty {
+                report.hints.append(
+                    "\(service) has handled \(counted(ids.count, "event")) that the order service did not publish: "
+                        + ids.prefix(10).joined(separator: ", ")
+                )
+            }
+        }
     }
 
     /// Leaves out what retention has deleted during the comparison.
@@ -277,7 +301,7 @@ package struct Audit {
                 .filter { $1.state != .missing || isExpected($0.event, by: service) }.map(\.0)
             earlier += count - events.count
             open[service] = events
-            var places = queues.places(of: events)
+            let places = queues.places(of: events)
             // Some events need no receipt, but take the place of one that is in a queue, or have a copy with a receipt.
             var unexplained = max(
                 places.count { $0.state == .missing },
@@ -295,7 +319,6 @@ package struct Audit {
                     }
                 }
                 events = rest
-                places = queues.places(of: events)
             }
             if !queues.skipped.isEmpty {
                 report.notJudged.append(
@@ -303,30 +326,13 @@ package struct Audit {
                         + "events that are there count as missing"
                 )
             }
-            for (event, place) in zip(events.map(\.event), places) {
-                if place.state == .missing {
-                    try await recordMissing(event, service)
-                } else {
-                    report.count(place.state, service, event.subject, place.detail)
-                }
-            }
-            return
+            let unhandled = UnhandledEvents(service: service, queues: queues, client: client)
+            return try await unhandled.locate(events.map(\.event), &report)
         }
     }
 
     private func isExpected(_ event: LoggedEvent, by service: String) -> Bool {
         handledTypes[service]?.includes(event.type, at: Timestamp(event.time) ?? period.end) == true
-    }
-
-    /// What the service reported about the event, and about edited copies, which are not in the log.
-    private func reports(about event: LoggedEvent, _ service: String) async throws -> [Journey.Entry] {
-        guard let id = UUIDv7(event.subject), let order = try await client.json("/orders/\(id)") else { return [] }
-        var entries = Journey(order).entries.filter { $0.service == service && $0.eventType == event.type }
-        // An order can have several events of one type, for example payments.
-        for other in Set(entries.compactMap(\.eventId)) where other != event.id {
-            if try await client.event(other) != nil { entries.removeAll { $0.eventId == other } }
-        }
-        return entries
     }
 
     /// Whether the event needs no receipt: the service's filter does not accept it, or an operator sent it with an
@@ -336,7 +342,7 @@ package struct Audit {
         _ service: String,
         _ queues: ServiceQueues
     ) async throws -> Bool {
-        guard let last = try await reports(about: event, service).last else { return false }
+        guard let last = try await client.reports(about: event, of: service).last else { return false }
         if last.outcome == .skipped {
             report.count(.skipped, service)
             return true
@@ -351,13 +357,5 @@ package struct Audit {
         }
         editedEvents[service, default: []].insert(copy)
         return true
-    }
-
-    private mutating func recordMissing(_ event: LoggedEvent, _ service: String) async throws {
-        let last = try await reports(about: event, service).last
-        let reported = last.map { "; last reported as \($0.state): \($0.detail ?? "-")" } ?? ""
-        let name = UUIDv7(event.subject) == nil ? "\(event.type) \(event.id)" : event.type
-        let detail = "\(name) was published, but there is no receipt and no message in a queue\(reported)"
-        report.add(.missing, service, event.subject.isEmpty ? nil : event.subject, detail)
     }
 }

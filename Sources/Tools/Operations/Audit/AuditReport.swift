@@ -33,7 +33,7 @@ package struct AuditReport: Encodable {
     package private(set) var unfinished: [String] = []
     package var period: Period?
     package var notJudged: [String] = []
-    /// Steps that remain after an upgrade. They do not affect ``clean``.
+    /// Repairs, and steps that remain after an upgrade. They do not affect ``clean``.
     package var hints: [String] = []
     package private(set) var clean = true
 

@@ -11,11 +11,14 @@ struct ServiceQueues {
     var skipped: [String] = []
     /// False if the broker has not reported the unacknowledged messages of each queue.
     var hasStatistics: Bool = true
+    /// The parts of `waiting` that are in retry queues, and that no worker holds in the service's queue.
+    var retrying: Int = 0
+    var ready: Int = 0
 
     static func read(of service: String, _ location: SystemLocation) async throws -> ServiceQueues {
         var queues = try await count(of: service, location)
         do {
-            let dead = try await DeadLetterQueue.withLock(of: service, at: location.broker) { deadLetters, _ in
+            let dead = try await DeadLetterQueue.withLock(of: service, at: location) { deadLetters, _ in
                 let letters = try await deadLetters.take()
                 deadLetters.putBack(letters)
                 return letters.map { ($0.id ?? "", "\($0.reason): \($0.error?.prefix(200) ?? "-")") }
@@ -41,14 +44,16 @@ struct ServiceQueues {
         let own: [BrokerObjects.Queue] = queues.filter { $0.name == service || $0.name.hasPrefix("\(service).retry.") }
         result.hasStatistics = own.allSatisfy { $0.messages != nil }
         do {
-            result.waiting = try await BrokerSession.withAdmin(location.broker) { broker in
-                var waiting = 0
+            try await BrokerSession.withAdmin(location.broker) { broker in
                 for queue in own {
+                    let status: BrokerAdmin.QueueStatus? = try await broker.queue(queue.name, within: .seconds(10))
+                    let ready: Int = status?.messages ?? 0
                     // The API includes unacknowledged messages, but its numbers are up to 5 s old.
-                    let ready = try await broker.queue(queue.name, within: .seconds(10))?.messages ?? 0
-                    waiting += max(ready, queue.messages ?? 0)
+                    let isExact: Bool = queue.name == service && status?.consumers == 0
+                    let all: Int = isExact ? ready : max(ready, queue.messages ?? 0)
+                    result.waiting += all
+                    if queue.name == service { result.ready = ready } else { result.retrying += all }
                 }
-                return waiting
             }
         } catch let error as RabbitMQError where error.kind == .refused(.accessRefused) {
             result.skipped.append("its queues (no permission)")

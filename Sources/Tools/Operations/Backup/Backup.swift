@@ -104,7 +104,7 @@ package enum Backup {
         for database in workers { try await database.save(in: folder) }
         for (index, part) in parts.enumerated() where part.hasQueues {
             try Task.checkCancellation()
-            let letters = try await deadLetters(of: part.name, at: system.location.broker)
+            let letters = try await deadLetters(of: part.name, at: system.location)
             try folder.deadLetters.append(letters)
             manifest.services[index].deadLetters = letters.count
         }
@@ -112,9 +112,9 @@ package enum Backup {
         return manifest
     }
 
-    private static func deadLetters(of service: String, at broker: BrokerSettings) async throws -> [OutgoingMessage] {
-        let letters = try await DeadLetterQueue.withLock(of: service, at: broker) { queue, _ in
-            try await queue.read(limit: maxDeadLetters + 1, with: broker)
+    private static func deadLetters(of service: String, at location: SystemLocation) async throws -> [OutgoingMessage] {
+        let letters = try await DeadLetterQueue.withLock(of: service, at: location) { queue, _ in
+            try await queue.read(limit: maxDeadLetters + 1, with: location.broker)
         }
         guard letters.count <= maxDeadLetters else {
             throw CommandError.negativeResult(

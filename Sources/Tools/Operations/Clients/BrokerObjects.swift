@@ -20,6 +20,8 @@ package struct BrokerObjects: Sendable {
         var operatorPolicy: String?
         /// Both policies, merged by the broker.
         var effectivePolicyDefinition: Arguments?
+        /// `classic`, `quorum` or `stream`.
+        var type: String?
     }
 
     package struct Binding: Decodable, Sendable {

@@ -20,7 +20,7 @@ package struct ManagementAPI: Sendable {
     /// Everything in the virtual host that `topology check`, `doctor` and `audit` compare; nil if there is no such
     /// virtual host.
     package func objects() async throws(CommandError) -> BrokerObjects? {
-        let queues = "name,durable,arguments,messages,policy,operator_policy,effective_policy_definition"
+        let queues = "name,type,durable,arguments,messages,policy,operator_policy,effective_policy_definition"
         guard let exchanges = try await get([BrokerObjects.Exchange].self, "exchanges/\(virtualHost)") else {
             return nil
         }

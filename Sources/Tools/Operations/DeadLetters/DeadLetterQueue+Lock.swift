@@ -20,24 +20,52 @@ extension DeadLetterQueue {
     /// `<service>.lock`, which the broker deletes when the connection ends, also after a crash. Messages that the body
     /// takes but does not settle return to the queue at the same time.
     ///
-    /// - Throws: ``DeadLettersInUse`` after the timeout, or the error of the body.
+    /// - Throws: ``DeadLettersInUse`` after the timeout, ``CommandError`` if reading would delete messages, or the error
+    ///   of the body.
     package static func withLock<Value: Sendable>(
         of service: String,
-        at settings: BrokerSettings,
+        at location: SystemLocation,
         timeout: Duration = .seconds(60),
         _ body: (DeadLetterQueue, BrokerAdmin) async throws -> Value
     ) async throws -> Value {
         let deadline = ContinuousClock.now + timeout
         repeat {
-            let value = try await BrokerSession.withAdmin(settings) { broker -> Value? in
-                guard try await lock(service, broker), try await waitForReturns(service, broker, until: deadline)
-                else { return nil }
-                return .some(try await body(DeadLetterQueue(service: service, broker: broker), broker))
+            let value = try await BrokerSession.withAdmin(location.broker) { broker -> Value? in
+                do {
+                    guard try await lock(service, broker), try await waitForReturns(service, broker, until: deadline)
+                    else { return nil }
+                    return .some(try await body(checked(service, broker, at: location), broker))
+                } catch let error as RabbitMQError
+                    where error.kind == .refused(.accessRefused) && error.detail.contains("'\(service).dead'")
+                {
+                    let user: String = location.broker.endpoints[0].user
+                    let detail: String =
+                        "the login \(user) lacks the read permission for \(service).dead (\(error.detail))"
+                    throw RabbitMQError(error.kind, during: error.operation, detail)
+                }
             }
             if let value { return value }
             try await Task.sleep(for: .milliseconds(250))
         } while .now < deadline
         throw DeadLettersInUse(service: service, timeout: timeout)
+    }
+
+    private static func checked(
+        _ service: String,
+        _ broker: BrokerAdmin,
+        at location: SystemLocation
+    ) async throws -> DeadLetterQueue {
+        var queue: DeadLetterQueue = DeadLetterQueue(service: service, broker: broker)
+        guard try await queue.count() ?? 0 > 0 else { return queue }
+        switch await DeliveryLimit.of("\(service).dead", at: location) {
+        case .harmless: break
+        case .unknown: queue.hasUnknownLimit = true
+        case .deletes(let cause, let remedy):
+            throw CommandError.settings(
+                "\(service).dead was not read: \(cause), so reading would delete dead letters. \(remedy)"
+            )
+        }
+        return queue
     }
 
     /// Returns false if another connection holds the lock.

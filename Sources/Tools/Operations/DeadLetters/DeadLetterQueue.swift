@@ -12,6 +12,8 @@ package struct DeadLetterQueue: Sendable {
         var hasOversized: Bool = false
     }
 
+    /// Whether the check for a delivery limit was not possible.
+    package var hasUnknownLimit: Bool = false
     private let topology: ServiceTopology
     private let broker: BrokerAdmin
 
@@ -47,6 +49,7 @@ package struct DeadLetterQueue: Sendable {
                 )
             }
         let received = Atomic(0)
+        let refusal: Mutex<RabbitMQError?> = Mutex(nil)
         let stop: @Sendable () -> Void = { for consumer in consumers { consumer.stop() } }
         let letters = await withTaskGroup(of: [DeadLetter].self) { group in
             for consumer in consumers {
@@ -65,10 +68,14 @@ package struct DeadLetterQueue: Sendable {
             }
             group.addTask { @Sendable in
                 // Stops if no message arrives for 15 s, for example because another program has taken the rest.
-                var last = -1
-                while case let count = received.load(ordering: .relaxed), count < expected, count != last {
-                    last = count
-                    guard (try? await Task.sleep(for: .seconds(15))) != nil else { break }
+                var (last, deadline): (Int, ContinuousClock.Instant) = (0, .now + .seconds(15))
+                while case let count = received.load(ordering: .relaxed), count < expected, .now < deadline {
+                    if count != last { (last, deadline) = (count, .now + .seconds(15)) }
+                    if case .waiting(let error) = consumers[0].status, error.kind == .refused(.accessRefused) {
+                        refusal.withLock { $0 = error }
+                        break
+                    }
+                    guard (try? await Task.sleep(for: .milliseconds(50))) != nil else { break }
                 }
                 stop()
                 return []
@@ -82,6 +89,7 @@ package struct DeadLetterQueue: Sendable {
             group.cancelAll()
             return letters
         }
+        if let error = refusal.withLock({ $0 }) { throw error }
         guard letters.count >= expected else {
             let detail = "received \(letters.count) of the \(expected) messages in \(topology.deadLetters); try again"
             throw RabbitMQError(.deadlineExceeded, during: .get, detail)

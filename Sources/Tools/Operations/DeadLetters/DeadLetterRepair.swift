@@ -15,7 +15,7 @@ package struct DeadLetterRepair: Sendable {
 
     /// Deletes messages from the queue. They can be restored within a week.
     package func discard(_ letters: [DeadLetter], of service: String) async throws {
-        try await DeadLetterQueue.withLock(of: service, at: location.broker) { queue, _ in
+        try await DeadLetterQueue.withLock(of: service, at: location) { queue, _ in
             let taken = try await queue.take(letters.map(RepairStore.ReplayMessage.init))
             guard !taken.isEmpty else { throw Self.missing }
             let result = try await discard(taken, in: queue, of: service)
@@ -44,7 +44,7 @@ package struct DeadLetterRepair: Sendable {
         } catch {
             throw CommandError.negativeResult("The edited message was not sent. \(error.reason)")
         }
-        try await DeadLetterQueue.withLock(of: service, at: location.broker) { queue, _ in
+        try await DeadLetterQueue.withLock(of: service, at: location) { queue, _ in
             let key = letter.key
             guard let letter = try await queue.take([RepairStore.ReplayMessage(letter)]).first else {
                 throw Self.missing

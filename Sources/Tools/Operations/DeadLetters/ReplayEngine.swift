@@ -112,7 +112,7 @@ package struct ReplayEngine: Sendable {
         _ location: SystemLocation,
         step: Int
     ) async throws -> [Int] {
-        try await DeadLetterQueue.withLock(of: replay.service, at: location.broker) { queue, broker in
+        try await DeadLetterQueue.withLock(of: replay.service, at: location) { queue, broker in
             guard try await broker.queue(replay.service, within: .seconds(10)) != nil else {
                 throw RabbitMQError(.refused(.notFound), during: .publish, "queue \(replay.service) does not exist")
             }
@@ -179,7 +179,7 @@ package struct ReplayEngine: Sendable {
         }
         let unreported = waiting.filter { $0.orderID == nil || (hasReadOrder && !reportsOutcomes) }
         if !unreported.isEmpty {
-            let (letters, isIdle) = try await DeadLetterQueue.withLock(of: service, at: location.broker) {
+            let (letters, isIdle) = try await DeadLetterQueue.withLock(of: service, at: location) {
                 queue,
                 broker in
                 let letters = try await queue.read(with: location.broker)

@@ -100,6 +100,11 @@ package struct Doctor {
                     ownServices: Set(ProgramFolder.own.builtServices() + [Topology.orderServiceName])
                 )
                 .findings
+            if refusal == nil, let objects = facts.objects {
+                // `depths` reports a lost connection.
+                let others = OtherQueueChecks(objects: objects, topology: topology, location: location)
+                findings += (try? await others.findings()) ?? []
+            }
             findings += Finding.clock(of: "the broker", date: facts.date, now: .now)
         } catch {
             if !error.isRefusedLogin {
@@ -201,7 +206,7 @@ package struct Doctor {
         if host != "/" {
             for command in [
                 "set_permissions", "set_policy", "clear_policy", "clear_operator_policy", "clear_vhost_limits",
-                "restart_vhost",
+                "restart_vhost", "delete_queue",
             ] {
                 remedy = remedy.replacing(
                     "rabbitmqctl \(command)",

@@ -47,7 +47,7 @@ struct PolicyChecks {
             .problem(
                 "queue \(queue.name)",
                 "it has no x-delivery-limit, so dead letters are lost after they were read 20 times",
-                #"rabbitmqctl set_policy dead-letters '\.dead$' '{"delivery-limit":2000000000}' --apply-to queues"#
+                DeliveryLimit.policyWithoutLimit
             )
         ]
     }

@@ -105,7 +105,7 @@ package struct SystemEraser {
     /// The broker confirms each copy before its original is acked, so an interruption can only leave both.
     private mutating func eraseDeadLetters(of service: String, _ messages: MessageEraser) async throws {
         let (broker, isDryRun) = (client.location.broker, report.dryRun)
-        report.deadLetters += try await DeadLetterQueue.withLock(of: service, at: broker) { queue, _ in
+        report.deadLetters += try await DeadLetterQueue.withLock(of: service, at: client.location) { queue, _ in
             guard try await queue.count() ?? 0 > 0 else { return 0 }
             var copies: [OutgoingMessage] = []
             let letters = try await queue.take(where: { letter in

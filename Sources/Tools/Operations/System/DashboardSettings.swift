@@ -10,6 +10,8 @@ package struct DashboardSettings: Sendable {
     package var keys: APIKeys?
     /// Replays, discarded messages, and who did what.
     package var database: DatabaseLocation
+    /// The base URL of the management UI for a browser, if `management.url` is an internal address.
+    var management: String?
 
     init(reading reader: inout SettingsReader) {
         host = reader.text("dashboard.host", default: "127.0.0.1", "address of the dashboard")
@@ -22,6 +24,13 @@ package struct DashboardSettings: Sendable {
             "API keys for the dashboard, in the format of http.keys"
         ) { text throws(InvalidValue) in try APIKeys(text) }
         database = DatabaseLocation(reading: &reader, key: "dashboard.database", service: "dashboard")
+        management = reader.value(
+            "dashboard.management",
+            default: nil,
+            shownAs: "management.url",
+            isSecret: true,
+            "the address of the management UI in the dashboard's links"
+        ) { text throws(InvalidValue) in try WebAddress(text).url.replacing(/\/$/, with: "") }
     }
 
     /// The value of `dashboard.database` for a system that `orderctl up` runs.

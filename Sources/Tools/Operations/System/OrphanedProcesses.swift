@@ -1,5 +1,6 @@
 import FoundationEssentials
 import Glibc
+import ServiceKit
 package import SystemPackage
 
 /// The processes of an `up` that was killed before it could stop them.
@@ -7,7 +8,7 @@ package import SystemPackage
 /// Every process that `up` starts has an environment variable with the directory. Therefore all of them are found, no
 /// matter when `up` was killed.
 package enum OrphanedProcesses {
-    package static let variable = "ORDERCTL_UP"
+    package static let variable: String = RunningSystem.processVariable
 
     /// The variable for the environment of a process.
     package static func mark(_ name: String, in directory: FilePath) -> [String: String] {

@@ -46,6 +46,12 @@ package struct SystemLocation: Sendable {
         return "\(name ?? service) at \(address)"
     }
 
+    /// The page of a queue in the management UI, for a browser.
+    package func page(ofQueue name: String) -> String {
+        let path: String = "\(broker.endpoints[0].virtualHost.percentEncoded)/\(name.percentEncoded)"
+        return "\(dashboard.management ?? management)/#/queues/\(path)"
+    }
+
     /// Reads the settings of `orderctl`.
     package init(reading reader: inout SettingsReader) {
         func baseURL(_ address: WebAddress) -> String {
@@ -72,7 +78,7 @@ package struct SystemLocation: Sendable {
             }
             return text
         }
-        broker = BrokerSettings(reading: &reader, connectionName: "orderctl")
+        broker = BrokerSettings(reading: &reader, connectionName: "orderctl").namedAfterInstance()
         // A command waits 10 s for a connection, which must be enough to try another node.
         if broker.endpoints.count > 1 { broker.connectTimeout = .seconds(3) }
         management = reader.value(

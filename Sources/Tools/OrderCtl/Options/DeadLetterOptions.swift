@@ -52,8 +52,14 @@ struct DeadLetterOptions: ParsableArguments {
     ) async throws -> Result {
         let location = try await location.locate()
         do {
-            return try await DeadLetterQueue.withLock(of: service, at: location.broker) { queue, _ in
-                try await body(queue, location)
+            return try await DeadLetterQueue.withLock(of: service, at: location) { queue, _ in
+                if queue.hasUnknownLimit {
+                    Console.error(
+                        "Not checked, because this needs the management API: whether a policy sets a delivery-limit, "
+                            + "with which reading deletes dead letters."
+                    )
+                }
+                return try await body(queue, location)
             }
         } catch let error as RabbitMQError where error.kind == .refused(.notFound) {
             throw CommandError.negativeResult("Queue \(service).dead does not exist. Has \(service) ever been started?")

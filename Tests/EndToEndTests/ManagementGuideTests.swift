@@ -1,0 +1,132 @@
+import Curl
+import TestSupport
+import Testing
+
+/// Follows `Guides/ManagementUI.md`. With `PICTURES=Sources/Manual/Resources`, it replaces the guide's pictures.
+@Suite("The guide to the management UI", .serialized, .brokerInstalled)
+struct ManagementGuideTests {
+    @Test("an operator watches a backlog and a retry, and moves a dead letter back")
+    func guide() async throws {
+        let environment = ["NOTIFICATION_TRANSPORT": "file", "DATABASE_URL": "sqlite:unused"]
+        try await OrderSystem.run(["--inventory-workers", "0"], environment: environment) { system in
+            try await Browser.run { browser in
+                try await logIn(system, browser)
+                let (slow, dead) = try await watchBacklog(system, browser)
+                try await watchRetry(system, browser)
+                try await moveDeadLetter(system, browser)
+
+                for order in [dead, slow] { try await system.journey(of: order, has: "inventory", "done") }
+                try await system.prints("reserved", "show", dead)
+                #expect(try await system.stock(of: 99) == 4)
+                try await system.waitForCleanAudit()
+                #expect(try system.mails().count == 202)
+                #expect(try system.mails().count { $0.contains(dead) } == 1)
+                #expect(try await system.deadLetters(of: "inventory").isEmpty)
+            }
+        }
+    }
+
+    private func logIn(_ system: OrderSystem, _ browser: Browser) async throws {
+        try await browser.open(try #require(try system.state().dashboard))
+        try await browser.run("document.querySelector('[data-step=inventory] [href$=inventory]').click()")
+        try await browser.fill("username", with: system.host.login.user)
+        try await browser.fill("password", with: system.host.login.password)
+        try await browser.submit("Login")
+        try await browser.shows("Queue inventory")
+    }
+
+    /// Returns an order for which inventory's database fails, and one with an unknown product.
+    private func watchBacklog(_ system: OrderSystem, _ browser: Browser) async throws -> (String, String) {
+        try await system.scale("inventory=1")
+        try await system.change(
+            "inventory",
+            """
+            CREATE TRIGGER failure BEFORE INSERT ON reservations WHEN NEW.products LIKE '%"11"%'
+            BEGIN SELECT RAISE(ABORT, 'failure'); END
+            """
+        )
+        let dead = try await system.order("99")
+        try await system.journey(of: dead, has: "inventory", "dead-lettered")
+        try await system.scale("inventory=0")
+        for _ in 1...200 { try await system.order() }
+
+        let guide = try DocumentationPage.read("Sources/Manual/Guides/ManagementUI.md")
+        try await browser.filterQueues(String(try #require(guide.firstMatch(of: /`(\^\(\?![^`]+)`/)).1), count: 8)
+        try await browser.showsRow("inventory", ready: 200)
+        try await browser.showsRow("inventory.dead", ready: 1)
+        try await browser.takePicture("queues", height: 560)
+
+        try await browser.openQueue("inventory", section: "Consumers")
+        try await system.scale("inventory=2")
+        let slow = try await system.order("11")
+        try await browser.shows("inventory-worker-2")
+        try await browser.waitFor("/Total\\s+0\\s/.test(document.body.innerText)")
+        try await browser.takePicture("backlog", from: "#main", height: 860)
+        try await browser.click("Connections")
+        try await browser.shows("inventory-worker-2 \(ProgramVersion.text) consume")
+        return (slow, dead)
+    }
+
+    private func watchRetry(_ system: OrderSystem, _ browser: Browser) async throws {
+        try await browser.filterQueues("^inventory", count: 7)
+        try await browser.showsRow("inventory.retry.30s", ready: 1)
+        try await system.change("inventory", "DROP TRIGGER failure")
+        try await browser.takePicture("retry", from: "table.list", height: 260)
+    }
+
+    private func moveDeadLetter(_ system: OrderSystem, _ browser: Browser) async throws {
+        try await browser.openQueue("inventory.dead", section: "Get messages")
+        try await browser.submit("Get Message(s)")
+        try await browser.shows("unknown product 99")
+        try await browser.expand("Move messages")
+        try await browser.fill("dest-queue", with: "inventory")
+        try await browser.takePicture("dead-letter", from: "#msg-wrapper", height: 800)
+        try await system.prints("Desk", "stock", "99", "--name", "Desk", "--set", "5")
+        try await browser.submit("Move messages")
+    }
+}
+
+extension Browser {
+    /// The UI draws its pages later, so this repeats a statement until it finds its elements.
+    fileprivate func run(_ statement: String) async throws {
+        try await waitFor("(() => { \(statement); return true })()")
+    }
+
+    fileprivate func waitFor(_ condition: String) async throws {
+        try await eventually(within: .seconds(60), every: .milliseconds(250), condition) {
+            try await script(Bool.self, "return \(condition)")
+        }
+    }
+
+    fileprivate func submit(_ button: String) async throws {
+        try await run("document.querySelector('[type=submit][value=\"\(button)\"]').click()")
+    }
+
+    fileprivate func filterQueues(_ pattern: String, count: Int) async throws {
+        try await click("Queues")
+        try await run("const box = $('#queues-filter-regex-mode')[0]; if (!box.checked) box.click()")
+        try await eventually(every: .seconds(1), "the filter leaves \(count) queues") {
+            let code = """
+                if ($('table.list tbody tr').length == \(count)) return true;
+                $('#queues-name').val(arguments[0]).trigger('input').trigger('keyup');
+                return false;
+                """
+            return try await script(Bool.self, code, pattern)
+        }
+    }
+
+    fileprivate func showsRow(_ queue: String, ready: Int) async throws {
+        try await waitFor("$('a[href$=\"/\(queue)\"]').closest('tr').find('td.r').first().text() == '\(ready)'")
+    }
+
+    fileprivate func openQueue(_ queue: String, section: String) async throws {
+        try await run("document.querySelector('a[href$=\"/\(queue)\"]').click()")
+        try await shows("Queue \(queue)")
+        try await expand(section)
+    }
+
+    fileprivate func expand(_ section: String) async throws {
+        try await run("$('h2:contains(\(section))')[0].click()")
+        try await waitFor("$(':animated').length == 0")
+    }
+}
