@@ -43,6 +43,7 @@ retry:
 
 catalog:
   # file: Config/catalog.csv   # the products to start with; later starts add only new products. sample: built in
+  # columns: none              # headers that are not recognized: sku=Artikelnummer,stock=Bestand
 
 otel:
   sdk:

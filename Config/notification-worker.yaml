@@ -64,6 +64,7 @@ shop:                                 # shown in all messages
 
 customers:
   # file: Config/customers.csv        # user_id,name,email,phone,channel,language; an order's own address has priority
+  # columns: none                     # headers that are not recognized: customer_id=Kundennummer
 
 smtp:                                 # for the transport smtp
   # If the URL contains a login, set SMTP_URL instead. smtps:// uses TLS from the start.

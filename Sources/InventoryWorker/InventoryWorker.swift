@@ -11,16 +11,16 @@ enum InventoryWorker {
             service: "inventory",
             summary: "deducts ordered products from the stock",
             migrations: Stock.migrations,
-            settings: { Catalog.file(reading: &$0) },
-            setUp: { catalogFile, worker in
-                let catalog = try Catalog.starting(catalogFile, logger: worker.logger)
+            settings: { (file: Catalog.file(reading: &$0), options: CatalogFile.Options(reading: &$0)) },
+            setUp: { settings, worker in
+                let catalog = try Catalog.starting(settings.file, options: settings.options, logger: worker.logger)
                 let added = try await Stock.add(catalog, to: worker.database, warn: worker.logger.configurationWarning)
                 worker.logger.info("Catalog loaded", metadata: ["new_products": "\(added)"])
                 StockRoutes(database: worker.database).add(to: worker.routes)
                 handleOrders(worker)
             }
         )
-        .main(checkingFiles: { file, logger in _ = try Catalog.starting(file, logger: logger) })
+        .main(checkingFiles: { _ = try Catalog.starting($0.file, options: $0.options, logger: $1) })
     }
 
     static func handleOrders(_ worker: WorkerSetup) {

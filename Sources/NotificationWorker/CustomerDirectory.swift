@@ -17,7 +17,7 @@ struct Customer: Equatable, Sendable {
 struct CustomerDirectory: Sendable {
     /// The default of `customers.file`, and the only file that may be missing.
     static let defaultFile = "Config/customers.csv"
-    private static let layout: TableLayout = TableLayout(
+    static let layout: TableLayout = TableLayout(
         key: ["customer_id"],
         numericKey: "user_id",
         columns: [
@@ -46,7 +46,7 @@ struct CustomerDirectory: Sendable {
     }
 
     /// Reads a file; the error names the invalid lines, without personal data.
-    init(file: String, languages: Set<String>) throws(SettingsError) {
+    init(file: String, columns: ColumnNames = ColumnNames(), languages: Set<String>) throws(SettingsError) {
         if file == Self.defaultFile, !FileManager.default.fileExists(atPath: file) {
             customers = Table([:])
             return
@@ -62,7 +62,7 @@ struct CustomerDirectory: Sendable {
             }
             return customer
         }
-        customers = try Table(path: file, setting: "customers.file", layout: Self.layout, parse: parse)
+        customers = try Table(path: file, setting: "customers.file", layout: Self.layout.with(columns), parse: parse)
     }
 
     private static func customer(_ row: inout Table<Customer>.Row) throws(InvalidValue) -> Customer {

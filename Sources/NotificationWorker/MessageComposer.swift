@@ -100,7 +100,11 @@ extension MessageComposer {
             throw SettingsError(problems: ["notification.language: has no templates; available: \(known)"])
         }
         templates.warnings.forEach(logger.configurationWarning)
-        let customers = try CustomerDirectory(file: settings.customers, languages: templates.languages)
+        let customers = try CustomerDirectory(
+            file: settings.customers,
+            columns: settings.customerColumns,
+            languages: templates.languages
+        )
         customers.warnings.forEach(logger.configurationWarning)
         if settings.transport == .smtp, !settings.usesWebhook, customers.contains(.sms) {
             logger.warning("Text messages are only logged, because notification.sms.transport is log")

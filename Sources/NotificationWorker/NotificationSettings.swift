@@ -1,3 +1,4 @@
+import DataFiles
 import ServiceKit
 
 /// The settings of this service.
@@ -25,6 +26,7 @@ struct NotificationSettings: Sendable {
     var totalRate: Double?
     var confirm: ConfirmationChoice.Trigger
     var customers: String
+    var customerColumns: ColumnNames
     var breaker: BreakerPolicy
 
     var smtp: SMTPSettings
@@ -62,6 +64,7 @@ struct NotificationSettings: Sendable {
             default: CustomerDirectory.defaultFile,
             "customers: user_id,name,email,phone,channel,language"
         )
+        customerColumns = ColumnNames(reading: &reader, key: "customers.columns", for: CustomerDirectory.layout)
         breaker = Self.readBreaker(&reader)
 
         smtp = SMTPSettings(reading: &reader)

@@ -132,6 +132,7 @@ private struct Shop {
         try await run(#"stock "'01" --set 2 --name "=1+1""#)
         try await run(#"stock @A --set 2 --name " 'Twas, ""#)
         let count = try decode([Product].self, await run("stock --json").output).count
+        #expect(try await run("stock --csv --bom | od -An -tx1 -N4").output.hasSuffix("ef bb bf 73"))
         try await run("stock --csv >export.csv")
         let again = try await run("stock --import export.csv")
         #expect(again.output == "0 products added, 0 changed, \(count) unchanged." && again.error.isEmpty)

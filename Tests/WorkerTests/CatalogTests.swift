@@ -48,7 +48,7 @@ struct CatalogTests {
             4,Mouse
             ,Mouse,1
             5,Mouse,1
-            5,Again,1
+            5,Again,2
             6,Mouse,1.5
             """
         #expect(

@@ -55,7 +55,7 @@ struct SavedFileTests {
             ("sku,stock\nA;5", "2: must have 2 fields, has 1"), ("A,Pan,5", "1: no header"),
             ("sku,stock,Stock\nA,1,2", "1: the column \"stock\" occurs twice"),
             ("product_id,stock\n4.00638E+12,1", "2: product_id 4.00638E+12 may have been rounded"),
-            ("product_id,stock\n07,1\n7,1", "3: product_id 7 is already on line 2"),
+            ("product_id,stock\n07,1\n7,2", "3: product_id 7 is already on line 2"),
         ]
     )
     func ambiguous(text: String, message: String) {
@@ -80,7 +80,11 @@ struct SavedFileTests {
         var warnings: [String] = []
         let products = try Catalog.load(save("sku,name,stok\nA,,5")) { warnings.append($0) }
         #expect(products == [CatalogProduct(sku: "A", name: nil, stock: nil)])
-        #expect(warnings.map { $0.hasSuffix("line 1: no column for stock; ignored columns: \"stok\"") } == [true])
+        #expect(
+            warnings.map { $0.contains("line 1: no column for stock; the file has") && $0.contains("\"stok\"") } == [
+                true
+            ]
+        )
     }
 
     @Test("a row of totals is reported")

@@ -17,13 +17,34 @@ package enum CSVCell: Sendable {
         return needsApostrophe(rest) || !rest.contains(where: \.isLetter) ? rest : cell
     }
 
+    /// Adds or removes the apostrophe in `a;'=b`. A spreadsheet that splits at semicolons does not recognize the quotes
+    /// around this text, so a cell begins after each semicolon, tab and line break in it.
+    static func parts(of text: String, protected: Bool) -> String {
+        guard text.utf8.contains(where: ";\t\r\n".utf8.contains) else { return text }
+        var (rest, bytes): (Substring.UTF8View, [UInt8]) = (text[...].utf8, [])
+        while let byte = rest.popFirst() {
+            bytes.append(byte)
+            guard ";\t\r\n".utf8.contains(byte), let next = rest.first(where: { !" \"'".utf8.contains($0) }),
+                "=+-@".utf8.contains(next)
+            else { continue }
+            if protected {
+                bytes.append(UInt8(ascii: "'"))
+            } else if rest.first == UInt8(ascii: "'") {
+                rest.removeFirst()
+            }
+        }
+        return String(decoding: bytes, as: UTF8.self)
+    }
+
     private var written: String {
         switch self {
         case .value(let value): return value
         case .text(nil): return ""
         case .text(let text?):
             var bytes: [UInt8] = Self.needsApostrophe(text) ? [UInt8(ascii: "'")] : []
-            for byte in text.utf8 { bytes += byte == UInt8(ascii: "\"") ? [byte, byte] : [byte] }
+            for byte in Self.parts(of: text, protected: true).utf8 {
+                bytes += byte == UInt8(ascii: "\"") ? [byte, byte] : [byte]
+            }
             let cell = String(decoding: bytes, as: UTF8.self)
             // Spreadsheets in some languages split at semicolons or tabs.
             return bytes.contains(where: "\",;\t\r\n".utf8.contains) ? "\"\(cell)\"" : cell

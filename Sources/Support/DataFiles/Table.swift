@@ -12,6 +12,8 @@ public struct Table<Value: Sendable>: Sendable {
         public fileprivate(set) var key: String
         fileprivate let values: [String?]
         fileprivate let presentColumns: [Bool]
+        fileprivate let fields: [String]
+        fileprivate let ignored: [Int]
         fileprivate var warnings: [String] = []
         fileprivate var corrections: [String] = []
 
@@ -23,7 +25,10 @@ public struct Table<Value: Sendable>: Sendable {
             values[column + 1].map(CSVCell.unprotected).flatMap { $0.isEmpty ? nil : $0 }
         }
 
-        /// Whether the file has the column.
+        /// The fields in the columns that are not read.
+        public var otherFields: [String] { ignored.filter { $0 < fields.count }.map { fields[$0] } }
+
+        /// Whether the row has a field for the column.
         public func has(_ column: Int) -> Bool { presentColumns[column + 1] }
 
         /// Adds a warning. Rows with the same text are reported together, so it must not contain a value.
@@ -54,6 +59,10 @@ public struct Table<Value: Sendable>: Sendable {
     public private(set) var warnings: [String] = []
     /// The invalid rows that were left out, each with the file, the line and the cause.
     public private(set) var skipped: [String] = []
+    /// The columns that were read.
+    public private(set) var columns: [(name: String, header: String)] = []
+    /// Lists the file's columns, and says how to choose among them; nil if all were read.
+    public private(set) var columnAdvice: String?
     private var index: [Key: (position: Int32, line: Int32)] = [:]
 
     public init(_ rows: [String: Value]) {
@@ -70,6 +79,7 @@ public struct Table<Value: Sendable>: Sendable {
     /// - Parameters:
     ///   - setting: The setting or flag that names the file.
     ///   - include: Receives each row before its key is checked, and returns false to leave it out.
+    ///   - merge: Combines the value of an earlier row with a row that repeats its key; nil makes that an error.
     /// - Throws: `SettingsError` with the first 20 invalid lines.
     public init(
         path: String,
@@ -77,7 +87,8 @@ public struct Table<Value: Sendable>: Sendable {
         layout: TableLayout,
         skipsBadRows: Bool = false,
         parse: (inout Row) throws(InvalidValue) -> Value,
-        include: (inout Row) -> Bool = { _ in true }
+        include: (inout Row) -> Bool = { _ in true },
+        merge: (Value, inout Row) throws(InvalidValue) -> Value? = { _, _ in nil }
     ) throws(SettingsError) {
         let file: TextFile
         do {
@@ -85,7 +96,15 @@ public struct Table<Value: Sendable>: Sendable {
         } catch {
             throw SettingsError(problems: ["\(setting): \(error.message(for: path))"])
         }
-        try self.init(file, path: path, layout: layout, skipsBadRows: skipsBadRows, parse: parse, include: include)
+        try self.init(
+            file,
+            path: path,
+            layout: layout,
+            skipsBadRows: skipsBadRows,
+            parse: parse,
+            include: include,
+            merge: merge
+        )
     }
 
     package init(
@@ -94,7 +113,8 @@ public struct Table<Value: Sendable>: Sendable {
         layout: TableLayout,
         skipsBadRows: Bool = false,
         parse: (inout Row) throws(InvalidValue) -> Value,
-        include: (inout Row) -> Bool = { _ in true }
+        include: (inout Row) -> Bool = { _ in true },
+        merge: (Value, inout Row) throws(InvalidValue) -> Value? = { _, _ in nil }
     ) throws(SettingsError) {
         var reader = CSVReader(file.utf8)
         var problems: [String] = []
@@ -105,6 +125,7 @@ public struct Table<Value: Sendable>: Sendable {
         do throws(FileProblem) {
             let header = try TableHeader.find(layout, in: &reader)
             let presentColumns = header.presentColumns
+            (columns, columnAdvice) = (header.used, header.ignored.isEmpty ? nil : header.advice)
             warnings = ([file.warning] + header.warnings).compactMap { $0?.message(for: path) }
             while case let line = reader.line, let record = try reader.next(skippingErrors: skipsBadRows) {
                 // Files that were joined repeat the header.
@@ -118,17 +139,22 @@ public struct Table<Value: Sendable>: Sendable {
                     let fields = try record.get()
                     mayBeInField = mayBeInField && fields.count < header.fields.count
                     if mayBeInField { throw InvalidValue("has too few fields, and may belong to the row before it") }
-                    var row = Row(try header.values(in: fields), presentColumns)
+                    let isShort: Bool = fields.count < header.fields.count
+                    var row = try Row(fields, header, isShort ? header.presentColumns(in: fields) : presentColumns)
                     if row.values.allSatisfy({ $0 == nil }) { continue }
                     if include(&row) {
                         try row.checkKey(named: header.keyName, layout)
                         if let earlier = index[Key(text: row.key)] {
                             // Some shops use the email address as the id of a customer.
                             let shown = row.key.contains("@") ? "" : " \(LogText.escaped(row.key))"
-                            throw InvalidValue("\(header.keyName)\(shown) is already on line \(earlier.line)")
+                            guard let merged = try merge(values[Int(earlier.position)], &row) else {
+                                throw InvalidValue("\(header.keyName)\(shown) is already on line \(earlier.line)")
+                            }
+                            values[Int(earlier.position)] = merged
+                        } else {
+                            values.append(try parse(&row))
+                            index[Key(text: row.key)] = (Int32(values.count - 1), Int32(line))
                         }
-                        values.append(try parse(&row))
-                        index[Key(text: row.key)] = (Int32(values.count - 1), Int32(line))
                     }
                     for rule in row.warnings { rowWarnings.add(rule, line: line) }
                     for rule in row.corrections { rowWarnings.addSeparately(rule, key: row.key, line: line) }
@@ -184,8 +210,9 @@ private struct RowWarnings {
 }
 
 extension Table.Row {
-    fileprivate init(_ values: [String?], _ presentColumns: [Bool]) {
-        self.values = values
+    fileprivate init(_ fields: [String], _ header: TableHeader, _ presentColumns: [Bool]) throws(InvalidValue) {
+        values = try header.values(in: fields)
+        (self.fields, ignored) = (fields, header.ignored)
         self.presentColumns = presentColumns
         key = values[0] ?? ""
         // Unlike in a name, the apostrophe is never part of an id.

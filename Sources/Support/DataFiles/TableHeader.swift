@@ -1,3 +1,4 @@
+import OrderEvents
 import ServiceKit
 
 /// The row of a ``Table`` that names its columns.
@@ -8,6 +9,8 @@ struct TableHeader {
     let fields: [String]
     /// The name of the key column as the layout spells it.
     let keyName: String
+    /// The indexes of the fields that are not read.
+    let ignored: [Int]
     private let layout: TableLayout
     private let names: [String]
     /// The index in `fields` of each column of the layout.
@@ -19,11 +22,14 @@ struct TableHeader {
     /// A row with the key and another known name is preferred to one with only the key, which may be a title.
     static func find(_ layout: TableLayout, in reader: inout CSVReader) throws(FileProblem) -> TableHeader {
         var best: (header: TableHeader, known: Int, rest: CSVReader)?
+        var widest: [String] = []
         while reader.line <= maxLine {
             for separator in ",;\t".utf8 {
                 var rest = reader
                 rest.separator = separator
-                guard let fields = try? rest.next(), let header = TableHeader(fields, line: reader.line, layout) else {
+                guard let fields = try? rest.next() else { continue }
+                if case let filled = fields.filter({ !$0.isEmpty }), filled.count > widest.count { widest = filled }
+                guard let header = TableHeader(fields, line: reader.line, layout) else {
                     continue
                 }
                 let known = (header.positions + header.extraPositions).count { $0 != nil }
@@ -34,10 +40,22 @@ struct TableHeader {
         }
         guard let (header, _, rest) = best else {
             let example = layout.columns.map { $0[0] }.joined(separator: ",")
+            let key: String =
+                layout.chosen.headers[0].map { quoted($0.header) } ?? "\(layout.columns[0][0]) or \(layout.numericKey)"
+            // Without a header, this row may be a customer.
+            let isData: Bool =
+                widest.first?.contains(where: \.isNumber) != false
+                || widest.contains { $0.contains("@") || Contact.isPhone($0) }
             throw FileProblem(
-                "no header with a column \(layout.columns[0][0]) or \(layout.numericKey); expected names such as "
-                    + "\(example), separated by commas, semicolons or tabs",
+                "no header with a column \(key); expected names such as \(example), separated by commas, semicolons or tabs"
+                    + (isData ? "" : "; \(advice(widest, layout))"),
                 line: 1
+            )
+        }
+        for (index, (name, text)) in layout.chosen.headers where !text.isEmpty && !header.presentColumns[index] {
+            throw FileProblem(
+                "no column \(quoted(text)) for \(name); \(advice(header.fields, layout))",
+                line: header.line
             )
         }
         for case let position? in header.positions where header.names.lastIndex(of: header.names[position]) != position
@@ -50,36 +68,66 @@ struct TableHeader {
 
     private init?(_ fields: [String], line: Int, _ layout: TableLayout) {
         let names = fields.map(Self.normalized)
-        guard let keyName = layout.columns[0].first(where: { names.contains(Self.normalized($0)) }) else { return nil }
+        let chosen: [Int: Int?] = layout.chosen.headers.mapValues { _, header in
+            header.isEmpty
+                ? nil
+                : fields.firstIndex(of: header) ?? names.firstIndex { !$0.isEmpty && $0 == Self.normalized(header) }
+        }
+        let replacing: [String?] = layout.columns.map { _ in nil } + layout.extras.map(\.replaced)
+        let all: [Int?] = layout.allNames.enumerated()
+            .map { index, column in
+                if let position = chosen[index] { return position }
+                if chosen.contains(where: { $1 != nil && layout.labels[$0] == replacing[index] }) { return nil }
+                return column.compactMap { names.firstIndex(of: Self.normalized($0)) }
+                    .first { !chosen.values.contains($0) }
+            }
+        guard let key = all[0],
+            let keyName = layout.chosen.headers[0]?.name
+                ?? layout.columns[0].first(where: { Self.normalized($0) == names[key] })
+        else { return nil }
         self.line = line
         self.fields = fields
         self.keyName = keyName
         self.layout = layout
         self.names = names
-        func position(of column: [String]) -> Int? {
-            column.compactMap { names.firstIndex(of: Self.normalized($0)) }.first
-        }
-        positions = layout.columns.map(position)
-        extraPositions = layout.extras.map { position(of: $0.names) }
+        (positions, extraPositions) = (Array(all[..<layout.columns.count]), Array(all[layout.columns.count...]))
+        ignored = fields.indices.filter { !all.contains($0) && !fields[$0].isEmpty }
     }
+
+    /// The label and the header of each column that is read.
+    var used: [(name: String, header: String)] {
+        zip(layout.labels, positions + extraPositions)
+            .compactMap { name, position in position.map { (name, fields[$0]) } }
+    }
+
+    var advice: String { Self.advice(fields, layout) }
+
+    private static func advice(_ fields: [String], _ layout: TableLayout) -> String {
+        let list: String = fields.filter { !$0.isEmpty }.prefix(1_000).map { quoted($0) }.joined(separator: ", ")
+        return "the file has \(list); name columns with \(layout.chosen.source)"
+    }
+
+    /// Like ``presentColumns``, without those that a short row lacks.
+    func presentColumns(in row: [String]) -> [Bool] { (positions + extraPositions).map { $0 ?? .max < row.count } }
 
     /// Whether the file has each column of the layout, followed by the extras.
     var presentColumns: [Bool] { (positions + extraPositions).map { $0 != nil } }
 
     /// Reports ignored columns that may have been meant: a column is missing, or is there under two names.
     var warnings: [FileProblem] {
-        let ignored = fields.indices.filter { !(positions + extraPositions).contains($0) && !fields[$0].isEmpty }
         var rules: [String] = []
-        for case (let column, let position?) in zip(layout.columns, positions) {
+        for case (let index, (let column, let position?)) in zip(layout.columns, positions).enumerated()
+        where layout.chosen.headers[index] == nil {
             let alternatives = column.map(Self.normalized)
             guard let other = ignored.first(where: { alternatives.contains(names[$0]) }) else { continue }
-            rules.append("the column \(quoted(other)) is ignored, because \(quoted(position)) takes priority")
+            rules.append(
+                "the column \(quoted(other)) is ignored, because \(quoted(position)) takes priority; to change that, use \(layout.chosen.source)"
+            )
         }
         let replaced = zip(layout.extras, extraPositions).filter { $1 != nil }.compactMap { $0.0.replaced }
         let missing = zip(layout.columns, positions).filter { $1 == nil && !replaced.contains($0[0]) }.map { $0.0[0] }
         if !missing.isEmpty, !ignored.isEmpty {
-            let list = ignored.prefix(10).map(quoted).joined(separator: ", ") + (ignored.count > 10 ? ", …" : "")
-            rules.append("no column for \(missing.joined(separator: ", ")); ignored columns: \(list)")
+            rules.append("no column for \(missing.joined(separator: ", ")); \(advice)")
         }
         return rules.map { FileProblem($0, line: line) }
     }
@@ -96,7 +144,10 @@ struct TableHeader {
                     + "and write a number such as 1,200 as 1200"
             )
         }
-        return (positions + extraPositions).map { $0.flatMap { $0 < row.count && !row[$0].isEmpty ? row[$0] : nil } }
+        return (positions + extraPositions)
+            .map {
+                $0.flatMap { $0 < row.count && !row[$0].isEmpty ? CSVCell.parts(of: row[$0], protected: false) : nil }
+            }
     }
 
     /// An extra empty field at the end is harmless, unless an unquoted `1,200` has pushed it there.
@@ -105,12 +156,14 @@ struct TableHeader {
             .contains { $0 != positions[0] && Int(row[$0]) != nil && row[$0 + 1].prefix(while: \.isNumber).count == 3 }
     }
 
-    private func quoted(_ position: Int) -> String {
-        "\"\(LogText.escaped(String(fields[position].unicodeScalars.prefix(40))))\""
+    private func quoted(_ position: Int) -> String { Self.quoted(fields[position]) }
+
+    private static func quoted(_ header: String) -> String {
+        "\"\(LogText.escaped(String(header.unicodeScalars.prefix(100))))\""
     }
 
     /// `productid` for `Product ID`, `product_id` and `ProductID`. PrestaShop marks some names with `*` or `#`.
-    private static func normalized(_ name: String) -> String {
+    static func normalized(_ name: String) -> String {
         name.utf8.count > 100 ? "" : name.lowercased().filter { !$0.isWhitespace && !"_-*#".contains($0) }
     }
 }

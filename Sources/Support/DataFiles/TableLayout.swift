@@ -8,9 +8,13 @@ public struct TableLayout: Sendable {
     public struct Extra: Sendable {
         let names: [String]
         let replaced: String?
+        let label: String
 
-        /// - Parameter replaced: The first name of a column that a file with this one does not need.
-        public init(_ names: String..., replacing replaced: String? = nil) {
+        /// - Parameters:
+        ///   - label: Its name in ``ColumnNames``, if not the first of `names`.
+        ///   - replaced: The first name of a column that a file with this one does not need.
+        public init(_ names: String..., label: String? = nil, replacing replaced: String? = nil) {
+            self.label = label ?? names[0].lowercased().replacing(" ", with: "_")
             self.names = names
             self.replaced = replaced
         }
@@ -21,6 +25,11 @@ public struct TableLayout: Sendable {
     let extras: [Extra]
     let numericKey: String
     let maxKeyLength: Int
+    private(set) var chosen: ColumnNames = ColumnNames()
+
+    /// Of the columns, then the extras.
+    var labels: [String] { columns.map { $0[0] } + extras.map(\.label) }
+    var allNames: [[String]] { columns + extras.map(\.names) }
 
     /// - Parameters:
     ///   - key: The names of the only required column, whose values are unique.
@@ -34,5 +43,21 @@ public struct TableLayout: Sendable {
         self.extras = extras
         self.numericKey = numericKey
         self.maxKeyLength = maxKeyLength ?? String.maxIdentifierLength
+    }
+
+    public func with(_ chosen: ColumnNames) -> TableLayout {
+        var layout: TableLayout = self
+        layout.chosen = chosen
+        return layout
+    }
+
+    /// Finds a column by its label or one of its names.
+    func column(named text: String) -> (index: Int, name: String)? {
+        for (index, names) in allNames.enumerated() {
+            let name: String? = ([labels[index]] + names)
+                .first { TableHeader.normalized($0) == TableHeader.normalized(text) }
+            if let name { return (index, name) }
+        }
+        return nil
     }
 }

@@ -47,9 +47,10 @@ public enum Catalog {
     public static func load(
         _ path: String,
         setting: String = "catalog.file",
+        options: CatalogFile.Options = CatalogFile.Options(),
         warn: (String) -> Void = { _ in }
     ) throws(SettingsError) -> [CatalogProduct] {
-        let file = try CatalogFile(path: path, setting: setting)
+        let file = try CatalogFile(path: path, setting: setting, options: options)
         file.warnings.forEach(warn)
         return file.products
     }

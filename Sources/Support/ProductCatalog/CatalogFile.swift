@@ -1,4 +1,4 @@
-import DataFiles
+public import DataFiles
 public import ServiceKit
 
 /// The products in a table, as people and shop systems write it.
@@ -9,170 +9,94 @@ public struct CatalogFile: Sendable {
         public var isOnHand: Bool = false
         /// Reads an empty count as WooCommerce does.
         public var isEmptyStockUnlimited: Bool = false
+        public var columns: ColumnNames = ColumnNames()
 
         public init() {}
+
+        /// Reads the setting `catalog.columns`.
+        public init(reading reader: inout SettingsReader) {
+            columns = ColumnNames(reading: &reader, key: "catalog.columns", for: CatalogFile.layout)
+        }
     }
 
+    public static let layout: TableLayout = CatalogColumn.layout
+
     /// In the order of the file. No SKU occurs twice.
-    public let products: [CatalogProduct]
-    public let warnings: [String]
+    public private(set) var products: [CatalogProduct]
+    public private(set) var warnings: [String]
     /// The invalid rows, with `skipsBadRows`.
     public let skipped: [String]
+    /// The headers that were read, by the name of the column.
+    public let columns: [String: String]
+    /// Lists the file's columns, and says how to choose among them; nil if all were read.
+    public let columnAdvice: String?
+    /// Whether the file has rows, but none with a SKU.
+    public let lacksSKUs: Bool
+    /// The positions of products without a count of their own that must not be unlimited.
+    public private(set) var limited: [Int] = []
+
     /// Whether the file has a column with counts.
-    public let hasCounts: Bool
+    public var hasCounts: Bool { columns["stock"] != nil || columns["on_hand"] != nil }
 
     /// - Parameter setting: The setting or flag that names the file.
     public init(path: String, setting: String, options: Options = Options()) throws(SettingsError) {
-        var reader = RowReader(options: options)
-        let table = try Table<Variant>(
+        var reader = CatalogRowReader(options: options)
+        let table = try Table<CatalogRow>(
             path: path,
             setting: setting,
-            layout: RowReader.layout,
+            layout: Self.layout.with(options.columns),
             skipsBadRows: options.skipsBadRows,
-            parse: { row throws(InvalidValue) in try reader.variant(&row) },
-            include: { reader.include(&$0) }
+            parse: { row throws(InvalidValue) in try reader.read(&row) },
+            include: { reader.include(&$0) },
+            merge: { earlier, row throws(InvalidValue) in try reader.merge(earlier, &row) }
         )
-        self.init(table, reader)
+        try self.init(table, reader)
     }
 
     init(_ file: TextFile, path: String) throws(SettingsError) {
-        let reader = RowReader(options: Options())
-        self.init(try Table(file, path: path, layout: RowReader.layout, parse: reader.variant), reader)
+        let reader = CatalogRowReader(options: Options())
+        try self.init(Table(file, path: path, layout: Self.layout, parse: reader.read), reader)
     }
 
-    private init(_ table: Table<Variant>, _ reader: RowReader) {
+    private init(_ table: Table<CatalogRow>, _ reader: CatalogRowReader) throws(SettingsError) {
         products = table.values.map { $0.named(titles: reader.titles) }
-        (skipped, hasCounts) = (table.skipped, reader.hasCounts)
-        let untitled = zip(table.values, products).filter { $0.handle != nil && $1.name == nil }.map(\.1.sku)
-        var warnings = table.warnings
-        if !untitled.isEmpty, !reader.titles.isEmpty {
-            let list = untitled.prefix(10).joined(separator: ", ") + (untitled.count > 10 ? ", …" : "")
-            warnings.append("Variants get no name, because no row with their handle has a title: \(list)")
+        (skipped, warnings, columnAdvice) = (table.skipped, table.warnings, table.columnAdvice)
+        columns = Dictionary(uniqueKeysWithValues: table.columns.map { ($0.name, $0.header) })
+        lacksSKUs = table.values.isEmpty && table.skipped.isEmpty && reader.hasRows
+        let untitled: [Int] = products.indices.filter { table.values[$0].handle != nil && products[$0].name == nil }
+        if !reader.titles.isEmpty {
+            warn("Variants get no name, because no row with their handle has a title", untitled)
         }
-        self.warnings = warnings
-    }
-}
-
-/// A product whose title may be in another row with the same handle.
-private struct Variant: Sendable {
-    let product: CatalogProduct
-    let handle: String?
-    let options: [String]
-
-    /// `Shirt - M / Blue`, cut to the length of a name.
-    func named(titles: [String: String]) -> CatalogProduct {
-        guard let title = product.name ?? handle.flatMap({ titles[$0] }) else { return product }
-        let options = options.filter { $0 != title }
-        var name = options.isEmpty ? title : "\(title) - \(options.joined(separator: " / "))"
-        while name.utf8.count > 200 { name.unicodeScalars.removeLast() }
-        var product = product
-        product.name = name
-        return product
-    }
-}
-
-private struct RowReader {
-    typealias Row = Table<Variant>.Row
-
-    /// The positions in the layout.
-    private enum Column {
-        static let name: Int = 0
-        static let stock: Int = 1
-        static let onHand: Int = 2
-        static let newOnHand: Int = 3
-        static let isInStock: Int = 4
-        static let handle: Int = 5
-        static let options: ClosedRange<Int> = 6...8
+        try limitDoubtfulProducts(table, reader)
     }
 
-    static let layout: TableLayout = TableLayout(
-        key: ["sku", "Variant SKU", "StockCode", "product_id", "Internal Reference", "Reference"],
-        numericKey: "product_id",
-        maxKeyLength: 64,
-        columns: [
-            ["name", "ProductName", "Title"],
-            [
-                "stock", "UnitsInStock", "Variant Inventory Qty", "Quantity", "Qty", "Inventory quantity", "Available",
-                "Available (not editable)",
-            ],
-        ],
-        extras: [
-            .init("On hand", "On hand (current)", "Quantity On Hand", replacing: "stock"), .init("On hand (new)"),
-            .init("In stock?"), .init("Handle", "URL handle"), .init("Option1 Value"), .init("Option2 Value"),
-            .init("Option3 Value"),
-        ]
-    )
-    private static let totalLabels: Set<String> = ["total", "totals", "subtotal", "grand total", "sum"]
-
-    private let options: CatalogFile.Options
-    /// The first title of each handle.
-    private(set) var titles: [String: String] = [:]
-    private(set) var hasCounts: Bool = false
-    private var lastTitle: String?
-
-    init(options: CatalogFile.Options) {
-        self.options = options
+    /// Only the whole file shows whether a variant without a count shares that of its parent.
+    private mutating func limitDoubtfulProducts(
+        _ table: Table<CatalogRow>,
+        _ reader: CatalogRowReader
+    ) throws(SettingsError) {
+        var (shared, unclear): ([Int], [Int]) = ([], [])
+        for (index, row) in table.values.enumerated() where row.count != CatalogProduct.unlimited {
+            let isUnlimited: Bool = row.product.stock == CatalogProduct.unlimited
+            if let parent = row.parent, isUnlimited || row.product.stock == nil, !reader.uncounted.contains(parent) {
+                shared.append(index)
+            } else if isUnlimited, row.isUnclear || row.possibleParents.contains(where: { table[$0]?.count != nil }) {
+                unclear.append(index)
+            }
+        }
+        let doubt: String =
+            "Products without a count may be sold out or share their parent's count. Name the columns that say so, as in "
+            + "in_stock=Header,parent=Header, without a header if there is none; \(columnAdvice ?? "")"
+        if !unclear.isEmpty, !reader.options.columns.isEmpty { throw SettingsError(problems: [doubt]) }
+        warn("\(doubt). These are not unlimited", unclear)
+        warn("Variants get no count and are not unlimited, because their parent has the count, or is missing", shared)
+        limited = (shared + unclear).filter { products[$0].stock != nil }
+        for index in limited { products[index].stock = nil }
     }
 
-    /// A row without a SKU is not a product, but can have the title of its variants.
-    mutating func include(_ row: inout Row) -> Bool {
-        hasCounts = row.has(Column.stock) || row.has(Column.onHand)
-        if let title = row[Column.name] {
-            lastTitle = Catalog.isValidName(title) ? title : nil
-            if let handle = row[Column.handle]?.lowercased(), titles[handle] == nil { titles[handle] = lastTitle }
-        }
-        guard row.key.isEmpty else { return true }
-        // Shops export further images of a product in rows of their own.
-        if [Column.name, Column.stock, Column.onHand, Column.options.lowerBound].contains(where: { row[$0] != nil }) {
-            row.warnSeparately("the row has no SKU, and is skipped")
-        }
-        return false
-    }
-
-    func variant(_ row: inout Row) throws(InvalidValue) -> Variant {
-        let values = Column.options.compactMap { row[$0] }.filter { $0 != "Default Title" }
-        let handle = row[Column.handle]?.lowercased()
-        let name = row[Column.name] ?? (handle == nil && !values.isEmpty ? lastTitle : nil)
-        guard (values + [name].compactMap(\.self)).allSatisfy(Catalog.isValidName) else {
-            throw InvalidValue("name \(Catalog.nameRule)")
-        }
-        if name == nil, Self.totalLabels.contains(row.key.lowercased().filter { $0 != ":" }) {
-            row.warn("looks like a row of totals, but was read as a product")
-        }
-        let product = CatalogProduct(sku: row.key, name: name, stock: try stock(&row), writtenSKU: row.protectedKey)
-        return Variant(product: product, handle: handle, options: values)
-    }
-
-    private func stock(_ row: inout Row) throws(InvalidValue) -> Int64? {
-        let column =
-            row.has(Column.onHand) && (options.isOnHand || !row.has(Column.stock)) ? Column.onHand : Column.stock
-        let recount = row[Column.newOnHand]
-        if recount != nil, !options.isOnHand { row.warn("the column \"On hand (new)\" is read only with --on-hand") }
-        guard let text = (options.isOnHand ? recount : nil) ?? row[column] else {
-            guard options.isEmptyStockUnlimited, row.has(column) else { return nil }
-            return row[Column.isInStock] == "0" ? 0 : CatalogProduct.unlimited
-        }
-        switch text.lowercased() {
-        case CatalogProduct.unlimitedName: return CatalogProduct.unlimited
-        case "not stocked": return 0
-        case "yes", "no", "true", "false":
-            // A column `Available` can be a flag.
-            row.warn("a value such as yes or no is not a count, and is ignored")
-            return nil
-        case "parent":
-            row.warnSeparately("a count that variants share with their parent is not supported, and is ignored")
-            return nil
-        default: break
-        }
-        let isNegative = text.hasPrefix("-") || text.hasPrefix("\u{2212}")
-        switch SpreadsheetNumber(isNegative ? String(text.dropFirst()) : text) {
-        case .whole(1...) where isNegative, .ambiguous where isNegative:
-            row.warnSeparately("the count is negative, and is read as 0")
-            return 0
-        case .whole(let units) where (0...1_000_000_000).contains(units): return units
-        case .ambiguous:
-            throw InvalidValue("stock \"\(text)\" is ambiguous; write it without a thousands separator or decimals")
-        case .whole, .other: throw InvalidValue("stock must be an integer from 0 to 1000000000, or unlimited")
-        }
+    private mutating func warn(_ text: String, _ positions: [Int]) {
+        guard !positions.isEmpty else { return }
+        let list: String = positions.prefix(10).map { products[$0].sku }.joined(separator: ", ")
+        warnings.append("\(text): \(list)\(positions.count > 10 ? ", …" : "")")
     }
 }

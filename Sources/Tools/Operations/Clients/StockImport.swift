@@ -51,6 +51,8 @@ package struct StockImport: Codable {
     package var warnings: [String]?
     /// The invalid rows that were left out.
     package var skipped: [String]?
+    /// The headers that were read, by the name of the column.
+    package var columns: [String: String]?
 
     package static func run(
         _ path: String,
@@ -64,15 +66,38 @@ package struct StockImport: Codable {
         } catch {
             throw .negativeResult((["Nothing was imported:"] + error.problems).joined(separator: "\n  "))
         }
-        for warning in file.warnings { Progress.note("Warning: \(warning)") }
+        guard !file.lacksSKUs else {
+            throw .negativeResult(
+                "Nothing was imported: no row has a SKU in the column \"\(file.columns["sku"] ?? "")\". Give the products "
+                    + "SKUs in the shop, or name another column with --columns."
+            )
+        }
+        var warnings: [String] = file.warnings
+        let mayHaveUnreadCounts: Bool = !file.hasCounts && file.columnAdvice != nil
+        if mayHaveUnreadCounts {
+            let effect: String = options.isEmptyStockUnlimited ? "are unlimited" : "have a stock of 0"
+            warnings.append("No count was read, so new products \(effect); \(file.columnAdvice ?? "")")
+        }
+        for warning in warnings { Progress.note("Warning: \(warning)") }
         for problem in file.skipped { Progress.note("Skipped: \(problem)") }
-        let products = file.products
+        var products: [CatalogProduct] = file.products
+        if !file.limited.isEmpty {
+            // An earlier import may have made them unlimited. A count that was entered by hand stays.
+            let counted: Set<ExactText> = Set(
+                try await client.stock().filter { $0.stock != nil }.map { ExactText($0.sku) }
+            )
+            for index in file.limited where !counted.contains(ExactText(products[index].sku)) {
+                products[index].stock = 0
+            }
+        }
         let body = JSONWriter.object { json in
             json.member("dry_run", dryRun)
             if options.isOnHand { json.member("on_hand", true) }
             // A file without counts says nothing about the stock of existing products.
             if options.isEmptyStockUnlimited, !file.hasCounts {
                 json.member("initial_stock", stock: CatalogProduct.unlimited)
+            } else if mayHaveUnreadCounts {
+                json.member("initial_stock", stock: 0)
             }
             json.member("products", objects: products) { json, product in
                 json.member("sku", product.sku)
@@ -101,7 +126,8 @@ package struct StockImport: Codable {
             from: StandardService.inventory.name
         )
         for warning in result.warnings ?? [] { Progress.note("Warning: \(warning)") }
-        result.warnings = file.warnings + (result.warnings ?? [])
+        result.columns = file.columns
+        result.warnings = warnings + (result.warnings ?? [])
         result.skipped = options.skipsBadRows ? file.skipped : nil
         return result
     }

@@ -27,6 +27,7 @@ struct OrdersCommand: AsyncParsableCommand {
     @Option(help: "Only orders with this reference.", transform: textArgument) var reference: String?
     @Option(help: "Maximum number of orders.") var limit: Int?
     @Flag(help: "Print CSV with one row per order.") var csv: Bool = false
+    @OptionGroup var byteOrderMark: ByteOrderMark
     @OptionGroup var location: LocationOptions
 
     private static let pageSize: Int = 500
@@ -59,6 +60,7 @@ struct OrdersCommand: AsyncParsableCommand {
 
     func run() async throws {
         let client = ServiceClient(try await location.locate())
+        try byteOrderMark.print(forCSV: csv)
         let filters = try query(now: .now)
         var listing = OrderListing(format: csv ? .csv : location.json ? .json : .table)
         var next: String?

@@ -27,6 +27,7 @@ struct StatsCommand: AsyncParsableCommand {
     @Flag(help: "Print CSV with one row per local day and currency.") var csv: Bool = false
     @Flag(help: "With --csv: one row per product and currency instead.") var products: Bool = false
     @Option(name: .customLong("analytics-url"), help: .hidden) var analyticsURL: String?
+    @OptionGroup var byteOrderMark: ByteOrderMark
     @OptionGroup var location: LocationOptions
 
     func validate() throws {
@@ -38,6 +39,7 @@ struct StatsCommand: AsyncParsableCommand {
 
     func run() async throws {
         let client = ServiceClient(try await location.locate(analyticsURL: analyticsURL))
+        try byteOrderMark.print(forCSV: csv)
         let period = try Period(since: since, until: until)
         let (start, end) = (period.start, period.end)
         if csv, !products, top == nil { return try await printDays(since: start, until: end, client) }

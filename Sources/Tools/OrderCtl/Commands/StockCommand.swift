@@ -39,12 +39,15 @@ struct StockCommand: AsyncParsableCommand {
         )
     )
     var catalog: String?
+    @Option(help: "The headers of columns in --import, such as sku=Artikelnummer,stock=Bestand; repeatable.")
+    var columns: [String] = []
     @Flag(help: "Dry run: list what --import would change.") var dryRun: Bool = false
     @Flag(help: "Import the other rows if some are bad, and list the bad ones.") var skipBadRows: Bool = false
     @Option(help: "What an empty count means in --import. By default, the stock stays as it is.")
     var emptyStock: EmptyStock?
     @Option(help: "List only the counted products with less stock than this.") var below: Int64?
     @Flag(help: "Print CSV, which --import can read.") var csv: Bool = false
+    @OptionGroup var byteOrderMark: ByteOrderMark
     @OptionGroup var location: LocationOptions
 
     private var changesProduct: Bool { add != nil || self.set != nil || name != nil }
@@ -67,6 +70,7 @@ struct StockCommand: AsyncParsableCommand {
             throw ValidationError("--import cannot be combined with a product, --add, --set or --name")
         }
         if changesProduct, product == nil { throw ValidationError("--add, --set and --name require a product") }
+        if try !columnNames().isEmpty, catalog == nil { throw ValidationError("--columns requires --import") }
         if dryRun, catalog == nil { throw ValidationError("--dry-run requires --import") }
         if skipBadRows || emptyStock != nil, catalog == nil {
             throw ValidationError("--skip-bad-rows and --empty-stock require --import")
@@ -82,8 +86,18 @@ struct StockCommand: AsyncParsableCommand {
         }
     }
 
+    private func columnNames() throws -> ColumnNames {
+        guard !columns.isEmpty else { return ColumnNames() }
+        do {
+            return try ColumnNames(columns.joined(separator: ","), for: CatalogFile.layout)
+        } catch {
+            throw ValidationError("--columns \(error.rule)")
+        }
+    }
+
     func run() async throws {
         let client = ServiceClient(try await location.locate())
+        try byteOrderMark.print(forCSV: csv)
         if let catalog { return try await importCatalog(catalog, client) }
         if csv { return try await printCSV(client) }
         var products = try await products(client)
@@ -107,6 +121,7 @@ struct StockCommand: AsyncParsableCommand {
         var options = CatalogFile.Options()
         options.skipsBadRows = skipBadRows
         options.isOnHand = onHand
+        options.columns = try columnNames()
         options.isEmptyStockUnlimited = emptyStock == .unlimited
         let result = try await StockImport.run(path, options: options, dryRun: dryRun, client)
         result.subtracted?.compactMap(\.warning).forEach(Console.error)

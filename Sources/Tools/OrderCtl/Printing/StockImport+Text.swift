@@ -1,5 +1,6 @@
 import Operations
 import ProductCatalog
+import ServiceKit
 
 /// A count, or the word for a product that has none.
 func stockText(_ stock: Int64?) -> String { stock.map { String($0) } ?? CatalogProduct.unlimitedName }
@@ -18,6 +19,9 @@ extension StockImport {
         var lines = changes.isEmpty ? [] : [table.text]
         if added + changed > table.rows.count { lines.append("… and \(added + changed - table.rows.count) more") }
         if let subtracted { lines.append(Self.text(of: subtracted)) }
+        if let columns {
+            lines.append("Columns: " + columns.map { "\($0)=\(LogText.escaped($1))" }.sorted().joined(separator: ", "))
+        }
         let result = dryRun ? "Dry run: \(counted(added, "product")) would be" : counted(added, "product")
         let badRows = skipped.map { ", \(counted($0.count, "bad row")) skipped" } ?? ""
         lines.append("\(result) added, \(changed) changed, \(unchanged) unchanged\(badRows).")
