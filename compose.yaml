@@ -46,6 +46,8 @@ x-environment: &environment
   # `orderctl key` prints; the name `operator` is taken.
   HTTP_KEYS: ${HTTP_KEYS:-open}
   LOG_FORMAT: ${LOG_FORMAT:-pretty}
+  # The shop's time zone, such as Europe/Berlin.
+  TZ: ${TZ:-UTC}
   # If empty, the settings files apply.
   DATA_RETENTION: ${DATA_RETENTION:-}
   EVENT_RETENTION: ${EVENT_RETENTION:-}
@@ -56,6 +58,8 @@ x-operator: &operator
   environment: &operator-environment
     RABBITMQ_URL_FILE: /run/login/url
     ORDER_SERVICE_URL: http://order-service:8001
+    TZ: ${TZ:-UTC}
+    PERSONAL_NAMES: ${PERSONAL_NAMES:-}
     NOTIFICATION_URL: http://notification-worker:9100
     INVENTORY_URL: http://inventory-worker:9100
     ANALYTICS_URL: http://analytics-worker:9100
@@ -278,6 +282,7 @@ services:
       ENDPOINT_SECRET: ${ENDPOINT_SECRET:-}
       ENDPOINT_EVENTS: ${ENDPOINT_EVENTS:-}
       ENDPOINT_PERSONAL: ${ENDPOINT_PERSONAL:-}
+      PERSONAL_NAMES: ${PERSONAL_NAMES:-}
     volumes:
       - webhooks-login:/run/login:ro
 

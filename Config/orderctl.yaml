@@ -44,3 +44,7 @@ backup:
 retry:
   # The retry delays of the services, for `orderctl topology`.
   # delays: 1s,5s,30s,2m,10m
+
+personal:
+  # Further members with personal data, such as vat_id,nickname. Give orderctl and webhooks-worker the same value.
+  # names: none

@@ -69,3 +69,7 @@ otel:
   traces:
     # sampler: parentbased_traceidratio   # always_on, always_off or traceidratio, each also after parentbased_
     # sampler.arg: 1           # share of the traces that are recorded, such as 0.01
+
+personal:
+  # Further members with personal data, such as vat_id,nickname. Give orderctl and webhooks-worker the same value.
+  # names: none

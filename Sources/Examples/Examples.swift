@@ -21,6 +21,9 @@ enum Examples {
         case "routes": await routes.main()
         case "billing": await billing.main()
         case "alert": await alert.main()
+        case "reminder": await reminders.main()
+        case "daily-sales": await dailySales.main()
+        case "review": await reviews.main()
         default: print("Set EXAMPLE to the name of a file in Sources/Examples, such as retry or dead-letter.")
         }
     }

@@ -59,6 +59,7 @@ struct OutcomeConsumer: Sendable {
     private func record(_ batches: [OutcomeBatch], _ types: EventTypes, in tx: Transaction) throws -> [HandlerResult] {
         try journeys.record(batches, in: tx)
         for batch in batches {
+            if let record = batch.record { try ServiceRecords.store(record, of: batch.service, in: tx) }
             try InventoryDecisions.record(batch, announcingIn: types.publishesReservations ? outbox : nil, in: tx)
         }
         return batches.map { _ in .done }

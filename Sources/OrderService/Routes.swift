@@ -27,6 +27,7 @@ extension Router where Context == ServiceRequestContext {
         .add(to: router)
         EventRoutes(log: EventLog(database: database)).add(to: router)
         ErasureRoutes(database: database).add(to: router)
+        ServiceRecords.addRoutes(to: router, database: database)
         RetentionRoute(database: database).add(to: router)
         APIDescriptions.add(to: router, keys: keys, retry: retry)
         router.addOperatorRoutes(health: health, metrics: metrics)
@@ -50,7 +51,9 @@ extension RouteAccess {
         case "/health/accepting", "/openapi.yaml", "/asyncapi.yaml": .everyone
         case "/events" where method == .post: .scope(.writeEvents)
         // Events contain the addresses of customers.
-        case _ where ["/events", "/event-types", "/replays", "/erasures"].contains(where: route.hasPrefix): .strict
+        case _
+        where ["/events", "/event-types", "/replays", "/erasures", "/services/"].contains(where: route.hasPrefix):
+            .strict
         default: standard(method, route: route)
         }
     }

@@ -561,6 +561,17 @@ components:
       required: [service, outcomes]
       properties:
         service: { type: string, description: The service that reports. }
+        record:
+          type: object
+          description: Announces the service, at the start of a worker and each minute. Such a message has no outcomes.
+          required: [announced_at]
+          properties:
+            version: { type: string }
+            types: { type: array, items: { type: string }, description: The types that it handles. }
+            awaited: { type: array, items: { type: string }, description: Those that event.types must list. }
+            has_timers: { type: boolean }
+            has_erasure: { type: boolean }
+            announced_at: { type: string, format: date-time }
         outcomes:
           type: array
           items:

@@ -401,6 +401,45 @@ paths:
         '401': { $ref: '#/components/responses/Unauthorized' }
         '403': { $ref: '#/components/responses/Problem' }
         '429': { $ref: '#/components/responses/TryLater' }
+  /services:
+    get:
+      operationId: listServices
+      summary: Lists the services that workers have announced. If `http.keys` lists keys, it requires the scope `admin`.
+      responses:
+        '200':
+          description: The 1,000 services with the newest announcements.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [services]
+                properties:
+                  services:
+                    type: array
+                    items:
+                      type: object
+                      required: [name]
+                      properties:
+                        name: { type: string }
+                        record: { type: object, description: As in worker.outcomes; missing if the service is retired. }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Problem' }
+        '429': { $ref: '#/components/responses/TryLater' }
+        '503': { $ref: '#/components/responses/TryLater' }
+  /services/{service}:
+    parameters:
+      - { name: service, in: path, required: true, schema: { type: string } }
+    delete:
+      operationId: retireService
+      security: [{ key: [] }]
+      summary: Marks a service as retired. Use `orderctl services retire`, which also deletes its queues.
+      responses:
+        '204': { description: The service is retired until a worker announces it again. }
+        '400': { $ref: '#/components/responses/Problem' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Problem' }
+        '429': { $ref: '#/components/responses/TryLater' }
+        '503': { $ref: '#/components/responses/TryLater' }
   /replays/{service}:
     parameters:
       - { name: service, in: path, required: true, schema: { type: string } }
@@ -461,6 +500,7 @@ paths:
               properties:
                 customer_id: { type: [string, integer, 'null'] }
                 email: { type: [string, 'null'], description: Compared without case. }
+                names: { type: array, items: { type: string }, maxItems: 1000, description: The setting personal.names. }
                 after: { type: [string, 'null'], description: The value of next. }
       responses:
         '200':
@@ -479,6 +519,7 @@ paths:
                   emails: { type: array, items: { type: string }, description: The addresses in these orders. }
                   customer_ids:
                     { type: array, items: { type: string }, description: Their customer ids that contain an address. }
+                  all_customer_ids: { type: array, items: { type: string }, description: All their customer ids. }
                   next: { type: [string, 'null'] }
         '400': { $ref: '#/components/responses/Problem' }
         '401': { $ref: '#/components/responses/Unauthorized' }
@@ -505,6 +546,7 @@ paths:
               properties:
                 customer_id: { type: [string, integer, 'null'] }
                 email: { type: [string, 'null'], description: Compared without case. }
+                names: { type: array, items: { type: string }, maxItems: 1000, description: The setting personal.names. }
                 subjects:
                   type: array
                   items: { type: string }

@@ -1,5 +1,6 @@
 import DataFiles
 import FoundationEssentials
+import OrderEvents
 import ServiceKit
 
 /// The settings of this service.
@@ -10,6 +11,7 @@ struct EndpointSettings: Sendable {
     /// Nil for all types.
     let events: [String]?
     let sendsPersonalData: Bool
+    let personalData: PersonalData
     let timeout: Duration
 
     init(reading reader: inout SettingsReader) {
@@ -37,6 +39,7 @@ struct EndpointSettings: Sendable {
             reader.warn("endpoint.events", because: "has \(type), which is not built in; did you mean \(intended)?")
         }
         sendsPersonalData = reader.flag("endpoint.personal", "whether names, addresses and metadata are sent")
+        personalData = PersonalData(reading: &reader)
         timeout = reader.duration(
             "endpoint.timeout",
             in: .milliseconds(100) ... .seconds(60),

@@ -3,18 +3,13 @@ import ServiceKit
 
 /// What the endpoint receives about an event, in every attempt.
 struct Webhook: Sendable {
-    /// At any depth, because the events of other systems have no fixed form.
-    private static let personalMembers: Set<String> = [
-        "name", "email", "phone", "address", "billing_address", "shipping_address", "metadata", "reason",
-    ]
-
     let id: String
     /// The data of an event such as a payment may not name its order.
     let subject: String?
     let body: [UInt8]
 
     /// Returns nil if the body of the event is not JSON.
-    init?(_ event: EventEnvelope, withPersonalData: Bool) {
+    init?(_ event: EventEnvelope, withPersonalData: Bool, _ personalData: PersonalData = PersonalData()) {
         guard let data = try? JSONValue(event.body) else { return nil }
         let time: Timestamp = event.time.flatMap { Timestamp($0) } ?? UUIDv7(event.id)?.timestamp ?? .now
         id = Self.percentEncoded(event.id)
@@ -25,24 +20,19 @@ struct Webhook: Sendable {
             json.member("timestamp", time)
             json.member("subject", plainSubject)
             json.member("version", event.version)
-            json.member("data", withPersonalData ? data : Self.withoutPersonalData(data))
+            json.member("data", withPersonalData ? data : personalData.removed(from: Self.withoutAddressAsID(data)))
         }
     }
 
-    private static func withoutPersonalData(_ value: JSONValue) -> JSONValue {
-        switch value {
-        case .null, .bool, .number, .string: return value
-        case .array(let elements): return .array(elements.map(withoutPersonalData))
-        case .object(let object):
-            let isProduct: Bool = object["sku"] != nil && object["customer_id"] == nil
-            let members: [(name: String, value: JSONValue)] = object.members.compactMap { name, value in
-                // Some shops use the email address as the id.
-                if name == "customer_id", case .string(let id) = value, id.contains("@") { return (name, .null) }
-                let isPersonal: Bool = personalMembers.contains(name) && !(isProduct && name == "name")
-                return isPersonal ? nil : (name, withoutPersonalData(value))
-            }
-            return .object(JSONObject(members: members))
+    /// With a placeholder, all customers whose id is their email address would look like one.
+    private static func withoutAddressAsID(_ value: JSONValue) -> JSONValue {
+        if case .array(let elements) = value { return .array(elements.map(withoutAddressAsID)) }
+        guard case .object(var object) = value else { return value }
+        object.members = object.members.map { name, value in
+            if name == "customer_id", case .string(let id) = value, id.contains("@") { return (name, .null) }
+            return (name, withoutAddressAsID(value))
         }
+        return .object(object)
     }
 
     /// Other publishers can use any text, but a header is ASCII, and a dot separates the parts that are signed.

@@ -26,7 +26,13 @@ enum WebhooksWorker {
             worker.limitPrefetch(to: Endpoint.connections)
             worker.onAnyExternal(types: settings.events, timeout: settings.timeout + .seconds(5), breaker: breaker) {
                 context in
-                guard let webhook = Webhook(context.envelope, withPersonalData: settings.sendsPersonalData) else {
+                guard
+                    let webhook = Webhook(
+                        context.envelope,
+                        withPersonalData: settings.sendsPersonalData,
+                        settings.personalData
+                    )
+                else {
                     return .deadLetter("the body is not JSON")
                 }
                 try await endpoint.post(webhook)

@@ -44,7 +44,7 @@ extension DocumentationTests {
     private static func help(below command: [String] = []) async throws -> [String: String] {
         let finished = try await ProgramUnderTest.run("orderctl", command + ["--help"])
         #expect(finished.exit == .code(0))
-        guard let list = finished.output.split(separator: "SUBCOMMANDS:").dropFirst().first else {
+        guard let list = finished.output.split(separator: "SUBCOMMANDS:", maxSplits: 1).dropFirst().first else {
             return [command.joined(separator: " "): finished.output.replacing(/\s+/, with: " ")]
         }
         var all: [String: String] = [:]

@@ -114,6 +114,40 @@ struct InstallTests {
         #expect(FileManager.default.fileExists(atPath: machine.directory.text(of: "running")) == isRunning)
     }
 
+    @Test("the manual's steps give an own service a login and a unit, or a container")
+    func ownService() async throws {
+        let blocks = try DocumentationTests.page("Guides/Installation").blocks.filter { $0.text.contains("rewards") }
+        let machine = try Machine([
+            "systemctl": #"echo "$*" >"$MACHINE/started""#, "rabbitmqctl": "", "rabbitmq-plugins": "",
+            "order-events-ctl": "",
+            "chgrp": "", "install": #"case "$*" in *'-o rabbitmq'*) ;; *) exec /usr/bin/install "$@" ;; esac"#,
+            "orderctl": #"exec '\#(PackageLayout.programs)/orderctl' "$@""#,
+            "order-events-setup": #"exec "$MACHINE/Config/debian/order-events-setup""#,
+        ])
+        try #require(await machine.run("debian/order-events-setup").exit == .code(0))
+        let steps = blocks[0].text.replacing(/\/(etc|lib|usr\/local)\//) { machine.directory.text + $0.0 }
+        try await machine.shell(
+            """
+            mkdir -p etc/systemd/system lib/systemd/system usr/local/bin
+            printf '#!/bin/sh\\nexec "\(PackageLayout.programs)/loyalty-worker" "$@"' >rewards-worker
+            sed 's/@COMMAND@/inventory-worker/; s/@NAME@/inventory/; s/@VARIABLES@/ ADMIN_PORT=9112/' \
+              '\(PackageLayout.configuration)/debian/service.in' >lib/systemd/system/order-events-inventory@.service
+            \(steps)
+            unit=etc/systemd/system/order-events-rewards@.service
+            set -a; . ./etc/order-events/orderctl.env; . ".$(sed -n 's|^EnvironmentFile=/|/|p' $unit)"
+            "$(sed -n 's/^ExecStart=//p' $unit)" --check-settings
+            grep "ADMIN_PORT=${REWARDS_URL##*:}" $unit
+            echo "$RABBITMQ_URL" | grep -q //rewards:
+            grep -q '"user":"rewards"' etc/order-events/logins/broker/definitions.json
+            grep order-events-rewards@1 started
+            """
+        )
+        let compose = try await machine.shell(
+            "cp '\(PackageLayout.root)/compose.yaml' .; cat >compose.override.yaml <<'END'\n\(blocks[1].text)\nEND\ndocker-compose config"
+        )
+        for part in ["/logins/rewards", "/logins/inventory", "REWARDS_URL"] { #expect(compose.contains(part)) }
+    }
+
     @Test("order-events-setup enables the broker, and the plugins that the other brokers have")
     func setup() async throws {
         let record = #"echo "${0##*/} $*" >>"$MACHINE/calls""#

@@ -63,7 +63,7 @@ struct ManagementActionTests {
                 try await system.host.manage("PUT", "\(kind)/{vhost}/strict", policy)
                 let results = [
                     try await system.orderctl("dead-letters", "list", "inventory"),
-                    try await system.orderctl("dead-letters", "replay", "inventory", "--all", "--dry-run"),
+                    try await system.orderctl("dead-letters", "replay", "inventory", "--dry-run"),
                     try await system.orderctl("audit"),
                     try await system.orderctl("erase", "--customer", "7", "--dry-run"),
                     try await system.orderctl("backup", system.directory.text(of: kind)),

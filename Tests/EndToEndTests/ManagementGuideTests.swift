@@ -108,7 +108,7 @@ extension Browser {
         try await eventually(every: .seconds(1), "the filter leaves \(count) queues") {
             let code = """
                 if ($('table.list tbody tr').length == \(count)) return true;
-                $('#queues-name').val(arguments[0]).trigger('input').trigger('keyup');
+                $('#queues-name').val(arguments[0]).trigger($.Event('keypress', {keyCode: 13}));
                 return false;
                 """
             return try await script(Bool.self, code, pattern)

@@ -26,7 +26,11 @@ struct OutsidePackageTests {
             )
             try Data(text.utf8).write(to: URL(filePath: file.string))
         }
-        try write(manifest, "Package.swift")
+        let shop = #"package.targets.append(.executableTarget(name: "ShopServices", dependencies: libraries))"#
+        try write("\(manifest)\n\(shop)", "Package.swift")
+        for file in try DocumentationTests.files(below: "Sources/Examples", ending: ".swift") {
+            try write(DocumentationPage.read(file), file.replacing("Examples/", with: "ShopServices/"))
+        }
         try write(service, "Sources/RewardsWorker/RewardsWorker.swift")
         let billing = try #require(page.blocks.first { $0.text.contains("let billing") }).text + "\n"
         #expect(try billing == DocumentationPage.read("Sources/Examples/Billing.swift"))
@@ -44,6 +48,8 @@ struct OutsidePackageTests {
             within: .seconds(840)
         )
         #expect(built.exit == .code(0), "\(built.output.suffix(4_000))\(built.error.suffix(4_000))")
+
+        try await OwnServices.check(program: scratch.appending("debug/ShopServices").string)
 
         let system = try await LooseSystem()
         try await system.host.declareSharedExchanges()

@@ -100,7 +100,8 @@ struct DashboardPageTests {
                 Problems(state, on: .init(title: "", section: section, regions: []), root: "./")
             )
         }
-        #expect(banner(on: "orders").contains("View failures"))
+        #expect(banner(on: "load").contains("View failures"))
+        #expect(banner(on: "orders").allSatisfy { $0.isWhitespace })
         #expect(banner(on: "failures").allSatisfy { $0.isWhitespace })
     }
 

@@ -1,3 +1,4 @@
+import OrderEvents
 import RabbitMQ
 import Testing
 
@@ -59,7 +60,7 @@ struct DashboardValueTests {
     @Test("addresses in a message are hidden", arguments: ["+49 170 1234567", "0151 1234567", "+1.555.123.4567"])
     func masked(phone: String) {
         let body = #"{"user_id":1234567,"email":"ana@example.com","phone": "\#(phone)"}"#
-        #expect(PersonalData.masked(body) == #"{"user_id":1234567,"email":"…","phone":"…"}"#)
+        #expect(PersonalData().masked(body) == #"{"user_id":1234567,"email":"…","phone":"…"}"#)
     }
 
     @Test(
@@ -74,7 +75,7 @@ struct DashboardValueTests {
         ]
     )
     func maskedBasket(body: String, expected: String) {
-        #expect(PersonalData.masked(body) == expected)
+        #expect(PersonalData().masked(body) == expected)
     }
 
     @Test(

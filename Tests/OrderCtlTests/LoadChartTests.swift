@@ -59,7 +59,7 @@ struct LoadChartTests {
     func summaries() {
         #expect(
             LoadCharts(history([(0, 2), (60, 300), (120, 7)])).services.flatMap(\.charts).map(\.summary) == [
-                "Backlog of inventory in the last 15 minutes: now 7, lowest 2, highest 300 at 03:01 UTC",
+                "Backlog of inventory in the last 15 minutes: now 7, lowest 2, highest 300 at 03:01",
                 "Events per second of inventory in the last 15 minutes: now 2.5, constant at 2.5",
                 "Workers of inventory in the last 15 minutes: now 3, constant at 3",
             ]

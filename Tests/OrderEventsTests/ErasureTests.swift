@@ -35,7 +35,7 @@ struct ErasureTests {
             (#"{"customer_id":"07","name":"B"}"#, #"{"customer_id":"07","name":"B"}"#),
             (
                 #"{"name":"B","metadata":{"name":"Änne","email":"änne@home.example","wrap":true}}"#,
-                #"{"name":"B","metadata":{"wrap":true}}"#
+                #"{"name":"B","metadata":{"name":"[erased]","email":"[erased]","wrap":true}}"#
             ),
         ]
     )

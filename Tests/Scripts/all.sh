@@ -99,7 +99,7 @@ suites_on_postgresql() {
   local scripts=workers-crash,copies-crash,order-service-crashes,everything-restarted,wire-cut
   local filter='^BrokerTests.(Outbox|TimerRelay|Worker)Tests|^CompatibilityTests.UpgradeTests|^FaultTests.FaultScriptTests'
   filter+='|^EndToEndTests.(Backup|Basket|Crash|DatabaseCopy|DatabaseLogin|Erasure|FirstOrder|OrderCommand)Tests'
-  filter+='|^EndToEndTests.(AddedService|MessageSize|OrderExport|PaymentAndShipping|SalesReport)Tests'
+  filter+='|^EndToEndTests.(AddedService|MessageSize|OrderExport|PaymentAndShipping|PersonalData|SalesReport)Tests'
   filter+='|^EndToEndTests.(PostgreSQLProgram|PostgreSQLSystem|Restore|Retention|SharedDatabase|Shop|TwoInstances)Tests'
   filter+='|^EndToEndTests.(ServerCallTests.(badEvents|refusesEverything)|WaitingBookingTests)'
   FAULT_SCRIPTS=${FAULT_SCRIPTS:-$scripts} SERVERS=Config/postgresql tests --filter "$filter"

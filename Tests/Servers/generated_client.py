@@ -107,6 +107,8 @@ def use_events(order: str) -> None:
     call("save_replay", "loyalty", body=models.SaveReplayBody.from_dict({"sent": 4}), expecting=204)
     assert call("show_replay", "loyalty")["sent"] == 4
     call("delete_replay", "loyalty", expecting=204)
+    call("retire_service", "loyalty", expecting=204)
+    assert {"inventory", "loyalty"} <= {service.name for service in call("list_services").services}
 
 
 def use_administration(order: str) -> None:

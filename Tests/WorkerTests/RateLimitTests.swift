@@ -23,7 +23,7 @@ struct RateLimitTests {
             return start.duration(to: .now)
         }
         // The clock of the database has whole milliseconds.
-        for (index, time) in times.sorted().enumerated() { #expect(time >= .milliseconds(index * 50 - 2)) }
+        for (index, time) in times.sorted().enumerated() { #expect(time >= .milliseconds(index * 52 - 2)) }
         withExtendedLifetime(workers) {}
     }
 

@@ -4,6 +4,7 @@ import Curl
 import FoundationEssentials
 import Glibc
 public import Logging
+import OrderEvents
 public import ServiceLifecycle
 import UnixSignals
 
@@ -82,12 +83,14 @@ public struct Program<Settings: Sendable>: Sendable {
         do {
             try reader.finish()
             log.bootstrap(isColorAllowed: environment["NO_COLOR"] == nil)
+            let warnings: [String] =
+                reader.warnings + [Timestamp.zoneWarning(environment: environment)].compactMap(\.self)
             if sources.commandLine.request == .checkSettings {
                 let logger = Logger(label: name)
-                reader.warnings.forEach(logger.configurationWarning)
+                warnings.forEach(logger.configurationWarning)
                 try checkFiles(settings, logger)
             } else {
-                try await serve(settings, tracing, warnings: reader.warnings)
+                try await serve(settings, tracing, warnings: warnings)
             }
             return .ok
         } catch {

@@ -89,12 +89,23 @@ public final class TestWorker: Sendable {
         id: String = UUIDv7.next().description,
         attempt: Int = 1
     ) async throws -> HandlerResult {
+        try await deliver(event, subject: event.subject, id: id, attempt: attempt)
+    }
+
+    /// Like ``deliver(_:id:attempt:)``, with the subject of a posted event, such as the id of the order that a payment is for.
+    @discardableResult
+    public func deliver(
+        _ event: some EventPayload,
+        subject: String,
+        id: String = UUIDv7.next().description,
+        attempt: Int = 1
+    ) async throws -> HandlerResult {
         let stored = StoredEvent(
             id: id,
             type: type(of: event).eventType,
             version: event.encodedEventVersion,
             source: "/test",
-            subject: event.subject,
+            subject: subject,
             at: .now,
             body: try event.json()
         )

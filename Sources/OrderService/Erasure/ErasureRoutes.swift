@@ -25,7 +25,8 @@ struct ErasureRoutes: Sendable {
         }
         let lists: [(String, [String])] = [
             ("orders", found.orders), ("mentions", found.mentions), ("emails", found.emails.sorted()),
-            ("customer_ids", found.customerIDs.sorted()),
+            ("customer_ids", found.customerIDs.filter { erasure.redacted($0, isOwn: true) != $0 }.sorted()),
+            ("all_customer_ids", found.customerIDs.sorted()),
         ]
         return Response.json { writer in
             for (name, texts) in lists { writer.member(name, JSONValue.array(texts.map { .string($0) })) }

@@ -26,7 +26,7 @@ struct ErasureSearch: Sendable {
     private(set) var mentions: [String] = []
     /// The email addresses in the person's orders.
     private(set) var emails: Set<String> = []
-    /// The customer ids of these orders that contain an email address.
+    /// The customer ids of these orders.
     private(set) var customerIDs: Set<String> = []
     private(set) var next: Position?
 
@@ -115,7 +115,7 @@ struct ErasureSearch: Sendable {
         if erasure.owns(try JSONValue(JSONWriter.object(order.write))) {
             orders.append(order.id)
             if let email = order.email { emails.insert(email) }
-            if let id = order.customerID, erasure.redacted(id, isOwn: true) != id { customerIDs.insert(id) }
+            if let id = order.customerID, id != Erasure.placeholder { customerIDs.insert(id) }
         } else if try erasure.applied(to: order) != order
             || stored.statusReason.map({ erasure.redacted($0) }) != stored.statusReason
         {

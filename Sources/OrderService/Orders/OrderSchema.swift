@@ -183,6 +183,7 @@ enum OrderSchema {
                     """
             ),
             Payments.migration,
+            ServiceRecords.migration,
         ]
 
     /// What `data.retention` deletes. An order stays until its event is published.

@@ -48,6 +48,7 @@ package actor Supervisor {
     package static func up(
         in named: String?,
         workers counts: [String: Int],
+        programs: [String],
         output: FileDescriptor,
         isColored: Bool,
         announce: @escaping @Sendable (UpPlan, UpFile, _ missing: [String]) async -> String?
@@ -66,7 +67,14 @@ package actor Supervisor {
         let orphans = await OrphanedProcesses.end(in: directory)
         try RestoredDirectory(directory).prepareStart()
 
-        var plan = try UpPlan(in: directory, workers: counts, environment: environment, current: .current)
+        let folder: ProgramFolder = try await UpPlan.folder(adding: programs, environment: environment)
+        var plan = try UpPlan(
+            in: directory,
+            workers: counts,
+            programs: folder,
+            environment: environment,
+            current: .current
+        )
         let printer = LogPrinter(names: plan.programs.map(\.name), file: output, isColored: isColored)
         if !orphans.isEmpty {
             printer.print("Stopped the processes of an earlier `up`: \(orphans.joined(separator: ", ")).")

@@ -18,7 +18,7 @@ package struct UpPlan: Sendable {
         var environment: [String: String]
         /// The HTTP port of the order service or the dashboard, or the admin port of a worker.
         var port: UInt16
-        var isWorker: Bool { executable.string.hasSuffix("-worker") }
+        var isWorker: Bool { name.hasPrefix("\(service)-worker") }
     }
 
     package let directory: FilePath
@@ -216,7 +216,9 @@ package struct UpPlan: Sendable {
     /// The services whose workers `up` can start, sorted.
     var services: [String] { workerEnvironments.keys.sorted() }
 
-    func executable(of service: String) -> FilePath { folder.path.appending("\(service)-worker") }
+    func executable(of service: String) -> FilePath {
+        folder.added[service] ?? folder.path.appending("\(service)-worker")
+    }
 
     /// Gives each worker that reads `order.service.url` that address, and a key of its own with the scope
     /// `orders:write`. Its settings file has priority. The environment does not, because its values are for `orderctl`.
@@ -276,7 +278,7 @@ package struct UpPlan: Sendable {
         let prefixes = [
             "CONFIG_DIRECTORY", "RABBITMQ_URL", "RABBITMQ_HEARTBEAT", "DATABASE_", "DATA_RETENTION", "WORKER_",
             "RETRY_", "BREAKER_",
-            "CATALOG_", "CUSTOMERS_", "SHOP_", "SMTP_", "WEBHOOK_",
+            "CATALOG_", "CUSTOMERS_", "SHOP_", "SMTP_", "WEBHOOK_", "PERSONAL_",
         ]
         // These concern one process, or ``workerSettings`` has them.
         let others = ["ADMIN_", "HTTP_KEYS", "LOG_", "OTEL_", "RABBITMQ_"]

@@ -2,6 +2,7 @@ import BrokerNode
 import Curl
 import FoundationEssentials
 package import OrderEvents
+import RabbitMQ
 import ServiceKit
 import SystemPackage
 
@@ -84,7 +85,12 @@ package struct CustomerMessage {
         let own: [String: String] = ProcessInfo.processInfo.environment.filter { !$0.value.isEmpty }
         let up: UpFile? = try UpFile.running(in: UpDirectory.choose(directory, environment: own))
         var environment: [String: String] = own.merging(up?.environments?[Self.service] ?? [:]) { own, _ in own }
-        let configuration: FilePath = try ProgramFolder.own.configuration(environment: environment)
+        // The paths of `up` are relative to the directory of its programs.
+        let running: String? = up?.processes
+            .first { $0.name == Topology.orderServiceName && own["CONFIG_DIRECTORY"] == nil }
+            .flatMap { try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/\($0.pid)/cwd") }
+        let current: FilePath = running.map { FilePath($0) } ?? .current
+        let configuration: FilePath = try ProgramFolder.own.configuration(environment: environment, current: current)
         let file: URL = FileManager.default.temporaryDirectory.appending(path: "message-\(UUID()).json")
         try PrivateFile.write(Data(request(["channel": channel, "language": language])), to: FilePath(file.path))
         defer { try? FileManager.default.removeItem(at: file) }
@@ -100,7 +106,7 @@ package struct CustomerMessage {
             executable: try ProgramFolder.own.program("\(Self.service)-worker"),
             arguments: ["--check-settings"],
             environment: environment,
-            workingDirectory: configuration.lastComponent == "Config" ? configuration.removingLastComponent() : nil,
+            workingDirectory: configuration.lastComponent == "Config" ? configuration.removingLastComponent() : current,
             output: .lines { output.append($0) }
         )
         let process: ChildProcess = try await ChildProcess.start(command)

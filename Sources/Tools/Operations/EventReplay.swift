@@ -93,7 +93,13 @@ package struct EventReplay {
         let queue = try await BrokerSession.withAdmin(client.location.broker) { broker in
             try await broker.queue(to, within: .seconds(10))
         }
-        guard queue != nil else { throw noQueue }
+        guard let queue else { throw noQueue }
+        if queue.consumers == 0 { Progress.note("\(to) has no running worker, so replayed events wait in its queue.") }
+        if let type = position.filter.type, let types = await KnownServices(client).records[to]?.types,
+            HandledTypes(types).start(of: type) == nil
+        {
+            Progress.note("\(to) ignores \(type); it handles \(types.joined(separator: ", ")).")
+        }
         let repairs = try await repairs()
         if dryRun {
             report.total = position.replayed

@@ -1,8 +1,10 @@
 import ArgumentParser
 import Curl
+import FoundationEssentials
 import Glibc
 // The compatibility tests of released versions find `RepairStore` through this module.
 @_exported import Operations
+import OrderEvents
 import RabbitMQ
 import ServiceKit
 
@@ -19,14 +21,32 @@ struct OrderCtl: AsyncParsableCommand {
             69 a required server is unavailable; 70 internal error; 78 configuration.
             """,
         version: ProgramVersion.text,
-        subcommands: [
-            InitCommand.self, BenchCommand.self, SoakCommand.self,
-            UpCommand.self, ScaleCommand.self, SubmitCommand.self, ShowCommand.self, CancelCommand.self,
-            ShipCommand.self, OrdersCommand.self,
-            StockCommand.self, StatsCommand.self, TopologyCommand.self, DeadLettersCommand.self, EventsCommand.self,
-            DoctorCommand.self, AuditCommand.self, DashboardCommand.self, BrokerCommand.self, DatabaseCommand.self,
-            KeyCommand.self, BackupCommand.self, RestoreCommand.self, EraseCommand.self, MessageCommand.self,
-            TimersCommand.self,
+        groupedSubcommands: [
+            CommandGroup(
+                name: "Run the system",
+                subcommands: [
+                    UpCommand.self, ScaleCommand.self, ServicesCommand.self, DashboardCommand.self, InitCommand.self,
+                    KeyCommand.self, BrokerCommand.self, BenchCommand.self, SoakCommand.self,
+                ]
+            ),
+            CommandGroup(
+                name: "Orders and stock",
+                subcommands: [
+                    SubmitCommand.self, ShowCommand.self, OrdersCommand.self, CancelCommand.self, ShipCommand.self,
+                    StockCommand.self, StatsCommand.self,
+                ]
+            ),
+            CommandGroup(name: "Messages to customers", subcommands: [MessageCommand.self]),
+            CommandGroup(name: "Dead letters", subcommands: [DeadLettersCommand.self]),
+            CommandGroup(name: "Event log", subcommands: [EventsCommand.self]),
+            CommandGroup(
+                name: "Checks and queues",
+                subcommands: [DoctorCommand.self, AuditCommand.self, TimersCommand.self, TopologyCommand.self]
+            ),
+            CommandGroup(
+                name: "Data",
+                subcommands: [BackupCommand.self, RestoreCommand.self, DatabaseCommand.self, EraseCommand.self]
+            ),
         ]
     )
 
@@ -35,6 +55,9 @@ struct OrderCtl: AsyncParsableCommand {
         signal(SIGPIPE, SIG_IGN)
         do {
             var command = try parseAsRoot()
+            if let warning = Timestamp.zoneWarning(environment: ProcessInfo.processInfo.environment) {
+                Console.error("Warning: \(warning).")
+            }
             if var command = command as? any AsyncParsableCommand {
                 try await command.run()
             } else {

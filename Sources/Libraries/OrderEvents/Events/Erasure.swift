@@ -1,19 +1,21 @@
 /// Selects the data of one person, and removes the personal parts from events and texts.
 ///
-/// The person's *own* events lose all personal members and get `"erased": true`. Other data may *mention* the email
-/// address, for example the metadata of a gift. It loses only the address, and the name and number beside it.
+/// The person's *own* events lose all ``PersonalData`` and get `"erased": true`. Other data may *mention* the email
+/// address, for example the metadata of a gift. It loses only the address, and the personal members beside it.
 package struct Erasure: Sendable {
     package static let placeholder: String = "[erased]"
-    /// At the top level of an event. The `name` of a line is that of a product.
-    private static let personalMembers: Set<String> = [
+    /// The optional members of an order's events. They are removed at the top level, while others keep a placeholder.
+    private static let optionalMembers: Set<String> = [
         "name", "email", "phone", "language", "metadata", "reason", "tracking_number", "tracking_url",
     ]
 
     package let customerID: String?
     /// In lower case.
     package let email: String?
+    package let personalData: PersonalData
 
-    package init(customerID: String?, email: String?) {
+    package init(customerID: String?, email: String?, personalData: PersonalData = PersonalData()) {
+        self.personalData = personalData
         self.customerID = customerID
         self.email = email?.lowercased()
     }
@@ -22,16 +24,40 @@ package struct Erasure: Sendable {
     package func owns(_ body: JSONValue) -> Bool {
         guard let object = body.object else { return false }
         let ids = [object["customer_id"], object["user_id"]].compactMap { $0?.string ?? $0?.integer.map(String.init) }
-        return isEmail(object["email"]?.string)
+        return hasEmail(object) || object["customer"]?.object.map(hasEmail) == true
             || ids.contains { isEmail($0) || ExactText($0) == customerID.map(ExactText.init) }
     }
 
     /// - Parameter isOwn: Whether the event is known to belong to an order of the person.
     package func applied(to body: JSONValue, isOwn: Bool = false) -> JSONValue {
-        guard var object = body.object, isOwn || owns(body) else { return redacted(body, isOwn: isOwn) }
-        object.members.removeAll { Self.personalMembers.contains($0.name) || $0.name == "erased" }
+        guard isOwn || owns(body) else { return withoutMentions(body) }
+        guard var object = body.object else { return erased(body) }
+        let isProduct: Bool = object["sku"] != nil && erased(body).object?["name"] == object["name"]
+        object.members.removeAll {
+            $0.name == "name" ? !isProduct : Self.optionalMembers.contains($0.name) || $0.name == "erased"
+        }
         object.members.append(("erased", .bool(true)))
-        return redacted(.object(object), isOwn: true)
+        return erased(.object(object))
+    }
+
+    private func erased(_ value: JSONValue, parent: String = "") -> JSONValue {
+        personalData.replacing(in: value, isErasure: true, parent: parent, member: Self.placeholder(for:)) {
+            redacted($0, isOwn: true)
+        }
+    }
+
+    /// A value of the same form, so that the event can still be decoded.
+    package static func placeholder(for value: JSONValue) -> JSONValue {
+        switch value {
+        case .null, .bool: value
+        case .number: .number("0")
+        case .string: .string(placeholder)
+        case .array: .array([])
+        case .object(let object):
+            .object(
+                JSONObject(members: object.members.filter { !$0.name.contains("@") }.map { ($0, placeholder(for: $1)) })
+            )
+        }
     }
 
     package func applied(to order: Order, isOwn: Bool = false) throws -> Order {
@@ -50,27 +76,25 @@ package struct Erasure: Sendable {
         return isOwn && mayQuote ? Self.placeholder : redacted(error, isOwn: isOwn)
     }
 
-    private func redacted(_ value: JSONValue, isOwn: Bool) -> JSONValue {
+    private func withoutMentions(_ value: JSONValue, parent: String = "") -> JSONValue {
         switch value {
         case .null, .bool, .number: return value
-        case .string(let text): return .string(redacted(text, isOwn: isOwn))
-        case .array(let elements): return .array(elements.map { redacted($0, isOwn: isOwn) })
-        case .object(var object):
-            if isEmail(object["email"]?.string) {
-                object.members.removeAll { ["name", "email", "phone"].contains($0.name) }
-            }
-            object.members = object.members.map { name, value in
-                // Another person's address may end with this one, as in `sales/ada@example.com`.
-                let isOtherAddress =
-                    !isOwn && ["email", "customer_id"].contains(name)
-                    && value.string.map { Contact.isEmail($0) && !isEmail($0) } == true
-                // Inventory must still find the product.
-                return (
-                    redacted(name, isOwn: isOwn),
-                    name == "sku" || isOtherAddress ? value : redacted(value, isOwn: isOwn)
-                )
-            }
-            return .object(object)
+        case .string(let text):
+            // Another person's address may end with this one, as in `sales/ada@example.com`.
+            let isOtherAddress: Bool =
+                ["email", "customer_id"].contains(parent) && Contact.isEmail(text) && !isEmail(text)
+            // Inventory must still find the product.
+            return parent == "sku" || isOtherAddress ? value : .string(redacted(text))
+        case .array(let elements): return .array(elements.map { withoutMentions($0, parent: parent) })
+        case .object(let object) where hasEmail(object): return erased(value, parent: PersonalData.key(parent))
+        case .object(let object):
+            return .object(JSONObject(members: object.members.map { (redacted($0), withoutMentions($1, parent: $0)) }))
+        }
+    }
+
+    private func hasEmail(_ object: JSONObject) -> Bool {
+        object.members.contains {
+            isEmail($1.string) && ["email", "emailaddress", "customeremail"].contains(PersonalData.key($0))
         }
     }
 

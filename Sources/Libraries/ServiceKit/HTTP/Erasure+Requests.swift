@@ -8,9 +8,10 @@ extension FieldReader {
         if customerID == nil, email == nil, errors.isEmpty {
             reject("customer_id", "is missing; provide customer_id or email")
         }
+        let names: [String] = identifiers("names", limit: 1_000)
         rejectUnknownMembers()
         try finish()
-        return Erasure(customerID: customerID, email: email)
+        return Erasure(customerID: customerID, email: email, personalData: PersonalData(adding: names))
     }
 }
 

@@ -84,9 +84,7 @@ extension Erasure {
             }
             return .object(new)
         case .array(let old): return .array(zip(erased?.array ?? [], old).map { refilled($0, like: $1) })
-        case .string: return erased ?? .string(placeholder)
-        case .number: return erased ?? .number("0")
-        case .bool, .null: return erased ?? original
+        default: return erased ?? placeholder(for: original)
         }
     }
 }

@@ -9,6 +9,8 @@ public struct EventContext: Hashable, Sendable {
     public var eventID: String { envelope.id }
     /// For example `order.created`.
     public var eventType: String { envelope.type }
+    /// What the event concerns, usually the id of an order.
+    public var subject: String? { envelope.subject }
     /// 1 for the first attempt.
     public var attempt: Int { envelope.attempts + 1 }
     /// Whether an operator replayed the event to this service only.

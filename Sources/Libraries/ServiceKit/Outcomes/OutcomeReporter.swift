@@ -96,18 +96,39 @@ final class OutcomeReporter: Sendable {
         }
     }
 
-    /// Returns whether the broker has confirmed the batch.
-    private func publish(_ batch: [Outcome]) async -> Bool {
-        let message = StoredEvent(
+    /// Announces the service when it starts, when it gets its first timer, and each minute, until it is canceled.
+    ///
+    /// - Parameter isReady: Whether the worker consumes, which shows that the exchanges exist.
+    func announce(_ record: ServiceRecord, database: Database, isReady: () -> Bool) async {
+        var (record, next): (ServiceRecord, ContinuousClock.Instant) = (record, .now)
+        repeat {
+            while !isReady(), !Task.isCancelled { try? await Task.sleep(for: .milliseconds(50)) }
+            if !record.hasTimers, await Timers.exist(in: database) { (record.hasTimers, next) = (true, .now) }
+            guard .now >= next else { continue }
+            record.announcedAt = .now
+            var batch: OutcomeBatch = OutcomeBatch(service: service, outcomes: [])
+            batch.record = record
+            let isConfirmed: Bool = await publisher.publish(message(batch), within: .seconds(10)).isConfirmed
+            next = .now + .seconds(isConfirmed ? 60 : 5)
+        } while (try? await Task.sleep(for: .seconds(1))) != nil
+    }
+
+    private func message(_ batch: OutcomeBatch) -> OutgoingMessage {
+        StoredEvent(
             id: UUIDv7.next().description,
             type: OutcomeBatch.eventType,
             version: OutcomeBatch.eventVersion,
             source: "/\(service)-worker",
             subject: service,
             at: .now,
-            body: OutcomeBatch(service: service, outcomes: batch).json()
+            body: batch.json()
         )
         .message(exchange: exchange)
+    }
+
+    /// Returns whether the broker has confirmed the batch.
+    private func publish(_ batch: [Outcome]) async -> Bool {
+        let message: OutgoingMessage = message(OutcomeBatch(service: service, outcomes: batch))
         while !Task.isCancelled {
             switch await publisher.publish(message, within: .seconds(10)) {
             case .confirmed:

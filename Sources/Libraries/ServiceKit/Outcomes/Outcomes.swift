@@ -55,6 +55,8 @@ package struct OutcomeBatch: EventPayload, Hashable {
 
     package let service: String
     package let outcomes: [Outcome]
+    /// Only in an announcement, which has no outcomes. Earlier releases ignore it.
+    package var record: ServiceRecord?
 
     package var subject: String { service }
 
@@ -66,6 +68,7 @@ package struct OutcomeBatch: EventPayload, Hashable {
     package func json() -> [UInt8] {
         JSONWriter.object { json in
             json.member("service", service)
+            json.member("record", record)
             json.member("outcomes", objects: outcomes) { json, outcome in
                 json.member("event_id", outcome.eventID)
                 json.member("event_type", outcome.eventType)
@@ -83,6 +86,7 @@ package struct OutcomeBatch: EventPayload, Hashable {
     package init(json body: [UInt8], version: Int) throws {
         let batch = try JSONObject(body: body)
         service = try batch.string("service")
+        record = ServiceRecord(batch["record"])
         guard let elements = batch["outcomes"]?.array else { throw UndecodableEvent("outcomes is not an array") }
         outcomes = try elements.compactMap { element in
             let fields = element.object ?? JSONObject()

@@ -12,6 +12,9 @@ public final class RateLimit: Sendable {
     )
     static let range: ClosedRange<Double> = 0.01...10_000
 
+    /// Providers count arrivals per second, and the time in transit varies. With 5% more, it may vary by 50 ms.
+    private static let microsecondsPerRound: Double = 1_050_000
+
     /// Where the next free time is.
     package enum Scope: Sendable {
         case service(Database)
@@ -33,7 +36,10 @@ public final class RateLimit: Sendable {
 
     package init(_ name: String, perSecond rate: Double, scope: Scope) {
         self.name = name
-        interval = if case .none = scope { .zero } else { .microseconds(Int64((1_000_000 / rate).rounded(.up))) }
+        interval =
+            if case .none = scope { .zero } else {
+                .microseconds(Int64((Self.microsecondsPerRound / rate).rounded(.up)))
+            }
         window = 1 + Int(rate / 10)
         self.scope = scope
     }

@@ -1,3 +1,4 @@
+public import OrderEvents
 public import RabbitMQ
 
 // Settings that several programs have in common.
@@ -85,6 +86,21 @@ extension DatabaseLocation {
                 throw InvalidValue(error.detail)
             }
         }
+    }
+}
+
+extension PersonalData {
+    /// Reads the setting `personal.names`.
+    public init(reading reader: inout SettingsReader) {
+        let help: String = "further names of members with personal data, separated by commas"
+        let names: [String]? = reader.optional("personal.names", help) { text throws(InvalidValue) in
+            let names: [String] = try SettingsReader.line(text).split { $0 == "," || $0 == " " }.map(String.init)
+            guard PersonalData(adding: names).addedNames == names else {
+                throw InvalidValue("must not name the ids, lines or amounts of an order")
+            }
+            return names
+        }
+        self.init(adding: names ?? [])
     }
 }
 

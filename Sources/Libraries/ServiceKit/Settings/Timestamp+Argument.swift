@@ -1,3 +1,4 @@
+import FoundationEssentials
 import Glibc
 package import OrderEvents
 
@@ -20,11 +21,21 @@ extension Timestamp {
 
     /// The first moment of a day, counted from 1970-01-01, in the local time zone.
     package init(startOfLocalDay day: Int64) {
-        // `mktime` is not used, because midnight is missing or occurs twice where daylight saving time changes then.
-        var (early, late) = ((day - 1) * 86_400, (day + 1) * 86_400)
+        self.init(localDay: day, minute: 0)
+    }
+
+    /// The moment at which the local clock reaches or passes a minute of a day.
+    init(localDay day: Int64, minute: Int64) {
+        // `mktime` is not used, because a time is missing or occurs twice when daylight saving time changes.
+        let target: Int64 = day * 86_400 + minute * 60
+        var (early, late): (Int64, Int64) = (target - 86_400, target + 86_400)
         while late - early > 1 {
             let middle = (early + late) / 2
-            if Timestamp(milliseconds: middle * 1_000).localDay >= day { late = middle } else { early = middle }
+            if Timestamp(milliseconds: middle * 1_000).onLocalClock.milliseconds >= target * 1_000 {
+                late = middle
+            } else {
+                early = middle
+            }
         }
         self.init(milliseconds: late * 1_000)
     }
@@ -37,6 +48,19 @@ extension Timestamp {
 
     /// The local date and time, such as `2026-01-02 04:04:05`. The first ten characters are the date.
     package var localText: String { String(onLocalClock.text.prefix(19)).replacing("T", with: " ") }
+
+    /// The C library silently uses UTC if `TZ` is neither a file nor a POSIX rule such as `CET-1CEST`.
+    package static func zoneWarning(environment: [String: String]) -> String? {
+        let zone: Substring = (environment["TZ"] ?? "").trimmingPrefix(":")
+        guard !["", "UTC", "GMT", "Etc/UTC"].contains(zone),
+            zone.prefixMatch(of: /([A-Za-z]{3,}|<[^>]+>)[+-]?[0-9]/) == nil
+        else { return nil }
+        let path: String =
+            zone.hasPrefix("/") ? String(zone) : "\(environment["TZDIR"] ?? "/usr/share/zoneinfo")/\(zone)"
+        guard FileManager.default.contents(atPath: path)?.starts(with: "TZif".utf8) != true else { return nil }
+        return "TZ is \(LogText.escaped(zone)), which is not a time zone on this machine, so UTC applies; use a name "
+            + "such as Europe/Berlin, and install tzdata"
+    }
 
     private var onLocalClock: Timestamp {
         var seconds = time_t(milliseconds / 1_000)

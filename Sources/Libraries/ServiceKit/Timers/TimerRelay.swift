@@ -18,6 +18,7 @@ struct TimerRelay: Sendable {
     private static let batchSize: Int = 256
 
     let service: String
+    let repeating: [RepeatingTimer]
     /// By the type of the timers that need them.
     let servers: [String: CircuitBreaker]
     let database: Database
@@ -47,12 +48,19 @@ struct TimerRelay: Sendable {
             help: "Due timers that were put into the queue.",
             labels: ["service": service]
         )
+        var stored: [Timestamp] = []
         while !Task.isCancelled {
             // The health checks report a database that cannot be read, and a broker that is unavailable.
             let due: [(type: String, delay: Int64)] = (try? await dueTypes()) ?? []
             overdue.set(Double(due.first?.delay ?? 0) / 1_000)
             var (hasMore, congested): (Bool, [CircuitBreaker]) = (false, [])
             do {
+                if case let now = Timestamp.now, case let next = repeating.map({ $0.next(now) }), next != stored {
+                    try await database.write(timeout: Self.timeout) {
+                        for timer in repeating { try timer.storeNext(after: now, in: $0) }
+                    }
+                    stored = next
+                }
                 for (type, _) in due where publisher.status.isOpen {
                     let limit: Int = min(servers[type]?.capacity.room ?? .max, Self.batchSize)
                     let (count, failure) = limit > 0 ? try await sendBatch(of: type, limit: limit) : (0, nil)

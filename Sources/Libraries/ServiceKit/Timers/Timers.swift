@@ -56,6 +56,14 @@ enum Timers {
         return message
     }
 
+    /// False if the database cannot be read.
+    static func exist(in database: Database) async -> Bool {
+        let rows: [Row]? = try? await database.read(timeout: .seconds(5)) {
+            try $0.query(sql: "SELECT 1 FROM event_timers LIMIT 1")
+        }
+        return rows?.isEmpty == false
+    }
+
     /// Deletes the rows of those events that are timers.
     ///
     /// Call it before their receipts are read. On PostgreSQL, it then waits for a cancellation that is in progress.

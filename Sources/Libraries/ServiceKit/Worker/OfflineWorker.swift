@@ -2,9 +2,10 @@ package import Hummingbird
 package import Logging
 package import OrderEvents
 package import RabbitMQ
+import Synchronization
 
 /// The handlers and routes of a worker on its database, without a broker or an HTTP server; for `ServiceKitTesting`.
-package struct OfflineWorker: Sendable {
+package final class OfflineWorker: Sendable {
     private static let key: String = "offline"
 
     package let database: Database
@@ -12,6 +13,9 @@ package struct OfflineWorker: Sendable {
     package let expiringTables: [DataRetention.Table]
     package let mailer: Mailer?
     private let handlers: [EventHandler]
+    private let repeatingTimers: [RepeatingTimer]
+    /// The milliseconds of all calls of ``advance(by:)``.
+    private let skipped: Atomic<Int64> = Atomic(0)
     private let responder: RouterResponder<ServiceRequestContext>
 
     /// - Parameter location: Nil uses the setting `database.url`.
@@ -49,6 +53,7 @@ package struct OfflineWorker: Sendable {
         )
         setup.routes.addOperatorRoutes(health: context.health, metrics: context.metrics)
         handlers = setup.handlers
+        repeatingTimers = setup.repeatingTimers
         mailer = setup.mailer
         expiringTables = setup.expiringTables
         responder = setup.routes.buildResponder()
@@ -86,7 +91,13 @@ package struct OfflineWorker: Sendable {
     package func advance(by duration: Duration) async throws -> [HandlerResult] {
         var (results, remaining): ([HandlerResult], Int64) = ([], max(0, duration.milliseconds))
         while true {
-            let (row, step) = try await database.write { [remaining] in try Self.takeTimer(within: remaining, in: $0) }
+            let (row, step) = try await database.write { [self, remaining] tx in
+                for timer in repeatingTimers {
+                    try timer.storeNext(after: .now, skipped: skipped.load(ordering: .relaxed), in: tx)
+                }
+                return try Self.takeTimer(within: remaining, in: tx)
+            }
+            skipped.add(step, ordering: .relaxed)
             guard let row else { return results }
             remaining -= step
             let (id, message) = (try row.text("id"), try Timers.message(row, service: "test"))

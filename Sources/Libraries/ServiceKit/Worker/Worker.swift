@@ -34,6 +34,8 @@ package final class Worker: Service {
     private let reporter: OutcomeReporter?
     private let poisonMessages: PoisonMessages
     private let timers: TimerRelay?
+    private let record: ServiceRecord?
+    private let database: Database
     private let metrics: WorkerMetrics
     private let copyFailures: OutageLog
     private let logger: Logger
@@ -53,11 +55,14 @@ package final class Worker: Service {
         topology: Topology = Topology(),
         durableOutcomes: DurableOutcomes? = nil,
         hasTimers: Bool = false,
+        repeatingTimers: [RepeatingTimer] = [],
+        record: ServiceRecord? = nil,
         metrics: PrometheusRegistry,
         logger: Logger
     ) {
         self.service = ServiceTopology(service)
         self.settings = settings
+        (self.record, self.database) = (record, database)
         self.logger = logger
         self.handlers = Dictionary(uniqueKeysWithValues: handlers.map { ($0.eventType, $0) })
         let topology = self.service.topology(exchange: settings.exchange, retry: settings.retry) + topology
@@ -83,6 +88,7 @@ package final class Worker: Service {
             hasTimers
             ? TimerRelay(
                 service: service,
+                repeating: repeatingTimers,
                 servers: self.handlers.compactMapValues { $0.server?.isDeclared == true ? $0.server?.breaker : nil },
                 database: database,
                 publisher: publisher,
@@ -115,6 +121,7 @@ package final class Worker: Service {
             }
             await withTaskGroup(of: Void.self) { reporting in
                 reporting.addTask { [reporter] in await reporter?.run() }
+                if let record { reporting.addTask { await self.announce(record) } }
                 await withGracefulShutdownHandler {
                     await withTaskGroup { sending in
                         sending.addTask { [timers] in await timers?.run() }
@@ -134,6 +141,10 @@ package final class Worker: Service {
             publisher.stop()
             try await connections.waitForAll()
         }
+    }
+
+    private func announce(_ record: ServiceRecord) async {
+        await reporter?.announce(record, database: database) { status.isOpen }
     }
 
     private func handleDeliveries() async {

@@ -169,6 +169,8 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
             database: database,
             durableOutcomes: setup.durableOutcomes,
             hasTimers: true,
+            repeatingTimers: setup.repeatingTimers,
+            record: setup.record,
             metrics: context.metrics,
             logger: logger
         )

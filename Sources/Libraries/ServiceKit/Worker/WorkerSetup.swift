@@ -1,3 +1,4 @@
+internal import Curl
 public import Hummingbird
 public import Logging
 public import OrderEvents
@@ -15,8 +16,10 @@ public final class WorkerSetup {
         DataRetention.Table("possible_poison_messages", id: "event_id"),
     ]
     private var erasers: [@Sendable ([String], Transaction) throws -> Void] = []
+    private var customerErasers: [ErasedCustomer.Eraser] = []
+    var repeatingTimers: [RepeatingTimer] = []
     /// Calls that prevent the start.
-    private var mistakes: [String] = []
+    var mistakes: [String] = []
     private var optionalTypes: Set<String> = []
     private var breakers: [CircuitBreaker] = []
     /// By the breaker, or else the rate limit, that their handlers share.
@@ -28,6 +31,16 @@ public final class WorkerSetup {
 
     var subscriptions: Subscriptions {
         Subscriptions(service: transactional.service, handled: handlers.map(\.eventType), optional: optionalTypes)
+    }
+
+    var record: ServiceRecord {
+        ServiceRecord(
+            version: ProgramVersion.text,
+            types: subscriptions.handled,
+            awaited: subscriptions.awaited,
+            hasTimers: handlers.contains { $0.eventType.hasPrefix("\(transactional.service).") },
+            hasErasure: !erasers.isEmpty || !customerErasers.isEmpty
+        )
     }
 
     /// The service's own database, with all migrations applied.
@@ -286,6 +299,9 @@ public final class WorkerSetup {
         for type in handlers.map(\.eventType) where !types.insert(type).inserted {
             throw StartError(.failure, "two handlers are registered for \(type); combine them into one")
         }
+        for timer in repeatingTimers where types.isDisjoint(with: [timer.type, EventHandler.anyType]) {
+            throw StartError(.failure, "the repeating timer \(timer.type) has no handler")
+        }
     }
 
     /// Lets `data.retention` delete from a table with a row per order or event. Events of an order that is older than
@@ -309,8 +325,16 @@ public final class WorkerSetup {
         transactional.permitsRepeats = true
     }
 
+    /// Adds a function that deletes the service's rows about a customer, for `orderctl erase`.
+    ///
+    /// - Parameter erase: Runs again if the command is repeated, and for each further 10,000 orders. The rules of
+    ///   `Database.write` apply.
+    public func onCustomerErasure(_ erase: @escaping @Sendable (ErasedCustomer, Transaction) throws -> Void) {
+        customerErasers.append(erase)
+    }
+
     /// Adds a function that deletes the service's rows about customers whose ids are email addresses, for
-    /// `orderctl erase`. Other ids are not erased. All functions run in one transaction.
+    /// `orderctl erase`. For other ids, use ``onCustomerErasure(_:)``. All functions run in one transaction.
     ///
     /// - Parameter erase: Receives 1 to 1,000 ids. The rules of `Database.write` apply.
     public func onErasure(_ erase: @escaping @Sendable (_ customerIDs: [String], Transaction) throws -> Void) {
@@ -334,6 +358,7 @@ public final class WorkerSetup {
             try await database.write(timeout: .seconds(30)) { tx in for erase in erasers { try erase(ids, tx) } }
         }
         purge.add(to: routes)
+        ErasedCustomer.addRoute(to: routes, database: database, erasers: customerErasers)
         TimerErasureRoute(database: database).add(to: routes)
         if !taken.contains("/queued-timers") { QueuedTimers.addRoutes(to: routes, database: database) }
     }

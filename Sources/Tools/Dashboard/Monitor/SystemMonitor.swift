@@ -130,16 +130,12 @@ actor SystemMonitor {
         return new
     }
 
-    /// The services with a known address, and all others that have a dead-letter queue.
+    /// The known services, and the order service if it has queues.
     private func serviceNames(_ location: SystemLocation) async -> [String] {
         if services.at.duration(to: .now) > .seconds(5) {
-            struct Queue: Decodable { var name: String }
-            let management = ManagementAPI(location)
-            let path = "queues/\(management.virtualHost)?columns=name&disable_stats=true"
-            let queues: [Queue]? = try? await management.list(path)
-            self.queues = Set((queues ?? []).map(\.name))
-            let names = self.queues.filter { $0.hasSuffix(".dead") }.map { String($0.dropLast(5)) }
-            services = (Set(location.services + names).sorted(), .now)
+            let known: KnownServices = await KnownServices(ServiceClient(location, http: http), timeout: .seconds(2))
+            queues = known.queues
+            services = (known.names + [Topology.orderServiceName].filter { queues.contains("\($0).dead") }, .now)
         }
         return services.names
     }

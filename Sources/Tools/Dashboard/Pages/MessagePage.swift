@@ -9,7 +9,14 @@ extension DashboardPages {
         let (service, key) = (address.path[1], address.path[3])
         for group in try await monitor.failures(of: service) {
             guard let index = group.letters.firstIndex(where: { $0.key == key }) else { continue }
-            var message = MessageView(group, index, service, root: address.root, mayChange: address.mayChange)
+            var message = MessageView(
+                group,
+                index,
+                service,
+                try await location().personalData,
+                root: address.root,
+                mayChange: address.mayChange
+            )
             message.reference = try await references(of: [group.letters[index]]).values.first
             return Page(title: "Failed message", section: "failures", regions: [region("message", message)])
         }
@@ -46,7 +53,14 @@ struct MessageView {
     let previous: String?
     let mayChange: Bool
 
-    init(_ group: FailureGroup, _ index: Int, _ service: String, root: String, mayChange: Bool) {
+    init(
+        _ group: FailureGroup,
+        _ index: Int,
+        _ service: String,
+        _ personalData: PersonalData,
+        root: String,
+        mayChange: Bool
+    ) {
         self.mayChange = mayChange
         let letter = group.letters[index]
         let details = MessageDetails(letter.message)
@@ -64,7 +78,7 @@ struct MessageView {
         let json = details.bodyEncoding == .utf8 ? nil : try? JSONValue(letter.message.body)
         body = json.map { LogText.escapedJSON($0.bytes) } ?? details.body
         isText = details.bodyEncoding == .utf8 || json != nil
-        maskedBody = String(validating: letter.message.body, as: UTF8.self).map(PersonalData.masked) ?? details.body
+        maskedBody = String(validating: letter.message.body, as: UTF8.self).map(personalData.masked) ?? details.body
         headers = details.headers.sorted { $0.key < $1.key }.map { Header(name: $0.key, value: $0.value.description) }
         position = "\(index + 1) of \(group.letters.count)"
         next = index + 1 < group.letters.count ? group.letters[index + 1].key.percentEncoded : nil

@@ -12,8 +12,8 @@ extension DashboardPages {
         let summary = OrderSummary(order, state, root: address.root, mayChange: address.mayChange)
         let timeline = await OrderTimeline(of: summary.id, ServiceClient(try await location(), http: monitor.http))
         let regions = [
-            region("order", summary), region("cancel", summary), region("events", timeline), region("journey", summary),
-            region("lines", OrderLines(order)),
+            region("order", summary), region("cancel", summary), region("lines", OrderLines(order)),
+            region("events", timeline), region("journey", summary),
         ]
         var page = Page(title: "Order \(summary.reference ?? summary.id)", section: "orders", regions: regions)
         if let problem = summary.problem {

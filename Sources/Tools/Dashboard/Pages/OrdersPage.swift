@@ -49,6 +49,7 @@ struct OrderList {
     }
 
     let orders: [OrderSummary]
+    let hasPayments: Bool
     let next: String?
     let root: String
     /// The query parameters that the link to the next page repeats.
@@ -61,6 +62,7 @@ struct OrderList {
 
     init(_ orders: [OrderSummary], next: String?, query: [String: String] = [:], root: String) {
         self.orders = orders
+        hasPayments = orders.contains { $0.payment != nil }
         self.next = next
         self.root = root
         filter = Self.filter(in: query)

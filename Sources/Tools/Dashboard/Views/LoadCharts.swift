@@ -1,4 +1,5 @@
 import OrderEvents
+import ServiceKit
 
 /// The values that `charts.mustache` inserts: three charts per service, with a common time axis.
 struct LoadCharts {
@@ -67,7 +68,7 @@ extension Chart {
             facts.append(
                 lowest == highest.value
                     ? "constant at \(text(lowest))"
-                    : "lowest \(text(lowest)), highest \(text(highest.value)) at \(highest.at.hourAndMinute) UTC"
+                    : "lowest \(text(lowest)), highest \(text(highest.value)) at \(highest.at.hourAndMinute)"
             )
         }
         summary = "\(title) of \(service) in the last 15 minutes: \(facts.joined(separator: ", "))"
@@ -86,6 +87,6 @@ extension Chart {
 }
 
 extension Timestamp {
-    /// `03:04`, in UTC.
-    var hourAndMinute: String { String(text.dropFirst(11).prefix(5)) }
+    /// `03:04`, in the local time zone.
+    var hourAndMinute: String { String(localText.dropFirst(11).prefix(5)) }
 }

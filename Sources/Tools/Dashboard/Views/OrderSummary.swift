@@ -49,6 +49,10 @@ struct OrderSummary {
     let isStuck: Bool
     let mayCancel: Bool
     let total: String
+    /// Nil if the order service does not count payments.
+    let payment: String?
+    let paymentSums: String?
+    let needsAttention: Bool
     let isPublished: Bool
     let eventID: String
     let results: [Result]
@@ -79,6 +83,11 @@ struct OrderSummary {
         let isOpen = ![.rejected, .canceled, .shipped].contains(listed.status)
         mayCancel = mayChange && isOpen
         total = listed.totalText
+        payment = listed.payment?.status.rawValue.replacing("_", with: " ")
+        paymentSums = listed.payment.map {
+            "\(listed.text(of: $0.paid)) received, \(listed.text(of: $0.refunded)) refunded"
+        }
+        needsAttention = [.partial, .refundDue].contains(listed.payment?.status)
         let event = json.object?["event"]?.object
         let isPublished = event?["state"]?.string == "published"
         self.isPublished = isPublished
@@ -106,14 +115,14 @@ struct OrderSummary {
         steps = entries.map { entry in
             let (symbol, word) = Self.description(of: entry.outcome)
             return Step(
-                at: String(entry.at.dropFirst(11).dropLast()),
+                at: "\(entry.at.readableTime.suffix(8))\(entry.at.dropFirst(19).dropLast())",
                 service: entry.service,
                 state: entry.state,
                 symbol: symbol,
                 word: word,
                 event: entry.eventType ?? "",
                 attempt: entry.attempt,
-                next: entry.nextAt.map { String($0.dropFirst(11).prefix(8)) },
+                next: entry.nextAt.map { String($0.readableTime.suffix(8)) },
                 detail: Self.detail(of: entry)
             )
         }

@@ -26,7 +26,13 @@ struct OrderTimeline {
     init(of order: String, _ client: ServiceClient) async {
         let page = try? await client.events(EventQuery(subject: order), after: nil, limit: 100)
         events = (page?.events ?? []).sorted { $0.time < $1.time }
-            .map { Event(time: $0.time.readableTime, type: $0.type, data: Self.data(of: $0).shortened(to: 300)) }
+            .map {
+                Event(
+                    time: $0.time.readableTime,
+                    type: $0.type,
+                    data: Self.data(of: $0, client.location.personalData).shortened(to: 300)
+                )
+            }
         timers = await withTaskGroup(of: [Timer].self) { group in
             for service in client.location.servicesWithWorkers {
                 group.addTask {
@@ -47,11 +53,13 @@ struct OrderTimeline {
         (hasEvents, hasTimers) = (!events.isEmpty, !timers.isEmpty)
     }
 
-    private static func data(of event: LoggedEvent) -> String {
+    private static func data(of event: LoggedEvent, _ personalData: PersonalData) -> String {
         guard (OrderEvents.builtInTypes + [Order.Reserved.eventType]).contains(event.type) else {
-            return PersonalData.masked(String(decoding: event.data.bytes, as: UTF8.self))
+            return personalData.masked(String(decoding: event.data.bytes, as: UTF8.self))
         }
-        return ["carrier", "tracking_number", "tracking_url"].compactMap { event.data.object?[$0]?.string }
+        let data: JSONObject? =
+            event.type == Order.Shipped.eventType ? personalData.removed(from: event.data).object : nil
+        return ["carrier", "tracking_number", "tracking_url"].compactMap { data?[$0]?.string }
             .joined(separator: ", ")
     }
 }

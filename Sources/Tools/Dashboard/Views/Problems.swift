@@ -29,6 +29,11 @@ struct Problems {
         if let problem = state.orderServiceProblem {
             problems.append(Problem("The order service is unavailable, so no orders are accepted: \(problem)"))
         }
+        // These pages mark the orders that another problem affects.
+        guard page.section != "orders" else {
+            (isHealthy, hasProblems) = (false, !problems.isEmpty)
+            return
+        }
         if let problem = state.brokerProblem {
             problems.append(
                 Problem(

@@ -1,3 +1,6 @@
+import OrderEvents
+import ServiceKit
+
 extension Duration {
     /// Rounded for display: `13 ms`, `2.4 s`, `3 min`, `5 h`.
     var shortText: String {
@@ -21,8 +24,6 @@ extension String {
     /// The start and the end of a UUID.
     var shortID: String { "\(prefix(8))…\(suffix(4))" }
 
-    /// An RFC 3339 time without its milliseconds: `2026-01-02 03:04:05`.
-    var readableTime: String {
-        count >= 19 ? String(prefix(19)).replacing("T", with: " ") : self
-    }
+    /// An RFC 3339 time in the local time zone, without its milliseconds: `2026-01-02 03:04:05`.
+    var readableTime: String { Timestamp(self)?.localText ?? self }
 }

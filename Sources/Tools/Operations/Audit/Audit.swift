@@ -7,7 +7,7 @@ package struct Audit {
     typealias OpenEvent = (event: LoggedEvent, previous: String?)
 
     private let client: ServiceClient
-    private let services: [String]
+    private var services: [String] = []
     /// Orders from the file of accepted orders for which no event was found yet.
     private var accepted: Set<String>
     private let isComplete: Bool
@@ -37,16 +37,16 @@ package struct Audit {
 
     package init(_ location: SystemLocation, accepted: Set<String>?, isComplete: Bool, readsQueues: Bool) {
         client = ServiceClient(location)
-        services = location.servicesWithWorkers
         self.accepted = accepted ?? []
         self.isComplete = isComplete
         self.readsQueues = readsQueues
     }
 
     package mutating func run() async throws -> AuditReport {
+        await selectServices()
         sums = try await AuditSums.read(client, services)
         for service in services { handledTypes[service] = try await HandledTypes.read(of: service, client) }
-        try await period.update(client)
+        try await period.update(client, services)
         try await compareEvents()
         try await dropDeleted()
         for service in services { try await searchOpenEvents(of: service) }
@@ -65,6 +65,20 @@ package struct Audit {
             )
         }
         return report
+    }
+
+    /// A standard service that does not respond at its address still ends the audit with an error.
+    private mutating func selectServices() async {
+        let known: KnownServices = await KnownServices(client)
+        if let gap = known.gap, known.errors.records != nil { report.leftOut.append(gap) }
+        for service in known.names {
+            let isLive: Bool = (try? await client.checkLiveness(of: service)) != nil
+            if isLive || (StandardService.names.contains(service) && known.addressed.contains(service)) {
+                services.append(service)
+            } else {
+                report.leftOut.append("\(service), because \(KnownServices.unreachable(service))")
+            }
+        }
     }
 
     private mutating func compareEvents() async throws {
@@ -129,7 +143,7 @@ package struct Audit {
 
     /// Leaves out what retention has deleted during the comparison.
     private mutating func dropDeleted() async throws {
-        try await period.update(client)
+        try await period.update(client, services)
         let period = period
         unmatchedReceipts.removeAll { period.isBefore($0.event) }
         open = open.mapValues { $0.filter { !period.isBefore($0.event.id) } }.filter { !$0.value.isEmpty }

@@ -19,8 +19,8 @@ struct AuditPeriod {
     func hasDeleted(order id: String) -> Bool { orders.covers(id) }
 
     /// Reads how far each service has deleted. They continue during the audit, so the start can move.
-    mutating func update(_ client: ServiceClient) async throws {
-        for service in [Topology.orderServiceName] + client.location.servicesWithWorkers {
+    mutating func update(_ client: ServiceClient, _ services: [String]) async throws {
+        for service in [Topology.orderServiceName] + services {
             let retention = try await client.json("/retention", from: service)?.object
             var time = retention?["deleted_before"]?.string.flatMap { Timestamp($0) }
             if service == Topology.orderServiceName {

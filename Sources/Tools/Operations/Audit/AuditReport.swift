@@ -33,6 +33,8 @@ package struct AuditReport: Encodable {
     package private(set) var unfinished: [String] = []
     package var period: Period?
     package var notJudged: [String] = []
+    /// The known services that were not checked, each with the reason.
+    package var leftOut: [String] = []
     /// Repairs, and steps that remain after an upgrade. They do not affect ``clean``.
     package var hints: [String] = []
     package private(set) var clean = true

@@ -45,7 +45,8 @@ package enum Backup {
 
     /// Everything that has a database or queues, in the order of the snapshots.
     private static func parts(of system: SystemData) async throws -> [Part] {
-        let workers = try await system.possibleServices().subtracting([StandardService.inventory.name]).sorted()
+        let known: KnownServices = await KnownServices(ServiceClient(system.location))
+        let workers = try system.possibleServices(known).subtracting([StandardService.inventory.name]).sorted()
         let built = ProgramFolder.own.builtServices()
         return try await BrokerSession.withAdmin(system.location.broker) { broker in
             var parts: [Part] = []
@@ -66,6 +67,11 @@ package enum Backup {
                 if hasData, consumers > 0, case .sqlite(let path) = database.location, !SQLiteFile(path).isInUse {
                     throw CommandError.settings(
                         "\(name) is running, but does not use \(path); set \(SystemData.variable(of: name))."
+                    )
+                }
+                if known.names.contains(name), consumers == 0 {
+                    Progress.note(
+                        "\(name) has no running worker; its database is \(hasData ? "included" : "left out")."
                     )
                 }
                 guard hasData || hasQueues else { continue }

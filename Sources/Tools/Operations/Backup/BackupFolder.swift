@@ -35,6 +35,7 @@ package struct BackupFolder: Sendable {
                 .map { service in
                     "The backup has no database of \(service.name), only its dead letters. If it needs past events "
                         + "after a restore, run: orderctl events replay --to \(service.name)"
+                        + "\nTo include its database in the next backup, set \(SystemData.variable(of: service.name))."
                 }
         }
     }

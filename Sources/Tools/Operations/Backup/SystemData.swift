@@ -66,16 +66,15 @@ package struct SystemData: Sendable {
         DatabaseSnapshot(service: service, location: try database(of: service), timeout: location.backupTimeout)
     }
 
-    /// The names that may belong to a worker's service, from programs, settings, databases and queues.
-    func possibleServices() async throws -> Set<String> {
-        var names = Set(ProgramFolder.own.builtServices() + location.services)
+    /// The known services, and others that may have a database, because a backup must not depend on a running order service.
+    func possibleServices(_ known: KnownServices) throws -> Set<String> {
+        var names = Set(ProgramFolder.own.builtServices() + known.names)
         let files = (try? FileManager.default.contentsOfDirectory(atPath: directory.string)) ?? []
         names.formUnion(files.filter { $0.hasSuffix(".db") }.map { String($0.dropLast(".db".count)) })
         if case .postgres(let url, _) = try database(of: Topology.orderServiceName) {
             names.formUnion(try PostgreSQLCatalog(url: url).workerSchemas())
         }
-        // Only this shows a service in another language. The login may lack the tag for it.
-        names.formUnion((try? await ManagementAPI(location).services()) ?? [])
+        names.subtract(known.retired)
         return names.filter(\.isServiceName).subtracting([Topology.orderServiceName, Self.dashboard])
     }
 }

@@ -31,12 +31,6 @@ package struct ManagementAPI: Sendable {
         )
     }
 
-    /// The services that have a dead-letter queue, sorted. This includes those in other languages.
-    func services() async throws(CommandError) -> [String] {
-        let queues = try await objects()?.queues.map(\.name) ?? []
-        return queues.filter { $0.hasSuffix(".dead") }.map { String($0.dropLast(".dead".count)) }.sorted()
-    }
-
     /// The list at a path below `/api/`; empty if the virtual host does not exist.
     package func list<Element: Decodable>(_ path: String) async throws(CommandError) -> [Element] {
         try await get([Element].self, path) ?? []

@@ -29,10 +29,16 @@ package struct Doctor {
     }
 
     package func findings() async -> [Finding] {
-        var findings = await services()
-        let (ofBroker, consumers) = await broker()
-        findings += await AwaitedTypes(at: location).findings(for: location.servicesWithWorkers, consumers: consumers)
-        for service in location.servicesWithWorkers {
+        let known: KnownServices = await KnownServices(client, timeout: .seconds(5))
+        let (ofBroker, consumers) = await broker(known)
+        // The check of the queues reports these.
+        let stopped: [String] = known.names.filter { name in
+            !StandardService.names.contains(name) && ofBroker.contains { $0.isMissingWorker(of: name) }
+        }
+        var findings = await services(known.addressed, stopped: stopped)
+        findings += await AwaitedTypes(at: location)
+            .findings(for: known.addressed, records: known.records, consumers: consumers)
+        for service in known.addressed {
             findings += await LostTimers(of: service, at: location).findings()
         }
         findings += ofBroker
@@ -40,11 +46,10 @@ package struct Doctor {
         return findings
     }
 
-    private func services() async -> [Finding] {
+    private func services(_ services: [String], stopped: [String]) async -> [Finding] {
         let http = HTTPClient(connections: 1)
         var findings: [Finding] = []
         var workers = 0
-        let services = location.servicesWithWorkers
         for service in [Topology.orderServiceName] + services {
             let isOrderService = service == Topology.orderServiceName
             let check = isOrderService ? "order service" : service
@@ -52,7 +57,7 @@ package struct Doctor {
                 let request = HTTPRequest("GET", "\(address)/health/ready", timeout: .seconds(5))
                 guard let response = try? await http.send(request) else {
                     let remedy = "orderctl up  # or set \(ServiceClient.setting(of: service))"
-                    findings.problem(check, "no response at \(address)", remedy)
+                    if !stopped.contains(service) { findings.problem(check, "no response at \(address)", remedy) }
                     continue
                 }
                 if response.status != 200 {
@@ -81,7 +86,7 @@ package struct Doctor {
             + Finding.oversizedEvents(in: metrics, of: instance, check: check) + Finding.payments(in: metrics)
     }
 
-    private func broker() async -> ([Finding], [BrokerFacts.Consumer]) {
+    private func broker(_ known: KnownServices) async -> ([Finding], [BrokerFacts.Consumer]) {
         let endpoint = location.broker.endpoints[0]
         let refusal = await LoginChecks.refusal(of: location.broker)
         var findings: [Finding] = []
@@ -97,7 +102,9 @@ package struct Doctor {
                     topology: topology,
                     user: endpoint.user,
                     virtualHost: endpoint.virtualHost,
-                    ownServices: Set(ProgramFolder.own.builtServices() + [Topology.orderServiceName])
+                    ownServices: Set(
+                        ProgramFolder.own.builtServices() + known.records.keys + [Topology.orderServiceName]
+                    )
                 )
                 .findings
             if refusal == nil, let objects = facts.objects {
@@ -127,20 +134,19 @@ package struct Doctor {
                 with: logins
             )
         }
-        return (await depths(of: queues) + findings, consumers)
+        return (await depths(of: queues, known) + findings, consumers)
     }
 
     /// Counts the messages and consumers of each queue over AMQP, because the management API's numbers are a few seconds old.
-    private func depths(of queues: [String]) async -> [Finding] {
+    private func depths(of queues: [String], _ services: KnownServices) async -> [Finding] {
         let known = Set(topology.queues.map(\.name))
         // This includes the dead-letter queues of services that are not examined.
         let names = queues.filter { known.contains($0) || $0.hasSuffix(".dead") }
-        let services = queues.filter { queues.contains("\($0).dead") && $0 != Topology.orderServiceName }
         do {
             let (findings, instances) = try await BrokerSession.withAdmin(location.broker) { broker in
                 var findings: [Finding] = []
                 var instances: [String] = []
-                for name in Set(names + services).sorted() {
+                for name in names.sorted() {
                     let status: BrokerAdmin.QueueStatus?
                     do throws(RabbitMQError) {
                         status = try await broker.queue(name, within: .seconds(10))
@@ -158,13 +164,20 @@ package struct Doctor {
                         }
                         continue
                     }
-                    if services.contains(name) { instances.append("\(name) \(status.consumers)") }
-                    guard names.contains(name) else { continue }
-                    findings += Finding.depth(
-                        of: name,
-                        messages: status.messages,
-                        consumers: status.consumers,
-                        isScalable: location.scalableServices.contains(name)
+                    guard !services.names.contains(name) else { continue }
+                    findings += Finding.depth(of: name, messages: status.messages, consumers: status.consumers)
+                }
+                for name in services.names {
+                    // The loop above has reported a missing permission.
+                    guard let service = try? await ServiceStatus(name, services, broker) else { continue }
+                    instances.append("\(name) \(service.workers)")
+                    guard service.workers == 0 else { continue }
+                    findings.append(
+                        .missingWorker(
+                            of: name,
+                            waiting: service.waiting,
+                            isScalable: location.scalableServices.contains(name)
+                        )
                     )
                 }
                 return (findings, instances)

@@ -41,7 +41,7 @@ extension Finding {
     }
 
     /// Messages without a consumer are a problem, and dead letters are a warning. Messages in retry queues are normal.
-    static func depth(of queue: String, messages: Int, consumers: Int, isScalable: Bool = false) -> [Finding] {
+    static func depth(of queue: String, messages: Int, consumers: Int) -> [Finding] {
         guard messages > 0 else { return [] }
         if queue.hasSuffix(".dead") {
             return [
@@ -54,10 +54,22 @@ extension Finding {
         }
         guard !queue.contains(".retry."), consumers == 0 else { return [] }
         let detail = "\(counted(messages, "message")), but no consumer"
-        let command = isScalable ? "orderctl scale \(queue)=1" : "orderctl up"
-        let remedy = "\(command)  # starts the workers; if one is running, its log shows why it does not consume"
+        let remedy = "orderctl up  # starts the workers; if one is running, its log shows why it does not consume"
         return [.problem("queue \(queue)", detail, remedy)]
     }
+
+    static func missingWorker(of service: String, waiting: Int, isScalable: Bool) -> Finding {
+        let start: String = isScalable ? "orderctl scale \(service)=1  #" : "orderctl services  # start a worker,"
+        return Finding(
+            check: "queue \(service)",
+            state: waiting > 0 ? .problem : .warning,
+            detail: waiting > 0
+                ? "\(counted(waiting, "message")), but no consumer" : "no worker is running, so it has no consumer",
+            remedy: "\(start) or remove the service: orderctl services retire \(service)"
+        )
+    }
+
+    func isMissingWorker(of service: String) -> Bool { check == "queue \(service)" && detail.hasSuffix("no consumer") }
 
     /// Names the largest event that an instance cannot publish because of its size.
     static func oversizedEvents(in metrics: MetricSamples, of instance: String, check: String) -> [Finding] {

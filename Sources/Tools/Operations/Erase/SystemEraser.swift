@@ -15,6 +15,8 @@ package struct SystemEraser {
         var mentions: [String] = []
         var emails: [String] = []
         var customerIds: [String] = []
+        /// Missing in earlier releases.
+        var allCustomerIds: [String]?
         var next: String?
     }
 
@@ -37,17 +39,26 @@ package struct SystemEraser {
         let messages = MessageEraser(erasure, orders: found.orders, emails: found.emails)
         // Before the dead letters, because a queued event can become one.
         let waiting = try await countWaitingEvents(of: found.orders + mentions.filter { UUIDv7($0) != nil })
-        let services = await servicesWithDeadLetters()
-        for service in services {
+        let known: KnownServices = await KnownServices(client)
+        if let error = known.errors.records { throw error }
+        if let error = known.errors.queues {
+            report.notReached.append(
+                "Dead letters of services that neither the settings nor a worker has named. \(error)"
+            )
+        }
+        let services: [String] = Set(known.names + StandardService.names).subtracting(known.retired).sorted()
+        for service in services + [Topology.orderServiceName] {
             await attempt("\(service).dead") { try await $0.eraseDeadLetters(of: service, messages) }
         }
         await attempt("The dashboard's database") { try await $0.eraseRepairs(messages, waiting: waiting) }
         guard !report.dryRun else { return report }
-        for service in client.location.servicesWithWorkers where StandardService(rawValue: service) == nil {
-            await attempt("The timers of \(service)") { try await $0.eraseTimers(of: service, orders: found.orders) }
+        for service in services where StandardService(rawValue: service) == nil {
+            await attempt("The timers and rows of \(service)") {
+                try await $0.erase(found, in: service, known.records[service])
+            }
         }
         let areMessagesErased = report.failures.isEmpty
-        await purgeWorkers(of: services, customerIDs: found.customerIds)
+        await purgeWorkers(of: services, known, customerIDs: found.customerIds)
         guard areMessagesErased else {
             report.failures.append("The orders are unchanged, because the next run needs them to find the messages.")
             return report
@@ -76,6 +87,7 @@ package struct SystemEraser {
             all.mentions += part.mentions
             all.emails += part.emails
             all.customerIds += part.customerIds
+            all.allCustomerIds = (all.allCustomerIds ?? []) + (part.allCustomerIds ?? part.customerIds)
             all.next = part.next
         } while all.next != nil
         return all
@@ -89,17 +101,6 @@ package struct SystemEraser {
         report.waitingEvents = Set(waiting.map(\.event)).count
         report.waitingFor = Set(waiting.map(\.service)).sorted()
         return Set(waiting.map(\.order)).subtracting(earlier)
-    }
-
-    /// Includes services without a running worker, and those in other languages.
-    private mutating func servicesWithDeadLetters() async -> [String] {
-        do {
-            return try await ManagementAPI(client.location).services()
-        } catch {
-            let known = Set(client.location.services + StandardService.names + [Topology.orderServiceName])
-            report.notReached.append("Dead letters of services that the settings do not name. \(error)")
-            return known.sorted()
-        }
     }
 
     /// The broker confirms each copy before its original is acked, so an interruption can only leave both.
@@ -157,14 +158,33 @@ package struct SystemEraser {
         }
     }
 
-    /// The standard services have no timers, and a worker of an earlier release has neither timers nor this route.
-    private mutating func eraseTimers(of service: String, orders: [String]) async throws {
+    /// The standard services need neither of these routes, and a worker of an earlier release may lack them.
+    private mutating func erase(_ found: Found, in service: String, _ record: ServiceRecord?) async throws {
         struct Changes: Decodable { var timers: Int }
-        // `purgeWorkers` reports this.
-        guard !client.addresses(of: service).isEmpty else { return }
-        try await client.checkLiveness(of: service)
+        guard record.map({ $0.hasTimers || $0.hasErasure }) == true || !client.addresses(of: service).isEmpty else {
+            return
+        }
+        guard (try? await client.checkLiveness(of: service)) != nil else {
+            throw CommandError.unavailable(KnownServices.unreachable(service))
+        }
+        func list(_ texts: [String?]) -> JSONValue {
+            .array(Set(texts.compactMap(\.self)).sorted().map { .string($0) })
+        }
+        let ids: JSONValue = list((found.allCustomerIds ?? []) + [erasure.customerID])
+        let emails: JSONValue = list(found.emails.flatMap { [$0, $0.lowercased()] } + [erasure.email])
+        let orders: [String] = found.orders
         for start in stride(from: 0, to: max(orders.count, 1), by: 10_000) {
             let part = JSONValue.array(orders[start...].prefix(10_000).map { .string($0) })
+            let customer: JSONValue = .object(
+                JSONObject(members: [("customer_ids", ids), ("emails", emails), ("orders", part)])
+            )
+            let result: HTTPResponse = try await client.post(
+                customer.bytes,
+                "/erasures/customer",
+                to: service,
+                timeout: Self.timeout
+            )
+            guard [204, 404].contains(result.status) else { throw ServiceClient.error(result, from: service) }
             let body = request { $0.member("orders", part) }
             let response = try await client.post(body, "/erasures/timers", to: service, timeout: Self.timeout)
             guard response.status != 404 else { return }
@@ -173,18 +193,18 @@ package struct SystemEraser {
         }
     }
 
-    private mutating func purgeWorkers(of services: [String], customerIDs: [String]) async {
+    private mutating func purgeWorkers(of services: [String], _ known: KnownServices, customerIDs: [String]) async {
         let given = [erasure.customerID, erasure.email].compactMap(\.self).filter(Contact.isEmail)
         let ids = Set(customerIDs + given).sorted()
-        // Notification stores only the ids of events and orders.
-        let expected = (services + StandardService.names)
-            .filter { $0 != Topology.orderServiceName && $0 != StandardService.notification.name }
-        for service in Set(client.location.servicesWithWorkers + expected).sorted() {
-            // The outbox of inventory has contained rejections, so that step fails without a worker.
-            if client.addresses(of: service).isEmpty, service != StandardService.inventory.name {
-                report.notReached.append("The database of \(service), because no worker of it is known.")
-            } else {
+        for service in services {
+            let standard: StandardService? = StandardService(rawValue: service)
+            // The outbox of inventory has contained rejections. Notification stores only the ids of events and orders.
+            let isRequired: Bool =
+                standard == .inventory || (standard != nil && known.records[service]?.hasErasure == true)
+            if isRequired || !client.addresses(of: service).isEmpty {
                 await attempt(service) { try await $0.purge(service, customerIDs: ids) }
+            } else if standard != .notification {
+                report.notReached.append("The database of \(service), because no worker of it is known.")
             }
         }
     }
@@ -222,6 +242,8 @@ package struct SystemEraser {
         JSONWriter.object { writer in
             writer.member("customer_id", erasure.customerID)
             writer.member("email", erasure.email)
+            let names: [String] = erasure.personalData.addedNames
+            if !names.isEmpty { writer.member("names", JSONValue.array(names.map { .string($0) })) }
             members(&writer)
         }
     }

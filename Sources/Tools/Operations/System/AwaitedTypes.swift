@@ -42,12 +42,16 @@ package struct AwaitedTypes: Sendable {
 
     /// Names each of these services whose workers wait for a type that the order service does not list.
     package func findings(for services: [String]) async -> [Finding] {
-        await findings(for: services, consumers: [])
+        await findings(for: services, records: [:], consumers: [])
     }
 
-    /// - Parameter consumers: They add the workers whose admin address is unknown.
-    func findings(for services: [String], consumers: [BrokerFacts.Consumer]) async -> [Finding] {
-        var awaited: [String: Set<String>] = [:]
+    /// - Parameter consumers: They add the workers of earlier releases whose admin address is unknown.
+    func findings(
+        for services: [String],
+        records: [String: ServiceRecord],
+        consumers: [BrokerFacts.Consumer]
+    ) async -> [Finding] {
+        var awaited: [String: Set<String>] = records.mapValues { Set($0.awaited) }
         for consumer in consumers { awaited[consumer.queue, default: []].formUnion(consumer.awaitedTypes) }
         for service in services {
             for address in client.addresses(of: service) {

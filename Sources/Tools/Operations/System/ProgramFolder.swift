@@ -6,6 +6,8 @@ package import SystemPackage
 /// The directory with the programs that were built together.
 package struct ProgramFolder {
     package let path: FilePath
+    /// Workers in other folders, by service. They count as built and configured.
+    package var added: [String: FilePath] = [:]
 
     /// The directory of the running executable.
     package static let own: ProgramFolder = {
@@ -16,8 +18,9 @@ package struct ProgramFolder {
     /// The services that have a worker here, sorted.
     package func builtServices() -> [String] {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: path.string)) ?? []
-        return names.filter { $0.hasSuffix("-worker") && isProgram($0) }
+        let own: [String] = names.filter { $0.hasSuffix("-worker") && isProgram($0) }
             .map { String($0.dropLast("-worker".count)) }
+        return Set(own + added.keys)
             // The login of a service with the name `orders` could delete `orders.events`.
             .filter { !$0.isEmpty && $0 != "orders" }
             .sorted()
@@ -39,6 +42,7 @@ package struct ProgramFolder {
         let environment = environment.merging(["CONFIG_DIRECTORY": configuration.string]) { $1 }
         return builtServices()
             .filter { service in
+                if added[service] != nil { return true }
                 if service == Self.webhooks { return Self.hasEndpoint(environment: environment) }
                 let file: String = "\(service)-worker.yaml"
                 return configuration.appending(file).exists

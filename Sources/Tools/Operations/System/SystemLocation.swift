@@ -1,4 +1,5 @@
 import FoundationEssentials
+package import OrderEvents
 package import RabbitMQ
 package import ServiceKit
 import SystemPackage
@@ -16,6 +17,7 @@ package struct SystemLocation: Sendable {
     package var management: String
     var retry: RetrySchedule
     package var dashboard: DashboardSettings
+    package var personalData: PersonalData
     /// The limit for each run of `pg_dump` or `pg_restore`.
     var backupTimeout: Duration
     /// Whether `orderctl up` is running in the directory.
@@ -90,24 +92,14 @@ package struct SystemLocation: Sendable {
         ) { text throws(InvalidValue) in baseURL(try WebAddress(text)) }
         retry = RetrySchedule(reading: &reader)
         dashboard = DashboardSettings(reading: &reader)
+        personalData = PersonalData(reading: &reader)
         backupTimeout = reader.duration(
             "backup.timeout",
             in: .seconds(1)...(.seconds(30 * 86_400)),
             default: .seconds(86_400),
             "time limit for the backup or restore of one PostgreSQL database"
         )
-        let others: [String] = reader.value(
-            "other.services",
-            default: [],
-            shownAs: "none",
-            "services from other packages, each of which has a setting <service>.url"
-        ) { text throws(InvalidValue) in
-            let names = text.split(separator: /\s*,\s*/).map(String.init)
-            guard names.allSatisfy({ $0.isServiceName && $0 != Topology.orderServiceName }) else {
-                throw InvalidValue("must be names of workers' services, separated by commas, such as billing,fraud")
-            }
-            return names
-        }
+        let others: [String] = reader.otherServices()
         let services = Set(["analytics", "inventory", "notification"] + ProgramFolder.own.builtServices() + others)
         for service in services where !reader.keys.contains("\(service).url") {
             workers[service] = reader.value(
@@ -165,6 +157,8 @@ extension SystemLocation {
         try reader.finish()
         if let up {
             location.isUp = true
+            let names: [String] = AwaitedTypes.list(up.environments?.values.first?["PERSONAL_NAMES"] ?? "")
+            location.personalData = PersonalData(adding: location.personalData.addedNames + names)
             location.workers.merge(up.workers.filter { $0.key != "analytics" || analyticsURL == nil }) { $1 }
             location.startedByHand = RunningSystem.instances(in: directory.string)
                 .filter { $0.service != "analytics" || analyticsURL == nil }
@@ -179,6 +173,21 @@ extension SystemLocation {
 }
 
 extension SettingsReader {
+    package mutating func otherServices() -> [String] {
+        value(
+            "other.services",
+            default: [],
+            shownAs: "none",
+            "services from other packages, each of which has a setting <service>.url"
+        ) { text throws(InvalidValue) in
+            let names = text.split(separator: /\s*,\s*/).map(String.init)
+            guard names.allSatisfy({ $0.isServiceName && ![Topology.orderServiceName, "orders"].contains($0) }) else {
+                throw InvalidValue("must be names of workers' services, separated by commas, such as billing,fraud")
+            }
+            return names
+        }
+    }
+
     /// Reads the settings of a program as that program does.
     package init(of program: String, flags: [String] = [], environment: [String: String]) {
         self.init(SettingsSources(program: program, arguments: flags, environment: environment))

@@ -2,6 +2,7 @@ import ArgumentParser
 import FoundationEssentials
 import LocalSystem
 import Operations
+import ServiceKit
 import SystemPackage
 
 struct BrokerCommand: AsyncParsableCommand {
@@ -46,7 +47,7 @@ struct BrokerCommand: AsyncParsableCommand {
             discussion: """
                 Writes <into>/<user>/url and <into>/<user>/keys, the values of RABBITMQ_URL and HTTP_KEYS, for each user; \
                 <into>/operator/key, the value of ORDER_SERVICE_KEY; and <into>/broker/definitions.json for the broker to \
-                import. Existing secrets in <into>/operator/logins.json are kept.
+                import. Existing secrets in <into>/operator/logins.json are kept. The services in other.services get logins, too.
 
                 With --database, the users also get a login and a schema in a PostgreSQL database: \
                 <into>/<user>/database, the value of DATABASE_URL, and <into>/postgresql/logins.sql, a script for psql.
@@ -61,7 +62,12 @@ struct BrokerCommand: AsyncParsableCommand {
         func run() async throws {
             let configuration = try ProgramFolder.own.configuration(environment: ProcessInfo.processInfo.environment)
             let folder = LoginFolder(path: .current.pushing(FilePath(into)), address: address, database: database)
-            let users = try folder.write(configuration: configuration, services: ProgramFolder.own.builtServices())
+            var reader: SettingsReader = SettingsReader(
+                of: "orderctl",
+                environment: ProcessInfo.processInfo.environment
+            )
+            let services: [String] = ProgramFolder.own.builtServices() + reader.otherServices()
+            let users = try folder.write(configuration: configuration, services: services)
             guard !json else { return try Console.json(["users": users]) }
             Console.line("Created logins for \(users.joined(separator: ", ")) in \(into).")
         }

@@ -8,7 +8,7 @@ struct EraseCommand: AsyncParsableCommand {
         commandName: "erase",
         abstract: "Removes the personal data of a customer. This cannot be undone.",
         discussion: """
-            Removes name, email address, telephone number, language, metadata and the reason for a cancellation from \
+            Removes names, addresses, telephone numbers, metadata and other personal data, at any depth, from \
             orders, events, journeys, dead letters and discarded events. Lines, amounts and statuses stay, and the \
             customer gets no more messages about these orders, except for events that are already in a queue. The \
             command counts these, lists what it cannot reach, and can be repeated. The exit code is 69 if a step \
@@ -28,8 +28,9 @@ struct EraseCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let erasure = Erasure(customerID: customer?.withoutOuterSpaces, email: email)
-        var eraser = SystemEraser(erasure, at: try await location.locate(), isDryRun: dryRun)
+        let system: SystemLocation = try await location.locate()
+        let erasure = Erasure(customerID: customer?.withoutOuterSpaces, email: email, personalData: system.personalData)
+        var eraser = SystemEraser(erasure, at: system, isDryRun: dryRun)
         let report = try await eraser.run()
         if location.json { try Console.json(report) } else { Console.line(report.text) }
         guard report.failures.isEmpty else {

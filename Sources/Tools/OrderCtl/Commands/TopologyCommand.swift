@@ -14,7 +14,7 @@ struct TopologyCommand: AsyncParsableCommand {
         @OptionGroup var options: TopologyOptions
 
         func run() async throws {
-            let (topology, _) = try await options.resolve()
+            let (topology, _) = try await options.resolve(isOffline: true)
             guard !options.location.json else { return try Console.json(topology.json) }
             Console.line(topology.description)
         }

@@ -23,6 +23,12 @@ struct UpCommand: AsyncParsableCommand {
     @Option(help: ArgumentHelp("Number of workers of any other service; repeatable.", valueName: "service=N"))
     var workers: [WorkerCount] = []
 
+    @Option(
+        help: ArgumentHelp("Also run this worker from another folder; repeatable.", valueName: "path"),
+        completion: .file()
+    )
+    var program: [String] = []
+
     @Flag(help: "Print one JSON object when everything is ready; log lines go to standard error.")
     var json = false
 
@@ -45,6 +51,7 @@ struct UpCommand: AsyncParsableCommand {
         try await Supervisor.up(
             in: directory,
             workers: counts,
+            programs: program,
             output: json ? .standardError : .standardOutput,
             isColored: !json && Console.usesColor
         ) { [json] plan, file, missing in

@@ -9,12 +9,17 @@ struct TopologyOptions: ParsableArguments {
     @OptionGroup var location: LocationOptions
 
     /// The expected topology of the services, and the addresses of the system.
-    func resolve() async throws -> (Topology, SystemLocation) {
+    ///
+    /// - Parameter isOffline: Contacts no server, so retired services that the settings still name are included.
+    func resolve(isOffline: Bool = false) async throws -> (Topology, SystemLocation) {
         let location = try await location.locate(retryDelays: retryDelays)
         for service in services where !service.isServiceName {
             throw CommandError.usage("\"\(service)\" is not the name of a service.")
         }
-        return (try .expected(of: services, retryDelays: retryDelays, at: location), location)
+        let retired: Set<String> =
+            isOffline || !services.isEmpty
+            ? [] : await KnownServices(ServiceClient(location), timeout: .seconds(2)).retired
+        return (try .expected(of: services, retryDelays: retryDelays, at: location, without: retired), location)
     }
 
     /// The command that declares missing objects of the same services.

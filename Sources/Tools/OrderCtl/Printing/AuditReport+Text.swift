@@ -18,7 +18,8 @@ extension AuditReport {
             "\(clean ? "" : "NOT ")CLEAN: \(total(.missing)) missing, \(total(.double)) double"
             + (total(.repeated) > 0 ? ", \(total(.repeated)) repeated" : "")
         let summary = [period?.text, result].compactMap(\.self)
-        let lines = [notJudged.map { "Inconclusive: \($0)" }, hints.map { "Hint: \($0)" }, unfinished, list, summary]
+        let gaps: [String] = leftOut.map { "Left out: \($0)" } + notJudged.map { "Inconclusive: \($0)" }
+        let lines = [gaps, hints.map { "Hint: \($0)" }, unfinished, list, summary]
         return ([table.text] + lines.filter { !$0.isEmpty }.map { $0.map(LogText.escaped).joined(separator: "\n") })
             .joined(separator: "\n\n")
     }

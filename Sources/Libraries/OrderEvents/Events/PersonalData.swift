@@ -1,0 +1,96 @@
+/// What counts as personal data in an event, for erasures, webhooks and the dashboard: the members with certain names, at
+/// any depth, and email addresses in any text.
+public struct PersonalData: Sendable {
+    /// Each also counts after one of the `prefixes`. Letter case, `_`, `-` and spaces do not matter.
+    package static let names: [String] = [
+        "name", "first_name", "middle_name", "last_name", "full_name", "given_name", "family_name", "surname",
+        "username",
+        "email", "email_address", "phone", "phone_number", "telephone", "mobile", "address", "addresses", "address1",
+        "address2", "address_line1", "address_line2", "street", "street_address", "house_number", "city", "zip",
+        "zip_code",
+        "postcode", "postal_code", "ip", "ip_address", "iban", "cardholder", "birthday", "birth_date", "date_of_birth",
+        "metadata", "reason",
+    ]
+    package static let prefixes: [String] = [
+        "customer", "user", "buyer", "payer", "recipient", "contact", "cardholder", "billing", "shipping", "delivery",
+    ]
+    /// Only an erasure removes these, because other systems need them to inform the customer.
+    package static let erasedOnly: [String] = ["tracking_number", "tracking_url", "language"]
+
+    /// No setting can add these, because orders and payments would become unreadable.
+    private static let required: Set<String> = [
+        "id", "orderid", "customerid", "userid", "productid", "items", "shortages", "sku", "quantity", "price",
+        "amount",
+        "total", "currency", "createdat", "createdeventid", "erased",
+    ]
+    private static let standard: Set<String> = Set(
+        ([""] + prefixes).flatMap { prefix in names.map { key(prefix + $0) } }
+    )
+    private static let erasedOnlyKeys: Set<String> = Set(erasedOnly.map(key))
+    private static let productLists: Set<String> = ["items", "lineitems", "shortages", "products", "product"]
+
+    package let addedNames: [String]
+    private let added: Set<String>
+
+    /// The standard names and further ones, except those of an order's ids, lines and amounts.
+    public init(adding names: [String] = []) {
+        addedNames = names.filter { !Self.required.contains(Self.key($0)) }
+        added = Set(addedNames.map(Self.key))
+    }
+
+    /// The value without its personal members, and with `[erased]` in place of other email addresses.
+    public func removed(from value: JSONValue) -> JSONValue {
+        replacing(in: value, member: { _ in nil }, text: { Self.replacingEmails(in: $0, with: Erasure.placeholder) })
+    }
+
+    /// Whether a member with this name is personal, unless it is the name of a product.
+    package func contains(_ name: String) -> Bool { contains(key: Self.key(name)) }
+
+    private func contains(key: String) -> Bool { Self.standard.contains(key) || added.contains(key) }
+
+    /// - Parameters:
+    ///   - member: Returns the new value of a personal member, or nil to remove it.
+    ///   - text: Receives all other strings and names, except SKUs.
+    package func replacing(
+        in value: JSONValue,
+        isErasure: Bool = false,
+        parent: String = "",
+        member: (JSONValue) -> JSONValue?,
+        text: (String) -> String
+    ) -> JSONValue {
+        switch value {
+        case .null, .bool, .number: return value
+        case .string(let string): return parent == "sku" ? value : .string(text(string))
+        case .array(let elements):
+            return .array(
+                elements.map { replacing(in: $0, isErasure: isErasure, parent: parent, member: member, text: text) }
+            )
+        case .object(let object):
+            let keys: [String] = object.members.map { Self.key($0.name) }
+            let isPerson: Bool =
+                Self.prefixes.contains(parent) || keys.contains(where: ["customerid", "userid", "email"].contains)
+            let isProduct: Bool = Self.productLists.contains(parent) || (keys.contains("sku") && !isPerson)
+            var result: JSONObject = JSONObject()
+            for (key, (name, value)) in zip(keys, object.members) {
+                let isListed: Bool = contains(key: key) || (isErasure && Self.erasedOnlyKeys.contains(key))
+                // An order's `shipping` is an amount, even if a setting adds this name for an address.
+                let isAmount: Bool =
+                    if case .number = value { ["shipping", "tax", "discount"].contains(key) } else { false }
+                let new: JSONValue? =
+                    isListed && !isAmount && !(isProduct && key == "name")
+                    ? member(value)
+                    : replacing(in: value, isErasure: isErasure, parent: key, member: member, text: text)
+                if let new { result.members.append((text(name), new)) }
+            }
+            return .object(result)
+        }
+    }
+
+    package static func replacingEmails(in text: String, with replacement: String) -> String {
+        Contact.replacingEmails(in: text, with: replacement) { _ in true }
+    }
+
+    static func key(_ name: String) -> String {
+        String(decoding: name.lowercased().utf8.filter { !"_- ".utf8.contains($0) }, as: UTF8.self)
+    }
+}

@@ -1,0 +1,76 @@
+public import OrderEvents
+
+/// An event that a service sends to itself regularly.
+///
+/// Each instance stores the next occurrence as an ordinary timer. Its time and id follow from the clock, so all instances
+/// store the same row, and need no leader.
+package struct RepeatingTimer: Sendable {
+    private static let keyPrefix: String = "repeating timer at "
+
+    let event: any EventPayload
+    /// The first occurrence after a time.
+    let next: @Sendable (Timestamp) -> Timestamp
+
+    var type: String { Swift.type(of: event).eventType }
+
+    /// Also removes the waiting occurrence of an earlier schedule.
+    ///
+    /// - Parameter skipped: The milliseconds by which a test has advanced the time.
+    func storeNext(after now: Timestamp, skipped: Int64 = 0, in tx: Transaction) throws {
+        let time: Timestamp = next(now + .milliseconds(skipped))
+        let (key, due): (String, Int64) = (Self.keyPrefix + time.text, time.milliseconds - skipped)
+        let id: UUIDv7 = UUIDv7(derivedFrom: UUIDv7(firstAt: time).description, for: type)
+        try tx.enqueue(
+            sql: """
+                DELETE FROM event_timers
+                WHERE type = \(type) AND key LIKE \(Self.keyPrefix + "%") AND key <> \(key) AND due_ms > \(now)
+                """
+        )
+        try tx.enqueue(
+            sql: """
+                INSERT INTO event_timers (id, type, key, version, subject, body, due_ms, send_ms)
+                VALUES (\(id), \(type), \(key), \(event.encodedEventVersion), \(event.subject.singleLine(limit: 255)),
+                    \(String(decoding: try event.json(), as: UTF8.self)), \(due), \(due))
+                ON CONFLICT DO NOTHING
+                """
+        )
+    }
+}
+
+extension WorkerSetup {
+    /// Sends an event to this service at each multiple of an interval since 1970, once for all instances.
+    ///
+    /// It is handled like any other timer. Of the occurrences while no worker runs, only the first is made up for.
+    ///
+    /// - Parameters:
+    ///   - event: A type can have one schedule.
+    ///   - interval: 1 second to 3,650 days.
+    public func schedule(_ event: some EventPayload, every interval: Duration) {
+        guard (.seconds(1)...Timers.maxDelay).contains(interval) else {
+            return mistakes.append("the interval of a repeating timer must be 1 second to 3,650 days")
+        }
+        let step: Int64 = interval.milliseconds
+        add(RepeatingTimer(event: event) { Timestamp(milliseconds: ($0.milliseconds / step + 1) * step) })
+    }
+
+    /// Like ``schedule(_:every:)``, but once per day, at a time such as `07:30` in the zone of the variable `TZ`.
+    ///
+    /// If daylight saving time skips that time, the event follows right after the change.
+    public func schedule(_ event: some EventPayload, dailyAt time: String) {
+        guard let match = time.wholeMatch(of: /([01]?[0-9]|2[0-3]):([0-5][0-9])/), let hour = Int64(match.1),
+            let minute = Int64(match.2)
+        else { return mistakes.append("the time of a daily timer must be 00:00 to 23:59") }
+        let timer: RepeatingTimer = RepeatingTimer(event: event) { now in
+            let today: Timestamp = Timestamp(localDay: now.localDay, minute: hour * 60 + minute)
+            return today > now ? today : Timestamp(localDay: now.localDay + 1, minute: hour * 60 + minute)
+        }
+        add(timer)
+    }
+
+    private func add(_ timer: RepeatingTimer) {
+        if repeatingTimers.contains(where: { $0.type == timer.type }) {
+            mistakes.append("\(timer.type) has two schedules")
+        }
+        repeatingTimers.append(timer)
+    }
+}

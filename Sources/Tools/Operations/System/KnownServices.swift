@@ -1,0 +1,75 @@
+import Curl
+import OrderEvents
+import RabbitMQ
+package import ServiceKit
+
+/// The one list of the workers' services, for all tools. It merges three sources:
+///
+/// * The records that workers announce to the order service, which outlive them.
+/// * The queues `<service>.dead`, for workers of earlier releases and in other languages.
+/// * The settings and the folder of `orderctl up`, which are the only source of addresses.
+package struct KnownServices: Sendable {
+    /// Sorted, and without the order service.
+    package private(set) var names: [String] = []
+    package private(set) var records: [String: ServiceRecord] = [:]
+    /// The settings may still name these, and their databases may still exist.
+    package private(set) var retired: Set<String> = []
+    /// All queues of the virtual host.
+    package private(set) var queues: Set<String> = []
+    /// Why a source could not be read.
+    package private(set) var errors: (records: CommandError?, queues: CommandError?)
+    private let client: ServiceClient
+
+    /// The services with the address of a worker.
+    package var addressed: [String] { names.filter { !client.addresses(of: $0).isEmpty } }
+
+    /// Nil if the list is complete.
+    package var gap: String? {
+        (errors.records ?? errors.queues).map { "The list of services may be incomplete. \($0)" }
+    }
+
+    package init(_ client: ServiceClient, timeout: Duration = .seconds(15)) async {
+        struct Queue: Decodable { var name: String }
+        self.client = client
+        do { try await readRecords(timeout: timeout) } catch { errors.records = error }
+        do throws(CommandError) {
+            let api: ManagementAPI = ManagementAPI(client.location)
+            let list: [Queue] = try await api.list("queues/\(api.virtualHost)?columns=name&disable_stats=true")
+            queues = Set(list.map(\.name))
+        } catch {
+            errors.queues = error
+        }
+        let declared: [String] = queues.filter { $0.hasSuffix(".dead") }.map { String($0.dropLast(".dead".count)) }
+        retired.subtract(declared)
+        names = Set(declared + records.keys + client.location.servicesWithWorkers).subtracting(retired)
+            .subtracting([Topology.orderServiceName]).sorted()
+    }
+
+    private mutating func readRecords(timeout: Duration) async throws(CommandError) {
+        let response: HTTPResponse = try await client.send("GET", "/services", timeout: timeout)
+        // An order service of an earlier release does not have the route.
+        guard [200, 404].contains(response.status) else {
+            throw ServiceClient.error(response, from: Topology.orderServiceName)
+        }
+        for entry in (try? JSONValue(response.body))?.object?["services"]?.array ?? [] {
+            guard let name = entry.object?["name"]?.string else { continue }
+            if let record = ServiceRecord(entry.object?["record"]) {
+                records[name] = record
+            } else {
+                retired.insert(name)
+            }
+        }
+    }
+
+    /// The queue of a service, its retry queues and its dead letters, if they exist.
+    func queues(of service: String) -> [String] {
+        queues.filter { $0 == service || $0.hasPrefix("\(service).retry.") }.sorted()
+            + queues.filter { $0 == "\(service).dead" }
+    }
+
+    /// Why a tool cannot reach a service, and what to do.
+    static func unreachable(_ service: String) -> String {
+        "no worker of it responds at a known address. Start one, set \(ServiceClient.setting(of: service))"
+            + "\(StandardService.names.contains(service) ? "" : " and OTHER_SERVICES"), or run: orderctl services retire \(service)"
+    }
+}

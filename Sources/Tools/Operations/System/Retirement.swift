@@ -1,0 +1,42 @@
+import Curl
+import RabbitMQ
+import ServiceKit
+
+/// The removal of a service with its queues. It can be repeated after an interruption.
+package struct Retirement: Encodable, Sendable {
+    package let service: String
+    package let deletedQueues: [String]
+    package let deletedMessages: Int
+
+    package static func run(_ service: String, force: Bool, at location: SystemLocation) async throws -> Retirement {
+        let client: ServiceClient = ServiceClient(location)
+        let known: KnownServices = await KnownServices(client)
+        if let error = known.errors.records ?? known.errors.queues { throw error }
+        guard known.names.contains(service) || known.retired.contains(service) else {
+            throw CommandError.negativeResult(
+                "\(service) is not a worker's service; there are: \(known.names.joined(separator: ", "))"
+            )
+        }
+        // A reader would hide the dead letters from the count.
+        return try await DeadLetterQueue.withLock(of: service, at: location) { _, broker in
+            let status: ServiceStatus = try await ServiceStatus(service, known, broker)
+            guard status.workers == 0 else {
+                throw CommandError.negativeResult(
+                    "\(service) has \(counted(status.workers, "running worker")); stop all of them first."
+                )
+            }
+            let messages: Int = status.waiting + status.deadLetters
+            guard messages == 0 || force else {
+                throw CommandError.negativeResult(
+                    "The queues of \(service) have \(counted(messages, "message")). Let a worker handle them, or delete them with --force."
+                )
+            }
+            // First, because it needs a key. The service stays in the list until its last queue is gone.
+            let response: HTTPResponse = try await client.send("DELETE", "/services/\(service.percentEncoded)")
+            guard response.status == 204 else { throw ServiceClient.error(response, from: Topology.orderServiceName) }
+            for queue in known.queues(of: service) { try await broker.deleteQueue(queue, within: .seconds(30)) }
+            try await broker.deleteExchange(ServiceTopology(service).failures, within: .seconds(30))
+            return Retirement(service: service, deletedQueues: known.queues(of: service), deletedMessages: messages)
+        }
+    }
+}
