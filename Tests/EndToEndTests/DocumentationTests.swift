@@ -19,6 +19,8 @@ struct DocumentationTests {
                 Self.page("Guides/Troubleshooting"),
                 Self.page("Guides/Services"),
                 Self.page("Guides/Orders"),
+                Self.page("Guides/Stock"),
+                Self.page("Guides/Reports"),
                 on: system
             )
         }
