@@ -4,17 +4,18 @@ import ServiceKit
 /// The entries of one order, and what new outcomes change in them.
 struct Journey {
     private var entries: [JourneyEntry] = []
-    private var lastNumber: Int64 = 0
-    private var lastStoredNumber: Int64 = 0
+    private var lastNumber: Int64
+    private let lastStoredNumber: Int64
+
+    init(lastNumber: Int64) {
+        (self.lastNumber, lastStoredNumber) = (lastNumber, lastNumber)
+    }
 
     /// The entries that are new or have changed.
     var changes: [JourneyEntry] { entries.filter { $0.number > lastStoredNumber } }
 
-    /// Adds a stored entry. The row of an order without entries has no number.
+    /// Adds a stored entry.
     mutating func add(_ row: Row) throws {
-        guard let number = try row.integerIfPresent("number") else { return }
-        lastStoredNumber = max(lastStoredNumber, number)
-        lastNumber = lastStoredNumber
         if let entry = try JourneyEntry(row) { entries.append(entry) }
     }
 

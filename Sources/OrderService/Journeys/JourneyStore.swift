@@ -46,7 +46,9 @@ struct JourneyStore: Sendable {
         // In the order of the primary key, so that SQLite changes each page once.
         let orders: [UUIDv7] = outcomes.keys.sorted()
         let ids: [String] = orders.map(\.description)
-        var journeys: [String: Journey] = try Self.journeys(of: ids, in: transaction)
+        let events: [[String]] = zip(orders, ids)
+            .flatMap { order, id in (outcomes[order] ?? []).map { [id, $0, $1.eventID] } }
+        var journeys: [String: Journey] = try Self.journeys(of: ids, events: events, in: transaction)
         var summary = Summary()
         var rows: [[any SQLConvertible]] = []
         for (order, id) in zip(orders, ids) {
@@ -72,14 +74,31 @@ struct JourneyStore: Sendable {
         return summary
     }
 
-    /// The journeys of those orders that exist.
-    private static func journeys(of orders: [String], in transaction: Transaction) throws -> [String: Journey] {
-        let select: SQLStatement = """
-            SELECT id, \(sql: JourneyEntry.columns)
-            FROM (SELECT id FROM orders WHERE id \(in: orders)) AS found LEFT JOIN journey ON order_id = id
-            """
-        return try transaction.query(sql: select)
-            .reduce(into: [:]) { try $0[$1.text("id"), default: Journey()].add($1) }
+    /// The journeys of those orders that exist, with only the entries that new outcomes can repeat. The time therefore
+    /// does not depend on the length of a journey.
+    ///
+    /// - Parameter events: The order, the service and the event of each outcome.
+    private static func journeys(
+        of orders: [String],
+        events: [[String]],
+        in transaction: Transaction
+    ) throws -> [String: Journey] {
+        guard !orders.isEmpty else { return [:] }
+        let last: SQLStatement = "SELECT MAX(number) FROM journey WHERE order_id = id"
+        let entries: SQLStatement = "order_id = column1 AND service = column2 AND event_id = column3"
+        // With a plain join, PostgreSQL would keep the plan that it made while the table was small.
+        let join: SQLStatement =
+            transaction.isPostgreSQL
+            ? "LATERAL (SELECT * FROM journey WHERE \(sql: entries) OFFSET 0) AS found"
+            : "journey WHERE \(sql: entries)"
+        let rows: [[Row]] = try transaction.query(together: [
+            "SELECT id, COALESCE((\(sql: last) AND number > 32), (\(sql: last)), 0) AS last FROM orders WHERE id \(in: orders)",
+            "SELECT order_id, \(sql: JourneyEntry.columns) FROM (\(rows: events)) AS wanted CROSS JOIN \(sql: join)",
+        ])
+        var journeys: [String: Journey] = [:]
+        for row in rows[0] { journeys[try row.text("id")] = Journey(lastNumber: try row.integer("last")) }
+        for row in rows[1] { try journeys[row.text("order_id")]?.add(row) }
+        return journeys
     }
 
     /// Adds an entry of the order service for each event, so that a journey also shows one that no worker handles.
@@ -175,6 +194,12 @@ extension JourneyStore {
                 """
         ),
     ]
+
+    /// An ordinary order has fewer entries, so it does not pay for this index.
+    static let longJourneys: Migration = Migration(
+        "journey-numbers-1",
+        sql: "CREATE INDEX journey_numbers ON journey (order_id, number) WHERE number > 32"
+    )
 
     /// The ids of orders with an event that failed and has not been handled since.
     static let failingOrders: SQLStatement = """

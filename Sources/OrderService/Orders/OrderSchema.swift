@@ -184,6 +184,7 @@ enum OrderSchema {
             ),
             Payments.migration,
             ServiceRecords.migration,
+            JourneyStore.longJourneys,
         ]
 
     /// What `data.retention` deletes. An order stays until its event is published.

@@ -17,7 +17,7 @@ public struct Transaction {
         self.actions = actions
     }
 
-    var isPostgreSQL: Bool { type(of: session) == PostgreSQLSession.self }
+    package var isPostgreSQL: Bool { type(of: session) == PostgreSQLSession.self }
 
     /// The same transaction with another list for ``onCommit(_:)``.
     func collecting(_ actions: CommitActions) -> Transaction { Transaction(on: session, actions: actions) }
