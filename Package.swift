@@ -160,7 +160,8 @@ let package = Package(
         .executableTarget(
             name: "OrderService",
             dependencies: [
-                "CrashPoints", "DefaultFiles", "OrderEvents", "RabbitMQ", "ServiceKit", hummingbird, lifecycle, logging,
+                "CrashPoints", "DefaultFiles", "OrderEvents", "ProductCatalog", "RabbitMQ", "ServiceKit", hummingbird,
+                lifecycle, logging,
                 metrics, tracing,
             ],
             exclude: ["asyncapi.yaml", "openapi.yaml"],

@@ -60,6 +60,6 @@ struct ImportPlan: Sendable {
     }
 
     private mutating func warn(_ text: String, about skus: [String]) {
-        if !skus.isEmpty { warnings.append("\(text): \(Inventory.list(skus, maxBytes: 200))") }
+        if !skus.isEmpty { warnings.append("\(text): \(InventoryMessage.list(skus, maxBytes: 200))") }
     }
 }

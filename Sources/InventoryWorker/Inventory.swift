@@ -1,6 +1,7 @@
 import Logging
 import Metrics
 import OrderEvents
+import ProductCatalog
 import ServiceKit
 
 /// Takes all lines of an order out of the stock, or none, and returns them after a cancellation.
@@ -71,7 +72,7 @@ struct Inventory: Sendable {
     private func requestRecount(of lines: [Line], _ context: EventContext) -> HandlerResult {
         let error =
             "the order was already reserved, but the stock is too low; enter missing deliveries or recount, "
-            + "then replay: \(Self.list(lines.map(\.level.sku), maxBytes: 850))"
+            + "then replay: \(InventoryMessage.list(lines.map(\.level.sku), maxBytes: 850))"
         return context.attempt == 1 ? .retry(error) : .deadLetter(error)
     }
 
@@ -95,8 +96,8 @@ struct Inventory: Sendable {
         }
         // An entry of the journey has at most 256 bytes.
         return order.isShort
-            ? "Out of stock: \(shortages[0].quantity) ordered, \(shortages[0].remaining) left"
-            : "Out of stock: \(Self.list(shortages.map(\.sku), maxBytes: 225))"
+            ? InventoryMessage.shortage(ordered: shortages[0].quantity, left: shortages[0].remaining)
+            : InventoryMessage(.outOfStock, skus: shortages.map(\.sku), maxBytes: 225).text
     }
 
     func cancel(_ events: [BatchedEvent<Order.Canceled>], in tx: Transaction) throws -> [HandlerResult] {
@@ -152,20 +153,13 @@ struct Inventory: Sendable {
 
     /// The error of a dead letter has at most 1 KiB, so a longer list is also logged.
     private func deadLetter(_ orderID: String, unknown skus: [String]) -> HandlerResult {
-        let (listed, all) = (Self.list(skus, maxBytes: 990), skus.joined(separator: ", "))
-        if listed != all { logger.warning("Unknown products", metadata: ["order_id": "\(orderID)", "skus": "\(all)"]) }
-        return .deadLetter("unknown product\(skus.count == 1 ? "" : "s") \(listed)")
-    }
-
-    /// As many SKUs as fit, and the number of the others.
-    static func list(_ skus: [String], maxBytes: Int) -> String {
-        var text = skus[0]
-        for (index, sku) in skus.enumerated().dropFirst() {
-            guard text.utf8.count + sku.utf8.count + 2 <= maxBytes else {
-                return "\(text) and \(skus.count - index) more"
-            }
-            text += ", \(sku)"
+        let message: InventoryMessage = InventoryMessage(.unknownProduct, skus: skus, maxBytes: 990)
+        if !message.isComplete {
+            logger.warning(
+                "Unknown products",
+                metadata: ["order_id": "\(orderID)", "skus": "\(skus.joined(separator: ", "))"]
+            )
         }
-        return text
+        return .deadLetter(message.text)
     }
 }

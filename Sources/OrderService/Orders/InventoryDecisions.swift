@@ -1,4 +1,5 @@
 import OrderEvents
+import ProductCatalog
 import ServiceKit
 
 /// Sets the status of orders from what inventory reports. Reports can arrive in any order and any number of times: the
@@ -80,5 +81,5 @@ enum InventoryDecisions {
         )
     }
 
-    private static func reason(_ skus: [String]) -> String { "Out of stock: \(skus.joined(separator: ", "))" }
+    private static func reason(_ skus: [String]) -> String { InventoryMessage(.outOfStock, skus: skus).text }
 }

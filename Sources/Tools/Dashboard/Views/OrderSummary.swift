@@ -1,5 +1,6 @@
 import Operations
 import OrderEvents
+import ProductCatalog
 import RabbitMQ
 import ServiceKit
 
@@ -168,12 +169,7 @@ struct OrderSummary {
         entry.service == "inventory" ? entry.detail.map(namingSKUs) : entry.detail
     }
 
-    /// `Out of stock: 21` would read as a count. The stored text stays, because clients of the API may parse it.
-    private static func namingSKUs(in reason: String) -> String {
-        let prefix = "Out of stock: "
-        guard reason.hasPrefix(prefix), !reason.contains(/: [0-9]+ ordered, -?[0-9]+ left$/) else { return reason }
-        return "\(prefix)\(reason.contains(", ") ? "SKUs" : "SKU") \(reason.dropFirst(prefix.count))"
-    }
+    private static func namingSKUs(in reason: String) -> String { InventoryMessage(reason)?.labeledText ?? reason }
 
     /// A service's last entry for `order.created` or, if it has none, for any event, unless it fails to handle one.
     private static func result(in entries: [Journey.Entry]) -> Journey.Entry? {

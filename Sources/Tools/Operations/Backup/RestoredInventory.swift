@@ -1,4 +1,5 @@
 import OrderEvents
+import ProductCatalog
 import ServiceKit
 
 /// What a restore reads from inventory's database to create a lost `inventory.rejected` again.
@@ -27,8 +28,8 @@ struct RestoredInventory: Sendable {
     /// The text of `Inventory.reject`, such as `Out of stock: A-1, B-2`, is a backup's only record of these products:
     /// the stock may have changed, and inventory's snapshot may lack the order. If it names none, all are returned.
     static func products(of order: Order, namedIn reason: String) -> [Order.Product] {
-        let list: String = reason.replacing(/\ and [0-9]+ more$/, with: "") + ","
-        let named: [Order.Product] = order.products.filter { list.contains(" \($0.sku),") }
+        let message: InventoryMessage? = InventoryMessage(reason)
+        let named: [Order.Product] = order.products.filter { message?.names($0.sku) == true }
         return named.isEmpty ? order.products : named
     }
 }

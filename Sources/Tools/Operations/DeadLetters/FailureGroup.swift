@@ -1,3 +1,4 @@
+import ProductCatalog
 import ServiceKit
 
 /// Dead letters of one service that have the same cause.
@@ -59,9 +60,8 @@ package struct FailureGroup: Sendable {
     /// contain a digit or an @, such as an id, an address or a time.
     static func generalized(_ error: String) -> (cause: String, values: [String]) {
         // A SKU need not contain a digit.
-        if let match = error.wholeMatch(of: /unknown product(s?) (.+?)(?: and [0-9]+ more)?/) {
-            let skus = match.1.isEmpty ? [match.2] : match.2.split(separator: ", ")
-            return (unknownProduct, skus.map { String($0) })
+        if let message = InventoryMessage(error), message.kind == .unknownProduct {
+            return (unknownProduct, message.skus)
         }
         var values: [String] = []
         func placeholder(for value: some StringProtocol) -> String {
