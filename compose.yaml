@@ -21,7 +21,7 @@ x-program: &program
   # Workers finish in-flight events for up to 25 s, then close their connections.
   stop_grace_period: 35s
   # Each order adds lines to the log, which Docker does not limit by default.
-  logging:
+  logging: &logging
     driver: json-file
     options:
       max-size: 50m
@@ -106,6 +106,7 @@ services:
   rabbitmq: &rabbitmq
     # RabbitMQ cannot skip a minor version, or return to an earlier one, with the same volume.
     image: rabbitmq:${RABBITMQ_VERSION:-4.3}-management
+    logging: *logging
     command:
       - bash
       - -c
@@ -166,6 +167,7 @@ services:
 
   postgres:
     image: postgres:17
+    logging: *logging
     restart: unless-stopped
     stop_grace_period: 30s
     depends_on:
@@ -189,6 +191,7 @@ services:
   # Creates a login and a schema for each service that has none, also after an upgrade.
   database-logins:
     image: postgres:17
+    logging: *logging
     restart: "no"
     depends_on:
       postgres:
@@ -229,6 +232,7 @@ services:
   # certificate and its key. Set HTTP_KEYS before you publish the port to other machines.
   proxy:
     image: caddy:2
+    logging: *logging
     command:
       - sh
       - -c
@@ -368,6 +372,7 @@ services:
 
   prometheus:
     image: prom/prometheus:v3
+    logging: *logging
     profiles: [observe]
     restart: unless-stopped
     ports:
@@ -378,6 +383,7 @@ services:
 
   grafana:
     image: grafana/grafana:12.4
+    logging: *logging
     profiles: [observe]
     restart: unless-stopped
     ports:
@@ -385,7 +391,10 @@ services:
     environment:
       # The port is published on 127.0.0.1 only.
       GF_AUTH_ANONYMOUS_ENABLED: "true"
-      GF_AUTH_ANONYMOUS_ORG_ROLE: Admin
+      GF_AUTH_ANONYMOUS_ORG_ROLE: Viewer
+      # Otherwise, admin/admin would log in.
+      GF_AUTH_DISABLE_LOGIN_FORM: "true"
+      GF_AUTH_BASIC_ENABLED: "false"
     volumes:
       - ./Config/grafana/provisioning.yml:/etc/grafana/provisioning/datasources/order-events.yml:ro
       - ./Config/grafana/provisioning.yml:/etc/grafana/provisioning/dashboards/order-events.yml:ro
