@@ -126,7 +126,7 @@ struct CrashingMessageRig {
         let queues = [names.queue, names.deadLetters] + retry.delays.map { names.retryQueue($0) }
         try await eventually(every: .milliseconds(10), "\(count) messages wait") {
             var sum = 0
-            for queue in queues { sum += try await ready(queue) ?? 0 }
+            for queue in queues { sum += try #require(await ready(queue)) }
             return sum == count
         }
     }

@@ -37,14 +37,9 @@ struct DrainTests {
 
     /// The number of events that the restarted worker received although they had already been applied.
     private func duplicates(_ system: OrderSystem) async throws -> Double {
-        let port = try #require(
-            system.up.lines.last { $0.hasPrefix("inventory-worker-1") && $0.contains("Admin listening") }
-                .flatMap { $0.firstMatch(of: /127\.0\.0\.1:([0-9]+)/) }
-        )
-        let metrics = try await system.http.send(HTTPRequest("GET", "http://127.0.0.1:\(port.1)/metrics"))
-        #expect(metrics.status == 200)
-        let lines = metrics.text.split(separator: "\n")
-            .filter { !$0.hasPrefix("#") && $0.contains("duplicate") }
-        return lines.compactMap { $0.split(separator: " ").last.flatMap { Double($0) } }.reduce(0, +)
+        let admin = try system.admin(of: "inventory")
+        try await system.settled()
+        return try await system.metric(#"worker_events_total{outcome="done",service="inventory"}"#, at: admin)
+            - system.metric(#"inventory_orders_total{outcome="sold"}"#, at: admin)
     }
 }

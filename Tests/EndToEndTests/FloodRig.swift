@@ -99,7 +99,7 @@ final class FloodRig: Sendable {
     /// Returns all dead letters, and leaves them in the queue.
     func deadLetters() async throws -> [Operations.DeadLetter] {
         // A message that the worker rejects reaches the dead-letter queue a moment later.
-        let expected = try await outcomes()["dead_lettered"] ?? 0
+        let expected = try #require(await outcomes()["dead_lettered"])
         try await eventually("\(expected) dead letters") { [inspector, service] in
             try await inspector.queue("\(service).dead", within: .seconds(20))?.messages == expected
         }

@@ -41,7 +41,7 @@ struct FloodTests {
             // Each message has exactly one outcome, and the metrics match.
             #expect(outcomes["dead_lettered"] == letters.count, hint)
             // The worker also receives its own events about rejected orders, and ignores them.
-            let rejected = outcomes["rejected"] ?? 0
+            let rejected = try #require(outcomes["rejected"])
             #expect(outcomes.values.reduce(0, +) == count + rejected, "\(outcomes) \(hint)")
             #expect(outcomes["unknown_type"] == flood.count { $0.expected == .ignored } + rejected, hint)
 

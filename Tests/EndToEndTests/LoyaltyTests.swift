@@ -36,7 +36,7 @@ struct LoyaltyTests {
 
     private func baskets(_ system: OrderSystem) async throws {
         let before = try await points(system)
-        let done = try await system.outcomes(of: "loyalty")["done"] ?? 0
+        let done = try #require(await system.outcomes(of: "loyalty")["done"])
         let items = #"[{"sku":"A","quantity":2,"price":1},{"sku":"B","quantity":3,"price":1}]"#
         for customer in ["null", #""K-7""#] {
             #expect(try await system.place(#"{"customer_id":\#(customer),"items":\#(items)}"#).status == 201)
@@ -71,7 +71,7 @@ struct LoyaltyTests {
 
     private func publishTwice(_ system: OrderSystem) async throws {
         let before = try await points(system)
-        let done = try await system.outcomes(of: "loyalty")["done"] ?? 0
+        let done = try #require(await system.outcomes(of: "loyalty")["done"])
         for order in try await system.recordedOrders().prefix(20) { try await system.publishAgain(order) }
         try await eventually("the repeats are handled") {
             try await system.outcomes(of: "loyalty")["done"] == done + 20

@@ -37,7 +37,8 @@ everything_else() {
   step 'API reference' Config/api-reference
   step 'compose file' compose
   step 'alert rules' alerts
-  step 'Python types' .build/test-python/bin/python -m mypy --strict --cache-dir=/dev/null --exclude shipping.py Sources/Examples
+  step 'Python types' .build/test-python/bin/python -m mypy --strict --cache-dir=/dev/null --exclude shipping.py Sources
+  step 'JavaScript lint' env NODE_PATH=/usr/share/nodejs /usr/bin/eslint --format unix Config/dashboard
   step 'RabbitMQ version' ls /usr/lib/rabbitmq/lib
   step 'tests with servers, release build' together suites serial_checks other_builds
 }
@@ -108,8 +109,10 @@ suites_on_postgresql() {
 libraries_on_postgresql() {
   local no_database='^ServiceKitTests.(AdminServer|EventFilter|HTTPServer|LineWriter|Logging|Settings|SpanExport)Tests'
   no_database+='|^WorkerTests.(BasketMessage|Mail|MessageComposer|SavedFile|ShopExport|ShopMessage|SlowMailServer)Tests'
-  no_database+='|^WorkerTests.(Template|TemplateWarning|WebhookTransport)Tests'
-  SERVERS=Config/postgresql tests --no-parallel --filter '^(ServiceKit|Worker|OrderService)Tests' --skip "$no_database"
+  no_database+='|^WorkerTests.(Template|TemplateWarning|WebhookTransport|Catalog|CatalogRule)Tests'
+  no_database+='|^ServiceKitTests.(CallSimulation|OrderFilter|TextFile|TransportSecurity)Tests'
+  local filter='^(ServiceKit|Worker|OrderService|OrderCtl)Tests'
+  SERVERS=Config/postgresql tests --no-parallel --filter "$filter" --skip "$no_database"
 }
 
 release() {

@@ -6,22 +6,13 @@ lint_swift() {
 }
 
 lint_shell() {
-  local script commands libraries checked=()
+  local script commands libraries
   mapfile -t commands < <(grep -rlIE '^#!.*\b(ba)?sh$' --exclude='*.swift' --exclude='*.sh' Config .ci Tests)
   mapfile -t libraries < <(find Config Tests -name '*.sh')
   for script in "${commands[@]}"; do
     [ -x "$script" ] || { echo "$script is not executable" >&2 && return 1; }
   done
-  for script in "${commands[@]}" "${libraries[@]}"; do
-    bash -n "$script" || return 1
-    case $script in
-      # These were written without ShellCheck; the reports also share their variables with Config/bench.
-      Config/bench | Config/commands | Config/rabbitmq-4 | Config/schemathesis) ;;
-      Tests/Benchmarks/Reports/*) ;;
-      *) checked+=("$script") ;;
-    esac
-  done
-  shellcheck --external-sources "${checked[@]}"
+  shellcheck --external-sources "${commands[@]}" "${libraries[@]}"
 }
 
 # Debian 12 has no package of Ruff.

@@ -43,7 +43,17 @@ extension TestSystem {
         let answer = try await http.send(HTTPRequest("GET", "\(admin)/metrics"))
         guard answer.status == 200 else { throw TestFailure(description: "no metrics: \(answer.text)") }
         let pattern = /worker_events_total\{outcome="([a-z_]+)",service="[a-z-]+"\} ([0-9]+)/
-        return answer.text.matches(of: pattern).reduce(into: [:]) { $0[String($1.1)] = Int($1.2) ?? 0 }
+        guard answer.text.contains(pattern) else { throw TestFailure(description: "no worker_events_total") }
+        return answer.text.matches(of: pattern).reduce(into: [:]) { $0[String($1.1)] = Int($1.2) }
+    }
+
+    /// The value of a series, such as `name{label="value"}`, which must exist.
+    package func metric(_ series: String, at admin: String) async throws -> Double {
+        let lines = try await http.send(HTTPRequest("GET", "\(admin)/metrics")).text.split(separator: "\n")
+        guard let line = lines.first(where: { $0.hasPrefix("\(series) ") }),
+            let value = Double(line.dropFirst(series.count + 1))
+        else { throw TestFailure(description: "no metric \(series)") }
+        return value
     }
 
     // MARK: - Databases
@@ -71,9 +81,12 @@ extension TestSystem {
         return try await database.read { try $0.query(unsafeSQL: query).map { try $0.text("x") } }
     }
 
-    /// The number that a query returns as `x`; 0 without a row.
+    /// The number that a query returns as `x`.
     package func number(_ sql: String, of service: String) async throws -> Int {
-        try await rows(sql, of: service).first.flatMap { Int($0) } ?? 0
+        guard let number = try await rows(sql, of: service).first.flatMap({ Int($0) }) else {
+            throw TestFailure(description: "no number from: \(sql)")
+        }
+        return number
     }
 
     /// The number of rows in a table of a service.

@@ -58,6 +58,7 @@ end_all() {
   for name in "${!begun[@]}"; do [ "$name" = system ] || end "$name"; done
   end system
   # Ends processes that `orderctl up` started but could not end.
+  # shellcheck disable=SC2013
   for pid in $(grep -lsz "^ORDERCTL_UP=$(realpath "$work")/" /proc/[0-9]*/environ | cut -d/ -f3); do
     kill -KILL "$pid" 2>/dev/null || true
   done

@@ -94,10 +94,11 @@ struct LooseSystem: TestSystem {
         return try decode([Message].self, answer).map(\.properties.message_id)
     }
 
-    /// The number of messages in a queue, or 0 if the queue does not exist.
+    /// The number of messages in a queue, as soon as the broker reports it.
     func messages(in queue: String) async throws -> Int {
         struct Queue: Decodable { var messages: Int? }
-        let answer = try await management("GET", "queues/{vhost}/\(queue)")
-        return answer.status == 404 ? 0 : try decode(Queue.self, answer.text).messages ?? 0
+        return try await eventualValue("the queue \(queue) has statistics") {
+            try await decode(Queue.self, management("GET", "queues/{vhost}/\(queue)").text).messages
+        }
     }
 }
