@@ -8,11 +8,11 @@ struct ManagementGuideTests {
     @Test("an operator watches a backlog and a retry, and moves a dead letter back")
     func guide() async throws {
         let environment = ["NOTIFICATION_TRANSPORT": "file", "DATABASE_URL": "sqlite:unused"]
-        try await OrderSystem.run(["--inventory-workers", "0"], environment: environment) { system in
+        try await OrderSystem.run(environment: environment) { system in
             try await Browser.run { browser in
                 try await logIn(system, browser)
-                let (slow, dead) = try await watchBacklog(system, browser)
-                try await watchRetry(system, browser)
+                let dead = try await watchBacklog(system, browser)
+                let slow = try await watchRetry(system, browser)
                 try await moveDeadLetter(system, browser)
 
                 for order in [dead, slow] { try await system.journey(of: order, has: "inventory", "done") }
@@ -35,16 +35,8 @@ struct ManagementGuideTests {
         try await browser.shows("Queue inventory")
     }
 
-    /// Returns an order for which inventory's database fails, and one with an unknown product.
-    private func watchBacklog(_ system: OrderSystem, _ browser: Browser) async throws -> (String, String) {
-        try await system.scale("inventory=1")
-        try await system.change(
-            "inventory",
-            """
-            CREATE TRIGGER failure BEFORE INSERT ON reservations WHEN NEW.products LIKE '%"11"%'
-            BEGIN SELECT RAISE(ABORT, 'failure'); END
-            """
-        )
+    /// Returns an order with an unknown product.
+    private func watchBacklog(_ system: OrderSystem, _ browser: Browser) async throws -> String {
         let dead = try await system.order("99")
         try await system.journey(of: dead, has: "inventory", "dead-lettered")
         try await system.scale("inventory=0")
@@ -58,20 +50,28 @@ struct ManagementGuideTests {
 
         try await browser.openQueue("inventory", section: "Consumers")
         try await system.scale("inventory=2")
-        let slow = try await system.order("11")
         try await browser.shows("inventory-worker-2")
         try await browser.waitFor("/Total\\s+0\\s/.test(document.body.innerText)")
-        try await browser.takePicture("backlog", from: "#main", height: 860)
+        // The chart is one sample behind the numbers.
+        try await browser.waitFor("/Consumer\\s+ack\\s+0.00/.test(document.body.innerText)")
+        try await browser.takePicture("backlog", from: "h1", height: 960)
         try await browser.click("Connections")
         try await browser.shows("inventory-worker-2 \(ProgramVersion.text) consume")
-        return (slow, dead)
+        return dead
     }
 
-    private func watchRetry(_ system: OrderSystem, _ browser: Browser) async throws {
+    /// Returns an order for which a statement of inventory fails three times.
+    private func watchRetry(_ system: OrderSystem, _ browser: Browser) async throws -> String {
         try await browser.filterQueues("^inventory", count: 7)
+        try await system.change(
+            "inventory",
+            "CREATE TRIGGER failure BEFORE INSERT ON reservations BEGIN SELECT json(''); END"
+        )
+        let order = try await system.order()
         try await browser.showsRow("inventory.retry.30s", ready: 1)
         try await system.change("inventory", "DROP TRIGGER failure")
-        try await browser.takePicture("retry", from: "table.list", height: 260)
+        try await browser.takePicture("retry", from: "table.list", height: 240)
+        return order
     }
 
     private func moveDeadLetter(_ system: OrderSystem, _ browser: Browser) async throws {
@@ -80,7 +80,7 @@ struct ManagementGuideTests {
         try await browser.shows("unknown product 99")
         try await browser.expand("Move messages")
         try await browser.fill("dest-queue", with: "inventory")
-        try await browser.takePicture("dead-letter", from: "#msg-wrapper", height: 800)
+        try await browser.takePicture("dead-letter", from: "#msg-wrapper", height: 820)
         try await system.prints("Desk", "stock", "99", "--name", "Desk", "--set", "5")
         try await browser.submit("Move messages")
     }

@@ -1,6 +1,7 @@
 import BrokerNode
 import Curl
 import FoundationEssentials
+import SystemPackage
 import TestSupport
 import Testing
 
@@ -41,6 +42,20 @@ struct MessageCommandTests {
         try write("{{#open}}", to: "templates/order-created.en.sms.mustache")
         let invalid = try await render()
         #expect(invalid.exit == .code(78) && invalid.error.contains("sms.mustache line 1"), "\(invalid)")
+    }
+
+    @Test("the files of a running system are found from any folder")
+    func otherFolder() async throws {
+        try write("Subject: Found\n\nText", to: "templates/order-created.en.text.mustache")
+        let environment = ["CONFIG_DIRECTORY": configuration.text, "CUSTOMERS_FILE": "Tests/SampleData/customers.csv"]
+        try await OrderSystem.run(environment: environment) { system in
+            let result = try await ProgramUnderTest.run(
+                "orderctl",
+                ["message", "render", "--directory", system.directory.text],
+                in: "/"
+            )
+            #expect(result.output.hasPrefix("Subject: Found"), "\(result)")
+        }
     }
 
     @Test("a stored order is rendered and sent again once after a correction, but not after its erasure")
