@@ -94,7 +94,7 @@ struct AuditTests {
             )
             let found = try await audit(system, [])
             #expect(Set(found.findings.map(\.order)) == [ids[0], ids[2], ids[3], ids[13]], "\(found.findings)")
-            #expect(found.hints.count == 1)
+            #expect(found.hints.count == 2 && found.hints[0].contains("events replay --to"))
 
             #expect(try await system.orderctl("events", "replay", "--to", "inventory").exit == .code(0))
             try await eventually("only the contradictions remain") {

@@ -135,7 +135,10 @@ private struct Shop {
         #expect(try await run("stock --csv --bom | od -An -tx1 -N4").output.hasSuffix("ef bb bf 73"))
         try await run("stock --csv >export.csv")
         let again = try await run("stock --import export.csv")
-        #expect(again.output == "0 products added, 0 changed, \(count) unchanged." && again.error.isEmpty)
+        #expect(
+            again.output == "Columns: name=name, sku=sku, stock=stock\n0 products added, 0 changed, \(count) unchanged."
+                && again.error.isEmpty
+        )
         #expect(try await run(#"stock "'01" --csv"#).output == "sku,name,stock\n''01,'=1+1,2")
         try await run("stock --csv >/dev/full", exit: 70)
     }

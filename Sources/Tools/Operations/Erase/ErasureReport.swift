@@ -20,6 +20,6 @@ package struct ErasureReport: Encodable {
         "The own files of RabbitMQ and PostgreSQL, until these servers reuse the space.",
         "Backups, exports, logs, and messages that were sent, also those in notification.directory.",
         "customers.csv. Delete the customer's row, and restart the notification workers.",
-        "The tables of your own services, unless they use onCustomerErasure.",
+        "The tables of your own services.",
     ]
 }
