@@ -1,8 +1,10 @@
-# Two reports on a whole `orderctl up` of their own, with all three workers on SQLite and the JSON log in a file.
+# Three reports on a whole `orderctl up` of their own, with all three workers on SQLite and the JSON log in a file.
 #
 # cost: the processor time and the allocations of each program per order, until all journeys are complete. wrk posts
 # short orders for twice BENCH_SECONDS with 64 connections. The sum is compared with the broker's time, because that
 # ratio hardly depends on the speed of the machine.
+#
+# reserved: orders per second until all queues are empty, as in `flow`, with order.reserved in event.types and without.
 #
 # drain: the 99th percentile of POST /orders at 150 per second, while 50,000 orders drain that were accepted during an
 # outage of the broker; compared with the same load without a backlog.
@@ -40,6 +42,23 @@ round_cost() {
     note "cost.$program" ours "$program" "$work/measured"
     note "allocations.$program" ours "$program.allocations" "$work/measured"
   done
+}
+
+round_reserved() {
+  local order_service side seconds=$((seconds * 2))
+  for side in ours=order.reserved yardstick=; do
+    begin_whole_system EVENT_TYPES="${side#*=}"
+    load_to_end "$work/flow" "$order_service/orders" settle_whole
+    end whole
+    note reserved "${side%=*}" rate "$work/flow"
+  done
+}
+
+# Twice, because the last outcomes cause further events.
+settle_whole() {
+  local -x RABBITMQ_URL
+  RABBITMQ_URL=$("$programs/orderctl" broker url --directory "$work/whole/up")
+  settle && settle && run "$work/settled" "$work/yardstick" empty --queues analytics
 }
 
 round_drain() {

@@ -2,8 +2,7 @@
 # request.
 # Ours: the order and its event are on disk before the 201, two quorum queues confirm the event, and two workers with
 # databases of their own handle it, all on the same cores, with the shipped settings and a log line per order.
-# Theirs: the event is published to Redis without a subscriber, and nothing is stored. Measured as installed, and tuned;
-# the target refers to the former.
+# Theirs: the event is published to Redis without a subscriber, and nothing is stored. Measured as installed, and tuned.
 # Baskets of 10 lines are compared with our short orders.
 
 connections=32
