@@ -91,7 +91,7 @@ struct DocumentationTests {
     func links() throws {
         let pages = try Self.files(below: DocumentationPage.folder, ending: ".md")
         #expect(pages.count > 20)
-        for path in ["README.md"] + pages {
+        for path in ["README.md", "Config/README.md"] + pages {
             let folder = FilePath(path).removingLastComponent()
             for link in try DocumentationPage(path).prose.flatMap({ $0.matches(of: /\]\(([^)]+)\)/) })
             where !link.1.hasPrefix("http") {
