@@ -3,7 +3,7 @@ import Mustache
 import OrderEvents
 import ServiceKit
 
-/// The variables of a message's templates, which `Notifications.md` lists. Each is computed when a template uses it.
+/// The variables of a message's templates, which `Templates.md` lists. Each is computed when a template uses it.
 struct TemplateValues: MustacheParent, Sendable {
     enum Destination: Sendable {
         case text, html

@@ -185,7 +185,7 @@ struct ManagementActionTests {
 
 extension OrderSystem {
     fileprivate func deadOrder() async throws -> String {
-        let order = try await order("99")
+        let order = try await order(sku: "99")
         try await journey(of: order, has: "inventory", "dead-lettered")
         return order
     }

@@ -37,7 +37,7 @@ struct ManagementGuideTests {
 
     /// Returns an order with an unknown product.
     private func watchBacklog(_ system: OrderSystem, _ browser: Browser) async throws -> String {
-        let dead = try await system.order("99")
+        let dead = try await system.order(sku: "99")
         try await system.journey(of: dead, has: "inventory", "dead-lettered")
         try await system.scale("inventory=0")
         for _ in 1...200 { try await system.order() }

@@ -31,7 +31,7 @@ extension OrderSystem {
 
     /// Places an order for one item, and returns its id.
     @discardableResult
-    func order(_ sku: String = "8") async throws -> String {
+    func order(sku: String = "8") async throws -> String {
         try await place(#"{"email":"ann@example.com","items":[{"sku":"\#(sku)","quantity":1,"price":2}]}"#).accepted()
     }
 
