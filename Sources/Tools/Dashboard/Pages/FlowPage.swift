@@ -7,7 +7,8 @@ extension DashboardPages {
     func flowPage(_ address: PageAddress, _ state: SystemMonitor.State) async -> Page {
         let root = address.root
         var regions = [region("flow", Flow(state, root: root, hasExamples: hasExamples && address.mayChange))]
-        let orders = try? await orders(limit: 8, [:], state, root: root)
+        var orders: OrderList? = try? await orders(limit: 8, [:], state, root: root)
+        orders?.hasResults = true
         if let id = address.query["order"], let order = try? await order(id) {
             regions.append(region("latest", OrderSummary(order, state, root: root)))
         }

@@ -50,6 +50,8 @@ struct OrderList {
 
     let orders: [OrderSummary]
     let hasPayments: Bool
+    /// Whether the table shows what each service has done.
+    var hasResults: Bool = false
     let next: String?
     let root: String
     /// The query parameters that the link to the next page repeats.
