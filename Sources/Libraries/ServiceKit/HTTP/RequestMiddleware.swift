@@ -115,9 +115,9 @@ private struct RequestMiddleware: RouterMiddleware {
         }
     }
 
-    /// `orderctl up` reads `/event-types` at each start.
+    /// `orderctl up` reads `/event-types` at each start, and the dashboard polls `/services`.
     private static func isProbe(_ route: String) -> Bool {
-        route == "/metrics" || route == "/event-types" || route.hasPrefix("/health/")
+        ["/metrics", "/event-types", "/services"].contains(route) || route.hasPrefix("/health/")
     }
 
     private func authorize(

@@ -82,7 +82,7 @@ struct ShopOptions: Sendable {
         links = [7, 30, 90].map { Link(days: $0, isCurrent: $0 == length) }
         let now = Timestamp(milliseconds: Int64(Timestamp.now.seconds) * 1_000)
         let offset = (Timestamp(now.localText + "Z") ?? now).milliseconds - now.milliseconds
-        let clock = Timestamp(milliseconds: abs(offset)).hourAndMinute
+        let clock = Timestamp(milliseconds: abs(offset)).text.dropFirst(11).prefix(5)
         zone = offset == 0 ? "UTC" : "UTC\(offset < 0 ? "-" : "+")\(clock)"
     }
 }
