@@ -21,7 +21,8 @@ public struct ErasedCustomer: Sendable {
                     orderIDs: reader.identifiers("orders", limit: 10_000)
                 )
                 try reader.finish()
-                try await database.write(timeout: .seconds(60)) { tx in for erase in erasers { try erase(customer, tx) }
+                try await database.write(timeout: .seconds(60)) { tx in
+                    for erase in erasers { try erase(customer, tx) }
                 }
                 return Response(status: .noContent)
             }

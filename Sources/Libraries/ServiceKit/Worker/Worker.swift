@@ -121,7 +121,11 @@ package final class Worker: Service {
             }
             await withTaskGroup(of: Void.self) { reporting in
                 reporting.addTask { [reporter] in await reporter?.run() }
-                if let record { reporting.addTask { await self.announce(record) } }
+                if let record, let reporter {
+                    reporting.addTask {
+                        await reporter.announce(record, database: self.database) { self.status.isOpen }
+                    }
+                }
                 await withGracefulShutdownHandler {
                     await withTaskGroup { sending in
                         sending.addTask { [timers] in await timers?.run() }
@@ -141,10 +145,6 @@ package final class Worker: Service {
             publisher.stop()
             try await connections.waitForAll()
         }
-    }
-
-    private func announce(_ record: ServiceRecord) async {
-        await reporter?.announce(record, database: database) { status.isOpen }
     }
 
     private func handleDeliveries() async {

@@ -358,7 +358,9 @@ public final class WorkerSetup {
             try await database.write(timeout: .seconds(30)) { tx in for erase in erasers { try erase(ids, tx) } }
         }
         purge.add(to: routes)
-        ErasedCustomer.addRoute(to: routes, database: database, erasers: customerErasers)
+        if !customerErasers.isEmpty {
+            ErasedCustomer.addRoute(to: routes, database: database, erasers: customerErasers)
+        }
         TimerErasureRoute(database: database).add(to: routes)
         if !taken.contains("/queued-timers") { QueuedTimers.addRoutes(to: routes, database: database) }
     }

@@ -43,7 +43,7 @@ package struct SystemEraser {
         if let error = known.errors.records { throw error }
         if let error = known.errors.queues {
             report.notReached.append(
-                "Dead letters of services that neither the settings nor a worker has named. \(error)"
+                "Dead letters of services that are neither configured nor announced. \(error)"
             )
         }
         let services: [String] = Set(known.names + StandardService.names).subtracting(known.retired).sorted()

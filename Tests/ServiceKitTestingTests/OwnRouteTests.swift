@@ -1,0 +1,19 @@
+import Hummingbird
+import OrderEvents
+import ServiceKit
+import ServiceKitTesting
+import Testing
+
+@Suite("A service's own routes")
+struct OwnRouteTests {
+    @Test("a service of an earlier release keeps a path that workers have gained since")
+    func takenPath() async throws {
+        let worker = try await TestWorker(
+            WorkerProgram(service: "crm", summary: "") { worker in
+                worker.on(Order.Created.self) { _, _, _ in .done }
+                worker.routes.post("/erasures/customer") { _, _ in "own" }
+            }
+        )
+        #expect(try await worker.request("/erasures/customer", method: "POST").body == "own")
+    }
+}
