@@ -7,6 +7,7 @@ import Testing
 struct RepeatingTimerTests {
     private struct Tick: EventPayload, Codable {
         static let eventType = "clock.tick"
+        var text = ""
     }
 
     private func worker(_ schedule: @escaping @Sendable (WorkerSetup) -> Void) async throws -> TestWorker {
@@ -30,6 +31,9 @@ struct RepeatingTimerTests {
     func invalid() async {
         await #expect(throws: StartError.self) { try await worker { $0.schedule(Tick(), dailyAt: "24:00") } }
         await #expect(throws: StartError.self) { try await worker { $0.schedule(Tick(), every: .zero) } }
+        await #expect(throws: StartError.self) {
+            try await worker { $0.schedule(Tick(text: String(repeating: "a", count: 300_000)), dailyAt: "7:00") }
+        }
         await #expect(throws: StartError.self) {
             try await worker { $0.schedule(Order.Created.example(), dailyAt: "7:00") }
         }

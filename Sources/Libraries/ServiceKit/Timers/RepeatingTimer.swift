@@ -40,7 +40,7 @@ package struct RepeatingTimer: Sendable {
 extension WorkerSetup {
     /// Sends an event to this service at each multiple of an interval since 1970, once for all instances.
     ///
-    /// It is handled like any other timer. Of the occurrences while no worker runs, only the first is made up for.
+    /// It is handled like any other timer. After downtime, the first missed occurrence is sent; later ones are skipped.
     ///
     /// - Parameters:
     ///   - event: A type can have one schedule.
@@ -70,6 +70,9 @@ extension WorkerSetup {
     private func add(_ timer: RepeatingTimer) {
         if repeatingTimers.contains(where: { $0.type == timer.type }) {
             mistakes.append("\(timer.type) has two schedules")
+        }
+        if (try? timer.event.json().count) ?? .max > Timers.maxBodySize {
+            mistakes.append("the repeating timer \(timer.type) must be encodable as at most 256 KiB of JSON")
         }
         repeatingTimers.append(timer)
     }
