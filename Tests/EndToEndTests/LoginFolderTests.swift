@@ -24,6 +24,16 @@ struct LoginFolderTests {
 
     private let script = PackageLayout.configuration.appending("container").appending("entry").string
 
+    @Test("an invalid name in other.services is an error", arguments: ["Not Valid", "orders"])
+    func invalidService(name: String) async throws {
+        let result = try await ProgramUnderTest.run(
+            "orderctl",
+            ["broker", "logins", "--into", folder.text],
+            environment: ["OTHER_SERVICES": name]
+        )
+        #expect(result.exit == .code(78) && result.error.contains("other.services"), "\(result.error)")
+    }
+
     @Test("a worker with its own login waits for the shared exchanges, then declares its own queues")
     func compose() async throws {
         let ports = try NodePorts.free()

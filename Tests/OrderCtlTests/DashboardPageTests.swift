@@ -114,7 +114,7 @@ struct DashboardPageTests {
         let days = try rows.enumerated()
             .map { index, rows in
                 StatsReport.Day(
-                    start: Timestamp(startOfLocalDay: 20_454 + Int64(index)),
+                    start: Timestamp(localDay: 20_454 + Int64(index)),
                     totals: try [StatsReport.Figures](snakeCaseJSON: Array("[\(rows.joined(separator: ","))]".utf8))
                 )
             }

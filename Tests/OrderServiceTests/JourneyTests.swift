@@ -94,6 +94,13 @@ struct JourneyTests {
         #expect(entries.map(\.at.milliseconds) == [2_000, 9_000])
     }
 
+    @Test("the entries of a long journey are numbered consecutively")
+    func longJourney() async throws {
+        let rig = try await Rig()
+        for number in Int64(1)...40 { try await rig.report(Step(.done, 1, at: number), event: "event-\(number)") }
+        #expect(try await rig.orders.journeys.entries(of: rig.order.id).map(\.number) == Array(1...40))
+    }
+
     @Test("outcomes that belong to no order are counted and left out")
     func foreign() async throws {
         let rig = try await Rig()

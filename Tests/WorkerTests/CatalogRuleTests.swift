@@ -40,6 +40,7 @@ struct CatalogRuleTests {
             ("sku,stock\nA,InStock\nB,OUT_OF_STOCK", "", "A=∞ B=0", ""),
             ("sku,stock,Backorders allowed?\nA,1,0\nB,2,notify", "", "A=1 B=2", "line 3: backorders"),
             ("sku,stock\nA,\nA,2\nA,2.0\nA,", "", "A=2", "repeats a SKU"),
+            ("sku,stock,In stock?\nA,,1\nA,,0\nB,,0\nB,,1", "", "A=0 B=0", "repeats a SKU"),
             ("sku,stock\nA,1\nA,2", "", "error", "already on line 2"),
             ("sku,stock,Location\nA,1,North\nA,1,South", "", "error", "already on line 2"),
             ("sku,stock\n\"A-1, A-2\",1", "", "A-1, A-2=1", "looks like a list"),

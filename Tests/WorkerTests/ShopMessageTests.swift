@@ -64,7 +64,7 @@ struct ShopMessageTests {
     @Test("German emails have a German date, and existing variables keep their form")
     func germanDate() throws {
         var order = Order.lamps()
-        let noon = Timestamp(startOfLocalDay: 20_455) + .seconds(12 * 3_600)
+        let noon = Timestamp(localDay: 20_455) + .seconds(12 * 3_600)
         (order.language, order.createdAt) = ("de", noon.text)
         for isShort in [false, true] {
             order.isShort = isShort

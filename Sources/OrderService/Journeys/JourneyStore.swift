@@ -48,7 +48,7 @@ struct JourneyStore: Sendable {
         let ids: [String] = orders.map(\.description)
         let events: [[String]] = zip(orders, ids)
             .flatMap { order, id in (outcomes[order] ?? []).map { [id, $0, $1.eventID] } }
-        var journeys: [String: Journey] = try Self.journeys(of: ids, events: events, in: transaction)
+        var journeys: [String: Journey] = try Self.journeys(of: ids, events: Array(Set(events)), in: transaction)
         var summary = Summary()
         var rows: [[any SQLConvertible]] = []
         for (order, id) in zip(orders, ids) {
@@ -195,7 +195,7 @@ extension JourneyStore {
         ),
     ]
 
-    /// An ordinary order has fewer entries, so it does not pay for this index.
+    /// The index is partial, so that ordinary orders, which have fewer entries, cause no writes to it.
     static let longJourneys: Migration = Migration(
         "journey-numbers-1",
         sql: "CREATE INDEX journey_numbers ON journey (order_id, number) WHERE number > 32"

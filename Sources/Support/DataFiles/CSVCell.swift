@@ -19,7 +19,7 @@ package enum CSVCell: Sendable {
 
     /// Adds or removes the apostrophe in `a;'=b`. A spreadsheet that splits at semicolons does not recognize the quotes
     /// around this text, so a cell begins after each semicolon, tab and line break in it.
-    static func parts(of text: String, protected: Bool) -> String {
+    static func withInnerFormulas(of text: String, protected: Bool) -> String {
         guard text.utf8.contains(where: ";\t\r\n".utf8.contains) else { return text }
         var (rest, bytes): (Substring.UTF8View, [UInt8]) = (text[...].utf8, [])
         while let byte = rest.popFirst() {
@@ -42,7 +42,7 @@ package enum CSVCell: Sendable {
         case .text(nil): return ""
         case .text(let text?):
             var bytes: [UInt8] = Self.needsApostrophe(text) ? [UInt8(ascii: "'")] : []
-            for byte in Self.parts(of: text, protected: true).utf8 {
+            for byte in Self.withInnerFormulas(of: text, protected: true).utf8 {
                 bytes += byte == UInt8(ascii: "\"") ? [byte, byte] : [byte]
             }
             let cell = String(decoding: bytes, as: UTF8.self)

@@ -146,7 +146,9 @@ struct TableHeader {
         }
         return (positions + extraPositions)
             .map {
-                $0.flatMap { $0 < row.count && !row[$0].isEmpty ? CSVCell.parts(of: row[$0], protected: false) : nil }
+                $0.flatMap {
+                    $0 < row.count && !row[$0].isEmpty ? CSVCell.withInnerFormulas(of: row[$0], protected: false) : nil
+                }
             }
     }
 

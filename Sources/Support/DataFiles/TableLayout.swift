@@ -27,7 +27,7 @@ public struct TableLayout: Sendable {
     let maxKeyLength: Int
     private(set) var chosen: ColumnNames = ColumnNames()
 
-    /// Of the columns, then the extras.
+    /// The labels of the columns, followed by those of the extras.
     var labels: [String] { columns.map { $0[0] } + extras.map(\.label) }
     var allNames: [[String]] { columns + extras.map(\.names) }
 

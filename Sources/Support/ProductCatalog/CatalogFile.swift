@@ -67,11 +67,11 @@ public struct CatalogFile: Sendable {
         if !reader.titles.isEmpty {
             warn("Variants get no name, because no row with their handle has a title", untitled)
         }
-        try limitDoubtfulProducts(table, reader)
+        try clearUncertainStock(table, reader)
     }
 
     /// Only the whole file shows whether a variant without a count shares that of its parent.
-    private mutating func limitDoubtfulProducts(
+    private mutating func clearUncertainStock(
         _ table: Table<CatalogRow>,
         _ reader: CatalogRowReader
     ) throws(SettingsError) {
@@ -84,11 +84,11 @@ public struct CatalogFile: Sendable {
                 unclear.append(index)
             }
         }
-        let doubt: String =
+        let advice: String =
             "Products without a count may be sold out or share their parent's count. Name the columns that say so, as in "
-            + "in_stock=Header,parent=Header, without a header if there is none; \(columnAdvice ?? "")"
-        if !unclear.isEmpty, !reader.options.columns.isEmpty { throw SettingsError(problems: [doubt]) }
-        warn("\(doubt). These are not unlimited", unclear)
+            + "in_stock=Header,parent=Header (leave the header empty if the column does not exist); \(columnAdvice ?? "")"
+        if !unclear.isEmpty, !reader.options.columns.isEmpty { throw SettingsError(problems: [advice]) }
+        warn("\(advice). These are not unlimited", unclear)
         warn("Variants get no count and are not unlimited, because their parent has the count, or is missing", shared)
         limited = (shared + unclear).filter { products[$0].stock != nil }
         for index in limited { products[index].stock = nil }

@@ -75,7 +75,7 @@ struct CatalogRowReader {
             parent: row[.parent].flatMap { $0 == "0" ? nil : $0 },
             location: row[.location]
         )
-        if isAssumed { addDoubts(about: row, to: &result) }
+        if isAssumed { markIfUnclear(&result, from: row) }
         return result
     }
 
@@ -84,7 +84,9 @@ struct CatalogRowReader {
         var later: CatalogRow = try read(&row)
         guard earlier.location == later.location || later.location == nil else { return nil }
         row.warn("a row that repeats a SKU is read as the same product, and counts are not added up")
-        guard later.count != nil, later.product.stock != earlier.product.stock else { return earlier }
+        guard later.count != nil || (later.product.stock == 0 && earlier.count == nil),
+            later.product.stock != earlier.product.stock
+        else { return earlier }
         later.product.name = later.product.name ?? earlier.product.name
         return earlier.count == nil ? later : nil
     }
@@ -98,7 +100,7 @@ struct CatalogRowReader {
     }
 
     /// WooCommerce translates its headers, but not its values.
-    private func addDoubts(about row: Row, to result: inout CatalogRow) {
+    private func markIfUnclear(_ result: inout CatalogRow, from row: Row) {
         func lacks(_ column: CatalogColumn) -> Bool { !row.has(column) && !options.columns.contains(column.rawValue) }
         let others: [String] = row.otherFields
         let types: Set<Substring> = Set(others.map { $0.prefix { $0 != "," && $0 != ":" } })

@@ -4,12 +4,10 @@ public struct PersonalData: Sendable {
     /// Each also counts after one of the `prefixes`. Letter case, `_`, `-` and spaces do not matter.
     package static let names: [String] = [
         "name", "first_name", "middle_name", "last_name", "full_name", "given_name", "family_name", "surname",
-        "username",
-        "email", "email_address", "phone", "phone_number", "telephone", "mobile", "address", "addresses", "address1",
-        "address2", "address_line1", "address_line2", "street", "street_address", "house_number", "city", "zip",
-        "zip_code",
-        "postcode", "postal_code", "ip", "ip_address", "iban", "cardholder", "birthday", "birth_date", "date_of_birth",
-        "metadata", "reason",
+        "username", "email", "email_address", "phone", "phone_number", "telephone", "mobile", "address", "addresses",
+        "address1", "address2", "address_line1", "address_line2", "street", "street_address", "house_number", "city",
+        "zip", "zip_code", "postcode", "postal_code", "ip", "ip_address", "iban", "cardholder", "birthday",
+        "birth_date", "date_of_birth", "metadata", "reason",
     ]
     package static let prefixes: [String] = [
         "customer", "user", "buyer", "payer", "recipient", "contact", "cardholder", "billing", "shipping", "delivery",
@@ -20,8 +18,7 @@ public struct PersonalData: Sendable {
     /// No setting can add these, because orders and payments would become unreadable.
     private static let required: Set<String> = [
         "id", "orderid", "customerid", "userid", "productid", "items", "shortages", "sku", "quantity", "price",
-        "amount",
-        "total", "currency", "createdat", "createdeventid", "erased",
+        "amount", "total", "currency", "createdat", "createdeventid", "erased",
     ]
     private static let standard: Set<String> = Set(
         ([""] + prefixes).flatMap { prefix in names.map { key(prefix + $0) } }

@@ -4,7 +4,7 @@ package import OrderEvents
 ///
 /// It has no address, because `orderctl` would send its API key to whatever a message names.
 package struct ServiceRecord: Hashable, Sendable, JSONWritable {
-    /// Of the libraries with which the worker was built.
+    /// The version of the libraries with which the worker was built.
     package var version: String
     package var types: [String]
     /// Those that the order service's setting `event.types` must list.

@@ -13,7 +13,7 @@ public final class RateLimit: Sendable {
     static let range: ClosedRange<Double> = 0.01...10_000
 
     /// Providers count arrivals per second, and the time in transit varies. With 5% more, it may vary by 50 ms.
-    private static let microsecondsPerRound: Double = 1_050_000
+    private static let microsecondsPerSecondWithMargin: Double = 1_050_000
 
     /// Where the next free time is.
     package enum Scope: Sendable {
@@ -38,7 +38,7 @@ public final class RateLimit: Sendable {
         self.name = name
         interval =
             if case .none = scope { .zero } else {
-                .microseconds(Int64((Self.microsecondsPerRound / rate).rounded(.up)))
+                .microseconds(Int64((Self.microsecondsPerSecondWithMargin / rate).rounded(.up)))
             }
         window = 1 + Int(rate / 10)
         self.scope = scope

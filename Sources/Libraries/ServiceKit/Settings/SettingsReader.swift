@@ -15,7 +15,7 @@ public struct SettingsReader {
     private var sources: SettingsSources
     private var declarations: [Declaration] = []
     private var ignoredKeys: [String] = []
-    private var problems: [String] = []
+    package private(set) var problems: [String] = []
     /// Valid settings that an operator should look at, for the log.
     private(set) var warnings: [String] = []
 

@@ -13,19 +13,14 @@ extension Timestamp {
         if let duration = Duration(text: argument) {
             self.init(milliseconds: now.milliseconds - duration.milliseconds)
         } else if argument.utf8.count == 10, let midnight = Timestamp(argument + "T00:00:00Z") {
-            self.init(startOfLocalDay: midnight.milliseconds / 86_400_000 + (isEnd ? 1 : 0))
+            self.init(localDay: midnight.milliseconds / 86_400_000 + (isEnd ? 1 : 0))
         } else {
             self.init(argument)
         }
     }
 
-    /// The first moment of a day, counted from 1970-01-01, in the local time zone.
-    package init(startOfLocalDay day: Int64) {
-        self.init(localDay: day, minute: 0)
-    }
-
-    /// The moment at which the local clock reaches or passes a minute of a day.
-    init(localDay day: Int64, minute: Int64) {
+    /// The moment at which the local clock reaches or passes a minute of a day, which is counted from 1970-01-01.
+    package init(localDay day: Int64, minute: Int64 = 0) {
         // `mktime` is not used, because a time is missing or occurs twice when daylight saving time changes.
         let target: Int64 = day * 86_400 + minute * 60
         var (early, late): (Int64, Int64) = (target - 86_400, target + 86_400)

@@ -9,8 +9,8 @@ extension DashboardPages {
         let client = ServiceClient(try await location(), http: monitor.http)
         let options = ShopOptions(address)
         let today = Timestamp.now.localDay
-        let since = Timestamp(startOfLocalDay: today + 1 - Int64(options.length))
-        let until = Timestamp(startOfLocalDay: today + 1)
+        let since = Timestamp(localDay: today + 1 - Int64(options.length))
+        let until = Timestamp(localDay: today + 1)
         async let days = Self.read(from: "analytics") { try await client.days(since: since, until: until).days }
         async let low = Self.read(from: "inventory") {
             try await client.stock(below: Int64(options.below)).compactMap(LowStock.Product.init)

@@ -70,7 +70,7 @@ package struct Audit {
     /// A standard service that does not respond at its address still ends the audit with an error.
     private mutating func selectServices() async {
         let known: KnownServices = await KnownServices(client)
-        if let gap = known.gap, known.errors.records != nil { report.leftOut.append(gap) }
+        if let warning = known.warning, known.errors.records != nil { report.leftOut.append(warning) }
         for service in known.names {
             let isLive: Bool = (try? await client.checkLiveness(of: service)) != nil
             if isLive || (StandardService.names.contains(service) && known.addressed.contains(service)) {

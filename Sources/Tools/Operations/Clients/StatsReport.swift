@@ -90,7 +90,7 @@ extension ServiceClient {
         }
         var boundaries: [Timestamp] = [since]
         for day in since.localDay + 1...since.localDay + 100 {
-            let midnight = Timestamp(startOfLocalDay: day)
+            let midnight = Timestamp(localDay: day)
             boundaries.append(min(midnight, until ?? midnight))
             if boundaries.last == until { break }
         }

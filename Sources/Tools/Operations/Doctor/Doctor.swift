@@ -168,8 +168,14 @@ package struct Doctor {
                     findings += Finding.depth(of: name, messages: status.messages, consumers: status.consumers)
                 }
                 for name in services.names {
-                    // The loop above has reported a missing permission.
-                    guard let service = try? await ServiceStatus(name, services, broker) else { continue }
+                    let service: ServiceStatus
+                    do throws(RabbitMQError) {
+                        service = try await ServiceStatus(name, services, broker)
+                    } catch {
+                        // The loop above has reported a missing permission.
+                        guard error.kind == .refused(.accessRefused) else { throw error }
+                        continue
+                    }
                     instances.append("\(name) \(service.workers)")
                     guard service.workers == 0 else { continue }
                     findings.append(

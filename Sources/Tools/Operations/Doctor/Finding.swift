@@ -1,3 +1,4 @@
+import BrokerNode
 import OrderEvents
 
 /// The result of one check.
@@ -65,7 +66,7 @@ extension Finding {
             state: waiting > 0 ? .problem : .warning,
             detail: waiting > 0
                 ? "\(counted(waiting, "message")), but no consumer" : "no worker is running, so it has no consumer",
-            remedy: "\(start) or remove the service: orderctl services retire \(service)"
+            remedy: "\(start) or remove the service: orderctl services retire \(service.shellQuoted)"
         )
     }
 

@@ -1,3 +1,4 @@
+import BrokerNode
 import Curl
 import OrderEvents
 import RabbitMQ
@@ -24,10 +25,11 @@ package struct KnownServices: Sendable {
     package var addressed: [String] { names.filter { !client.addresses(of: $0).isEmpty } }
 
     /// Nil if the list is complete.
-    package var gap: String? {
+    package var warning: String? {
         (errors.records ?? errors.queues).map { "The list of services may be incomplete. \($0)" }
     }
 
+    /// - Parameter timeout: For the order service. The management API has its own.
     package init(_ client: ServiceClient, timeout: Duration = .seconds(15)) async {
         struct Queue: Decodable { var name: String }
         self.client = client
@@ -48,10 +50,11 @@ package struct KnownServices: Sendable {
     private mutating func readRecords(timeout: Duration) async throws(CommandError) {
         let response: HTTPResponse = try await client.send("GET", "/services", timeout: timeout)
         // An order service of an earlier release does not have the route.
-        guard [200, 404].contains(response.status) else {
+        guard response.status != 404 else { return }
+        guard response.status == 200, let entries = (try? JSONValue(response.body))?.object?["services"]?.array else {
             throw ServiceClient.error(response, from: Topology.orderServiceName)
         }
-        for entry in (try? JSONValue(response.body))?.object?["services"]?.array ?? [] {
+        for entry in entries {
             guard let name = entry.object?["name"]?.string else { continue }
             if let record = ServiceRecord(entry.object?["record"]) {
                 records[name] = record
@@ -69,7 +72,8 @@ package struct KnownServices: Sendable {
 
     /// Why a tool cannot reach a service, and what to do.
     static func unreachable(_ service: String) -> String {
-        "no worker of it responds at a known address. Start one, set \(ServiceClient.setting(of: service))"
-            + "\(StandardService.names.contains(service) ? "" : " and OTHER_SERVICES"), or run: orderctl services retire \(service)"
+        "none of its workers responds at a known address. Start one, set \(ServiceClient.setting(of: service))"
+            + "\(StandardService.names.contains(service) ? "" : " and OTHER_SERVICES"), "
+            + "or run: orderctl services retire \(service.shellQuoted)"
     }
 }

@@ -14,7 +14,7 @@ package struct Retirement: Encodable, Sendable {
         if let error = known.errors.records ?? known.errors.queues { throw error }
         guard known.names.contains(service) || known.retired.contains(service) else {
             throw CommandError.negativeResult(
-                "\(service) is not a worker's service; there are: \(known.names.joined(separator: ", "))"
+                "Unknown service \(service). Known services: \(known.names.joined(separator: ", "))"
             )
         }
         // A reader would hide the dead letters from the count.
@@ -28,7 +28,8 @@ package struct Retirement: Encodable, Sendable {
             let messages: Int = status.waiting + status.deadLetters
             guard messages == 0 || force else {
                 throw CommandError.negativeResult(
-                    "The queues of \(service) have \(counted(messages, "message")). Let a worker handle them, or delete them with --force."
+                    "The queues of \(service) have \(counted(messages, "message")). "
+                        + "Let a worker handle them, or delete them with --force."
                 )
             }
             // First, because it needs a key. The service stays in the list until its last queue is gone.

@@ -181,7 +181,7 @@ extension SettingsReader {
             "services from other packages, each of which has a setting <service>.url"
         ) { text throws(InvalidValue) in
             let names = text.split(separator: /\s*,\s*/).map(String.init)
-            guard names.allSatisfy({ $0.isServiceName && ![Topology.orderServiceName, "orders"].contains($0) }) else {
+            guard names.allSatisfy({ $0.isServiceName && $0 != Topology.orderServiceName }) else {
                 throw InvalidValue("must be names of workers' services, separated by commas, such as billing,fraud")
             }
             return names

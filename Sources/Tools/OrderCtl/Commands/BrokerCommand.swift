@@ -67,6 +67,9 @@ struct BrokerCommand: AsyncParsableCommand {
                 environment: ProcessInfo.processInfo.environment
             )
             let services: [String] = ProgramFolder.own.builtServices() + reader.otherServices()
+            // Its permissions would include the shared exchanges, whose names begin with `orders.`.
+            if services.contains("orders") { reader.refuse("other.services", because: "the name orders is reserved") }
+            guard reader.problems.isEmpty else { throw SettingsError(problems: reader.problems) }
             let users = try folder.write(configuration: configuration, services: services)
             guard !json else { return try Console.json(["users": users]) }
             Console.line("Created logins for \(users.joined(separator: ", ")) in \(into).")

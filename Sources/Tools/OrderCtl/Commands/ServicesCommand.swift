@@ -19,7 +19,7 @@ struct ServicesCommand: AsyncParsableCommand {
         func run() async throws {
             let system: SystemLocation = try await location.locate()
             let known: KnownServices = await KnownServices(ServiceClient(system))
-            if let gap = known.gap { Console.error("Warning: \(gap)") }
+            if let warning = known.warning { Console.error("Warning: \(warning)") }
             let services: [ServiceStatus] = try await ServiceStatus.read(known, at: system)
             guard !location.json else { return try Console.json(services) }
             var table: Table = Table("SERVICE", "VERSION", "WORKERS", "WAITING", "DEAD", "TIMERS", "ERASURE", "TYPES")
