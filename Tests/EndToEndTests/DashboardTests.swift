@@ -224,7 +224,8 @@ struct DashboardTests {
             let form = "action=replay&rate=40&seen=9999"
 
             // The product does not exist, so the first step fails and the replay stops.
-            #expect(try await request("POST", "failures/inventory/\(group)", form, on: system).status == 303)
+            let started = try await request("POST", "failures/inventory/\(group)", form, on: system)
+            try #require(started.status == 303, "\(started.text.suffix(400).replacing("\n", with: " "))")
             try await eventually("the replay has stopped") {
                 try await request("GET", "failures", on: system).text
                     .contains("1 of 1 failed again (unknown product 4242)")

@@ -65,14 +65,34 @@ public final class BrokerAdmin: Service {
     }
 
     /// Returns the state of a queue, or `nil` if it does not exist.
+    ///
+    /// If a quorum queue does not respond to the broker within 250 ms, the broker reports no messages and no consumers
+    /// (`rabbit_quorum_queue:stat`). Therefore this asks again if that reply arrives so late.
     public func queue(_ name: String, within timeout: Duration) async throws(RabbitMQError) -> QueueStatus? {
-        guard
-            case .method(.queueDeclareOk(_, let messages, let consumers)) = try await inspect(
-                .queueDeclare(QueueDeclaration(name), isPassive: true),
-                within: timeout
-            )
-        else { return nil }
-        return QueueStatus(messages: Int(messages), consumers: Int(consumers))
+        let deadline: Deadline = .after(timeout)
+        while true {
+            let start: ContinuousClock.Instant = .now
+            guard
+                case .method(.queueDeclareOk(_, let messages, let consumers)) = try await inspect(
+                    .queueDeclare(QueueDeclaration(name), isPassive: true),
+                    within: deadline - start
+                )
+            else { return nil }
+            let delay: Duration = .now - start
+            let isDoubtful: Bool = messages == 0 && consumers == 0 && delay >= .milliseconds(250)
+            if isDoubtful, try await hasRoundTrip(below: delay * 0.75, by: deadline) { continue }
+            return QueueStatus(messages: Int(messages), consumers: Int(consumers))
+        }
+    }
+
+    /// Whether one of three requests that involve no queue is faster than the limit. If not, the network is slow.
+    private func hasRoundTrip(below limit: Duration, by deadline: Deadline) async throws(RabbitMQError) -> Bool {
+        for _ in 0..<3 {
+            let start: ContinuousClock.Instant = .now
+            _ = try await request(.basicQos(prefetch: 0), .inspect, by: deadline)
+            if .now - start < limit { return true }
+        }
+        return false
     }
 
     /// Returns whether an exchange exists.
