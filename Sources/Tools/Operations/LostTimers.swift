@@ -1,3 +1,4 @@
+import BrokerNode
 import Curl
 import OrderEvents
 import RabbitMQ
@@ -38,7 +39,7 @@ package struct LostTimers: Sendable {
         let detail: String =
             "the broker has lost \(counted(lost.count, "due timer")): "
             + (names + (lost.count > names.count ? ["…"] : [])).joined(separator: ", ")
-        return [.problem(service, detail, "orderctl timers resend \(service)")]
+        return [.problem(service, detail, "orderctl timers resend \(service.shellQuoted)")]
     }
 
     /// Returns the number of timers that are sent again, at most `QueuedTimers.limit`.
