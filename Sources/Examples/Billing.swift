@@ -25,13 +25,12 @@ let billing = WorkerProgram<String>(
 
     worker.onExternal(Order.Created.self, timeout: .seconds(15), breaker: accounting) { order, context in
         let bill = OrderBilled(orderID: order.id, amount: order.total, currency: order.currency)
-        let headers = [("Content-Type", "application/json"), ("Idempotency-Key", context.eventID)]
+        let headers = [("Content-Type", "application/json"), ("Idempotency-Key", order.id)]
         try await client.call(.init("POST", url, headers: headers, body: bill.json()), urlSetting: "accounting.url")
         context.store { tx in
-            try tx.execute(sql: "INSERT INTO bills VALUES (\(bill.orderID), \(bill.amount))")
-            tx.onCommit { billed.increment() }
+            let insert: SQLStatement = "INSERT INTO bills VALUES (\(order.id), \(order.total)) ON CONFLICT DO NOTHING"
+            if try tx.execute(sql: insert) == 1 { tx.onCommit { billed.increment() } }
         }
-        context.publish(bill)
         return .done("Billed")
     }
 

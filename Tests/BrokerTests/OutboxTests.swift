@@ -101,6 +101,24 @@ struct OutboxTests {
         }
     }
 
+    @Test("without the write permission, the failure names the remedy, and the events wait for it")
+    func missingPermission() async throws {
+        let host = try TestBroker.current().host
+        let url = try await host.setUser(password: "a", permissions: #"{"configure":".*","write":"^$","read":".*"}"#)
+        var broker = try BrokerSettings.suite()
+        broker.endpoints = [try Endpoint(url: url)]
+        let instance = try await instance(broker: broker)
+        try await running(admin, instance.outbox) {
+            try await admin.apply(.sharedExchanges + Self.copy, within: .seconds(20))
+            try await instance.append(["waiting"])
+            try await eventually("the remedy is in \(instance.outbox.failure?.description ?? "a failure")") {
+                instance.outbox.failure?.description.contains("definitions.json") == true
+            }
+            try await host.setUser(password: "a")
+            #expect(try await published(1) == ["waiting"])
+        }
+    }
+
     @Test("two instances publish their own events, and the events of an instance that crashed are taken over")
     func takeover() async throws {
         let (first, second, crashed) = (try await instance(), try await instance(), try await instance())

@@ -17,12 +17,11 @@ struct BillingTests {
         }
     }
 
-    @Test("an order is billed, stored, published and counted once")
+    @Test("an order is billed, stored and counted once, even if its event is repeated with another id")
     func billed() async throws {
         try await withWorker(status: .created) { worker throws in
             let order = Order.Created.example(quantity: 2)
-            for _ in 0..<2 { #expect(try await worker.deliver(order, id: "event-1") == .done("Billed")) }
-            #expect(try await worker.published(OrderBilled.self).map(\.amount) == [order.total])
+            for id in ["1", "1", "2"] { #expect(try await worker.deliver(order, id: id) == .done("Billed")) }
             #expect(try await worker.request("/bills/\(order.id)").body == #"{"amount":39.98}"#)
             #expect(try await worker.request("/metrics").body.contains("billing_orders_total 1"))
         }
@@ -40,7 +39,6 @@ struct BillingTests {
             let order = Order.Created.example()
             #expect(try await worker.deliver(order) == expected)
             #expect(try await worker.request("/bills/\(order.id)").status == 404)
-            #expect(try await worker.published(OrderBilled.self).isEmpty)
         }
     }
 }

@@ -82,8 +82,7 @@ struct Caller {
                 ]
             case .billing: ["EXAMPLE": "billing", "ACCOUNTING_URL": "http://\(address)/api"]
             }
-        // The events of one worker, such as `billing.billed`, must not cause calls of another.
-        let common = ["RETRY_DELAYS": delays, "WORKER_FILTER": #"type != "billing.billed""#]
+        let common = ["RETRY_DELAYS": delays]
         let program = "\(kind.rawValue)-worker"
         let environment = system.environment(of: program, settings.merging(common) { $1 })
         try await ProgramUnderTest.with(kind == .billing ? "Examples" : program, environment: environment) { worker in

@@ -199,7 +199,12 @@ final class OutboxRelay: Sendable {
             }
         }
         guard let failed = outcomes.first(where: { !$0.isConfirmed && !$0.exceedsSizeLimit }) else { return nil }
-        return if case .unroutable(let reason) = failed { .unroutable(reason) } else { .broker("\(failed)") }
+        switch failed {
+        case .unroutable(let reason): return .unroutable(reason)
+        case .unknown(let reason) where reason.contains("ACCESS_REFUSED"):
+            return .broker("\(reason); give the login write permission for it in rabbitmq/definitions.json")
+        default: return .broker("\(failed)")
+        }
     }
 
     private func report(_ failure: Failure?) {
