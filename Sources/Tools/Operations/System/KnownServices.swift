@@ -72,8 +72,8 @@ package struct KnownServices: Sendable {
 
     /// Why a tool cannot reach a service, and what to do.
     static func unreachable(_ service: String) -> String {
-        "none of its workers responds at a known address. Start one, set \(ServiceClient.setting(of: service))"
-            + "\(StandardService.names.contains(service) ? "" : " and OTHER_SERVICES"), "
+        "none of its workers responds at a known address. Start one, set \(ServiceClient.setting(of: service)) to its "
+            + "admin address\(StandardService.names.contains(service) ? "" : " and list it in OTHER_SERVICES"), "
             + "or run: orderctl services retire \(service.shellQuoted)"
     }
 }

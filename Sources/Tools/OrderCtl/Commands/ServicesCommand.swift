@@ -11,7 +11,8 @@ struct ServicesCommand: AsyncParsableCommand {
 
     struct List: AsyncParsableCommand {
         static let configuration: CommandConfiguration = CommandConfiguration(
-            abstract: "Lists all services, also those without a running worker."
+            abstract: "Lists all services, also those without a running worker.",
+            discussion: "WAITING leaves out the events that workers hold, as they do during the outage of a server."
         )
 
         @OptionGroup var location: LocationOptions
@@ -51,7 +52,8 @@ struct ServicesCommand: AsyncParsableCommand {
             Console.line(
                 """
                 \(service) is retired: deleted \(counted(result.deletedQueues.count, "queue")) with \(counted(result.deletedMessages, "message")).
-                Remove it from your settings. Its database stays, but backup and erase no longer include it.
+                Delete \(service)-worker.yaml, or `orderctl up` starts it again, and remove it from other.services.
+                Its database stays, but backup and erase no longer include it.
                 """
             )
         }

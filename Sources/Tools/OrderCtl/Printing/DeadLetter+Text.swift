@@ -11,7 +11,7 @@ extension [DeadLetter] {
                 String(letter.reason.prefix(40)),
                 "\(letter.attempts)",
                 String((letter.lastFailedAt ?? "-").prefix(40)),
-                String((letter.error ?? "-").prefix(80))
+                (letter.error ?? "-").shortened(to: 80)
             )
         }
         return table.text
