@@ -177,5 +177,6 @@ def normalized(value, name=None):
         return f"<{type(value).__name__}>"
     if isinstance(value, str):
         value = re.sub(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}", "<id>", value)
+        value = re.sub(r"\d\d\.\d\d\.\d{4}", "<day.month.year>", value)
         return re.sub(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z", "<time>", value)
     return value
