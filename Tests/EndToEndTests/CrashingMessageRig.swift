@@ -124,10 +124,12 @@ struct CrashingMessageRig {
     func awaitReturn(of count: Int) async throws {
         let names = ServiceTopology("inventory")
         let queues = [names.queue, names.deadLetters] + retry.delays.map { names.retryQueue($0) }
-        try await eventually(every: .milliseconds(10), "\(count) messages wait") {
-            var sum = 0
-            for queue in queues { sum += try #require(await ready(queue)) }
-            return sum == count
+        var counts: [Int] = []
+        try await eventually(every: .milliseconds(10), "\(count) messages wait; \(queues) have \(counts)") {
+            counts = []
+            for queue in queues { counts.append(try #require(await ready(queue))) }
+            // A crash between the confirm of a copy and the ack of its original leaves both.
+            return counts.reduce(0, +) >= count
         }
     }
 
