@@ -167,6 +167,10 @@ struct ScaleTests {
                 let whole = try await ProgramUnderTest.run("orderctl", erase, environment: settings)
                 #expect(whole.exit == .code(0) && !whole.output.contains("spending"), "\(whole.output)")
                 #expect(try await system.get(route, of: worker).status == 404)
+
+                await worker.stop(within: .seconds(30))
+                let stopped = try await ProgramUnderTest.run("orderctl", ["audit"], environment: settings)
+                #expect(stopped.exit == .code(69) && stopped.output.contains("Left out: spending"), "\(stopped.exit)")
             }
         }
     }

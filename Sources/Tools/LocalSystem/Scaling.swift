@@ -30,7 +30,7 @@ package struct Scaling {
         for request in requests where !services.contains(request.service) {
             throw CommandError.usage(
                 "unknown service \(request.service); the system in \(directory) has \(services.joined(separator: ", "))"
-                    + ". To add a new service, restart it."
+                    + ". To add a new service, restart `orderctl up`."
             )
         }
         if requests.contains(where: { $0.service == ProgramFolder.webhooks && $0.count > 0 }), !before.hasEndpoint {

@@ -31,6 +31,8 @@ package struct Audit {
     private var lastEvent: String?
     /// The number of rejections from the time before analytics handled them.
     private var oldRejections: Int = 0
+    /// The services that were left out although they have an address.
+    package private(set) var unresponsive: [String] = []
 
     /// Whether retention has deleted data. The sums of the remaining events are then too small.
     private var isPruned: Bool { period.start != nil }
@@ -77,6 +79,7 @@ package struct Audit {
                 services.append(service)
             } else {
                 report.leftOut.append("\(service), because \(KnownServices.unreachable(service))")
+                if known.addressed.contains(service) { unresponsive.append(service) }
             }
         }
     }

@@ -42,6 +42,10 @@ struct AuditCommand: AsyncParsableCommand {
             try await MailAudit(client: ServiceClient(location), path: mails, allowsRepeats: allowRepeats).run(&report)
         }
         if self.location.json { try Console.json(report) } else { Console.line(report.text) }
+        guard audit.unresponsive.isEmpty else {
+            let names: String = audit.unresponsive.joined(separator: ", ")
+            throw CommandError.unavailable("The audit is incomplete: no response from \(names).")
+        }
         if !report.clean { throw CommandError.negativeResult }
     }
 }

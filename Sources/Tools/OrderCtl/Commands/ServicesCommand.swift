@@ -12,7 +12,7 @@ struct ServicesCommand: AsyncParsableCommand {
     struct List: AsyncParsableCommand {
         static let configuration: CommandConfiguration = CommandConfiguration(
             abstract: "Lists all services, also those without a running worker.",
-            discussion: "WAITING leaves out the events that workers hold, as they do during the outage of a server."
+            discussion: "WAITING does not include unacknowledged events, such as those that wait for a server."
         )
 
         @OptionGroup var location: LocationOptions
@@ -52,7 +52,7 @@ struct ServicesCommand: AsyncParsableCommand {
             Console.line(
                 """
                 \(service) is retired: deleted \(counted(result.deletedQueues.count, "queue")) with \(counted(result.deletedMessages, "message")).
-                Delete \(service)-worker.yaml, or `orderctl up` starts it again, and remove it from other.services.
+                Remove it from other.services. Delete \(service)-worker.yaml, or `orderctl up` starts it again.
                 Its database stays, but backup and erase no longer include it.
                 """
             )
