@@ -297,6 +297,7 @@ package.targets += [
     readmeService(of: "3c00dd2"),
     readmeService(of: "34981c8"),
     readmeService(of: "cefad8b"),
+    readmeService(of: "a2ebc72"),
     // Runs the fuzz tests over their saved inputs.
     .testTarget(
         name: "FuzzerTests",

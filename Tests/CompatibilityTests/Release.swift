@@ -11,7 +11,9 @@ struct Release {
     /// The releases that have baskets and backups.
     static let withBackups = [Release(name: "34981c8")] + withTimers
     /// The releases that also have timers and posted events.
-    static let withTimers: [Release] = [Release(name: "cefad8b")]
+    static let withTimers: [Release] = [Release(name: "cefad8b")] + withPayments
+    /// The releases that also have payments and service records.
+    static let withPayments: [Release] = [Release(name: "a2ebc72")]
     private static let tests = PackageLayout.root.appending("Tests/CompatibilityTests")
 
     let name: String

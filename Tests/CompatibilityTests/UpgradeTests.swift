@@ -31,6 +31,11 @@ struct UpgradeTests {
         try await release.check("timers_and_posted_events", on: .current())
     }
 
+    @Test("payments and service records survive an upgrade and a restore", arguments: Release.withPayments)
+    func payments(release: Release) async throws {
+        try await release.check("payments_and_services", on: .current())
+    }
+
     @Test("the databases of the first release, which had only SQLite, are migrated", .sqliteOnly)
     func firstFormat() async throws {
         try await Release(name: "753b093").check("first_format", on: .current())

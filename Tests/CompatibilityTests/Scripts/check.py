@@ -10,6 +10,7 @@ from pathlib import Path
 import baskets
 import behavior
 import interfaces
+import payments
 import timers
 from system import NO_WORKERS, RELEASES, WORKERS, System, assert_kept, eventually, load, run
 
@@ -64,6 +65,16 @@ def timers_and_posted_events(release):
         system.broker("POST", "definitions/{}", load(release / "timers/topology.json"))
         restore_backup(system, release / "timers" / system.engine)
         timers.assert_continued(system, orders)
+
+
+def payments_and_services(release):
+    with System.current(release) as system:
+        state = system.restore(release / "payments")
+        payments.assert_continued(system, state)
+    with System.current(release) as system:
+        system.broker("POST", "definitions/{}", load(release / "payments/topology.json"))
+        restore_backup(system, release / "payments" / system.engine)
+        payments.assert_continued(system, state)
 
 
 def data(release):

@@ -18,6 +18,7 @@ from pathlib import Path
 import baskets
 import behavior
 import interfaces
+import payments
 import timers
 from system import NO_WORKERS, RELEASES, WORKERS, System, eventually, http, load, process
 
@@ -48,13 +49,16 @@ def record(checkout, folder):
                     record_backup(system, folder)
                 with System(*arguments, postgres) as system:
                     record_timers(system, folder / "timers")
+                with System(*arguments, postgres) as system:
+                    record_payments(system, folder / "payments")
 
 
 def migrations(checkout):
     """The text of each migration, from the source. `<now>` stands for the time at which it runs."""
     paths = [path for path in sorted((checkout / "Sources").rglob("*.swift")) if path.parent.name not in EXAMPLES]
     source = "".join(path.read_text(encoding="utf-8") for path in paths)
-    constants = dict(re.findall(r'let (\w+)(?:: String)? = """(.*?)"""', source, re.DOTALL))
+    constants = dict(re.findall(r'let (\w+): String = "(.+)"', source))
+    constants |= dict(re.findall(r'let (\w+)(?:: String)? = """(.*?)"""', source, re.DOTALL))
     found = {}
     for name, text, line, constant in re.findall(
         r'Migration\(\s*"([a-z-]+\d+)",\s*sql: (?:"""(.*?)"""|"(.*?)"|(\w+))', source, re.DOTALL
@@ -142,6 +146,15 @@ def record_timers(system, release):
         system.orderctl("backup", system.directory / "backup")
     assert timers.waiting(system) == 2, "a deadline has passed during the recording"
     save_data(system, release, timers.SERVICES, {"fulfillment": system.take_messages("fulfillment")}, orders)
+    save_backup(system, release / system.engine)
+
+
+def record_payments(system, release):
+    system.settings |= payments.SETTINGS
+    with system.up("--workers", "loyalty=1"):
+        state = payments.leave_paid(system)
+        system.orderctl("backup", system.directory / "backup")
+    save_data(system, release, ["order-service"], {}, state)
     save_backup(system, release / system.engine)
 
 
