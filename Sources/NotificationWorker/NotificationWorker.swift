@@ -23,7 +23,6 @@ enum NotificationWorker {
         let composer = try MessageComposer(settings, logger: worker.logger)
         let outlets = try Outlets(settings, worker: worker)
         worker.health.register("transport") { outlets.health }
-        if let prefetch = outlets.usefulPrefetch { worker.limitPrefetch(to: prefetch) }
         let notifier = Notifier(
             composer: composer,
             outlets: outlets,
@@ -46,20 +45,20 @@ enum NotificationWorker {
         worker.expireOrders(in: "notification_closings", id: "order_id")
         worker.expireOrders(in: "notification_orders", id: "order_id")
         worker.expireOrders(in: "notification_skips", id: "event_id")
-        worker.onExternalWithoutReceipt(Order.Created.self) { event, context in
+        worker.onExternalWithoutReceipt(Order.Created.self, limits: outlets.limits) { event, context in
             await notifier.notify(about: .created(event), context)
         }
-        worker.onExternalWithoutReceipt(Order.Reserved.self) { event, context in
+        worker.onExternalWithoutReceipt(Order.Reserved.self, limits: outlets.limits) { event, context in
             await notifier.notify(about: .reserved(event), context)
         }
         if settings.confirm == .created { worker.markOptional(Order.Reserved.self) }
-        worker.onExternalWithoutReceipt(Order.Rejected.self) { event, context in
+        worker.onExternalWithoutReceipt(Order.Rejected.self, limits: outlets.limits) { event, context in
             await notifier.notify(about: .rejected(event), context)
         }
-        worker.onExternalWithoutReceipt(Order.Canceled.self) { event, context in
+        worker.onExternalWithoutReceipt(Order.Canceled.self, limits: outlets.limits) { event, context in
             await notifier.notify(about: .canceled(event), context)
         }
-        worker.onExternalWithoutReceipt(Order.Shipped.self) { event, context in
+        worker.onExternalWithoutReceipt(Order.Shipped.self, limits: outlets.limits) { event, context in
             await notifier.notify(about: .shipped(event), context)
         }
     }

@@ -24,11 +24,13 @@ struct Outlets: Sendable {
             ? .ok : .failing("messages are waiting for unavailable transports: \(unavailable.joined(separator: "; "))")
     }
 
-    /// Enough events to keep the connections busy; nil if no transport has any.
-    var usefulPrefetch: Int? {
-        let outlets = email.breaker === sms.breaker ? [email] : [email, sms]
-        let connections = outlets.compactMap(\.connections).reduce(0, +)
-        return connections > 0 ? max(16, 4 * connections) : nil
+    /// Nil if nothing makes a message wait: no transport has a server, and there is no rate limit.
+    var limits: CallLimits? {
+        let outlets: [Outlet] = email.breaker === sms.breaker ? [email] : [email, sms]
+        let connections: Int = outlets.compactMap(\.connections).reduce(0, +)
+        // A server's timeout is minutes, so this is the time of a slow one that still works.
+        if connections > 0 { return CallLimits(connections: connections, rates: email.rates, duration: .seconds(5)) }
+        return email.rates.isEmpty ? nil : CallLimits(rates: email.rates, duration: .seconds(1))
     }
 }
 

@@ -23,7 +23,7 @@ enum WebhooksWorker {
             let policy = BreakerPolicy(pause: .seconds(1), maxPause: .seconds(30))
             let breaker = worker.circuitBreaker("endpoint", policy: policy)
             let endpoint = Endpoint(settings)
-            worker.limitPrefetch(to: Endpoint.connections)
+            breaker.limitConnections(to: Endpoint.connections)
             worker.onAnyExternal(types: settings.events, timeout: settings.timeout + .seconds(5), breaker: breaker) {
                 context in
                 guard

@@ -9,6 +9,8 @@ package struct EventHandler: Sendable {
     var eventType: String
     /// Nil unless it is an external handler with receipts.
     var server: ExternalServer?
+    /// Nil unless it waits for something outside the process, apart from the database.
+    var limits: CallLimits?
     let handle: @Sendable (EventContext) async throws(UndecodableEvent) -> HandlerResult
 
     package init<Event: EventPayload>(

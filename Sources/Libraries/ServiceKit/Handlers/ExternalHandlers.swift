@@ -36,6 +36,7 @@ struct ExternalHandlers: Sendable {
             return result.keepsEffect ? await store(result, of: event, external) : result
         }
         handler.server = server
+        handler.limits = CallLimits(server.breaker, rates: limit.map { [$0] } ?? [], duration: timeout)
         return handler
     }
 

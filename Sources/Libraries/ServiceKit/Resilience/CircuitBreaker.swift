@@ -48,8 +48,8 @@ public final class CircuitBreaker: Sendable {
     /// The longest time that an event waits in the worker. After that, it waits in a retry queue, which does not use up
     /// an attempt.
     ///
-    /// RabbitMQ closes the channel of a consumer that holds a message for 30 minutes, and a message may wait until 4
-    /// others are handled (`worker.prefetch` divided by `worker.concurrency`).
+    /// RabbitMQ closes the channel of a consumer that holds a message for 30 minutes. That includes this wait and the
+    /// handler's timeout, and with a larger `worker.prefetch`, the time of the events before it.
     private let maxHold: Duration
     /// Has the ``ServerRecord``. Without it, or if it fails, each instance decides by its own calls.
     private let database: Database?
@@ -298,9 +298,24 @@ public final class CircuitBreaker: Sendable {
 
     // MARK: - Limits
 
+    /// Limits the calls that one worker makes at the same time; further events wait for their turn.
+    ///
+    /// Call it during the setup. If all handlers have such a limit, the worker takes only a few more events than that.
+    ///
+    /// - Parameter count: 1 to 1,000.
+    public func limitConnections(to count: Int) {
+        changeLimits { $0.connections = min(max(count, 1), 1_000) }
+    }
+
     /// Limits the calls at the same time to the value of a setting.
     package func limitConnections(to count: Int, setting: String) {
         state.withLock { ($0.scheduler.limits.connections, $0.connectionsSetting) = (count, setting) }
+    }
+
+    /// Nil if they are not limited.
+    var connections: Int? {
+        let count: Int = state.withLock(\.scheduler.limits.connections)
+        return count == .max ? nil : count
     }
 
     func changeLimits(_ change: (inout CallScheduler.Limits) -> Void) {

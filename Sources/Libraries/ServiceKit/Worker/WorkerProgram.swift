@@ -80,10 +80,12 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
             if hasDefaultConcurrency, setup.handlers.count == setup.batchHandlerCount {
                 worker.concurrency = max(worker.concurrency, worker.prefetch / 2)
             }
-            if let limit = setup.prefetchLimit, hasDefaultPrefetch {
-                if hasDefaultConcurrency { worker.concurrency = limit }
-                worker.prefetch = worker.concurrency
+            guard hasDefaultPrefetch, let useful = setup.usefulConcurrency(standard: worker.concurrency) else {
+                return worker
             }
+            // An event that waits in this worker cannot go to one that is started later.
+            if hasDefaultConcurrency { worker.concurrency = useful }
+            worker.prefetch = worker.concurrency
             return worker
         }
     }

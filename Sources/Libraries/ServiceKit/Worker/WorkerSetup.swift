@@ -9,7 +9,7 @@ public final class WorkerSetup {
     private var transactional: TransactionalHandlers
     private(set) var handlers: [EventHandler] = []
     private(set) var batchHandlerCount: Int = 0
-    private(set) var prefetchLimit: Int?
+    private var prefetchLimit: Int?
     private(set) var durableOutcomes: DurableOutcomes?
     private(set) var expiringTables: [DataRetention.Table] = [
         DataRetention.Table("event_receipts", id: "event_id"),
@@ -160,7 +160,7 @@ public final class WorkerSetup {
     ///
     /// - Parameters:
     ///   - type: The events to handle.
-    ///   - timeout: After this time, the handler is cancelled and the event is retried. Keep it below five minutes,
+    ///   - timeout: After this time, the handler is cancelled and the event is retried. Keep it below 20 minutes,
     ///     because RabbitMQ closes the channel of a worker that holds a message for 30.
     ///   - breaker: The server that the handler calls. Without it, the handler gets a breaker of its own, which reacts
     ///     only to ``CallFailure``.
@@ -218,6 +218,17 @@ public final class WorkerSetup {
         return server
     }
 
+    /// The number of events that the worker can start soon; nil if its handlers only use the database, and take no time.
+    func usefulConcurrency(standard: Int) -> Int? {
+        if let prefetchLimit { return prefetchLimit }
+        let needs: [Int] = handlers.compactMap { $0.limits?.concurrency(standard: standard) }
+        guard let largest = needs.max() else { return nil }
+        guard needs.count == handlers.count else { return standard }
+        // Several servers get equal shares of the handlers.
+        let hasOneServer: Bool = handlers.allSatisfy { $0.server?.breaker === handlers[0].server?.breaker }
+        return hasOneServer ? largest : min(largest * (servers.count + 1), standard)
+    }
+
     /// Gives each server an equal share of the handlers, and one more share to the events that need none of them.
     func shareHandlers(_ concurrency: Int) {
         for breaker in breakers {
@@ -273,19 +284,29 @@ public final class WorkerSetup {
         _ type: Event.Type,
         _ handle: @escaping @Sendable (Event, EventContext) async -> HandlerResult
     ) {
-        let handler = EventHandler(type) { [database] event, context in
+        onExternalWithoutReceipt(type, limits: CallLimits(), handle)
+    }
+
+    /// - Parameter limits: Nil if the handler takes as little time as one that only uses the database.
+    package func onExternalWithoutReceipt<Event: EventPayload>(
+        _ type: Event.Type,
+        limits: CallLimits?,
+        _ handle: @escaping @Sendable (Event, EventContext) async -> HandlerResult
+    ) {
+        var handler = EventHandler(type) { [database] event, context in
             if Task.isShuttingDownGracefully { return .release }
             let result = await handle(event, context)
             if result.keepsEffect { await Timers.remove(context.envelope, from: database) }
             return result
         }
+        handler.limits = limits
         handlers.append(handler)
     }
 
-    /// Makes the worker take only this many events from the queue at a time, unless `worker.prefetch` is set.
+    /// Makes the worker take and handle only this many events at a time, unless `worker.prefetch` is set.
     ///
-    /// Use it if the handlers wait for a slow server. The other events then stay in the queue, where a worker that is
-    /// started later receives them.
+    /// Use it if fewer jobs than the default of `worker.concurrency` should run at the same time. The other events then
+    /// stay in the queue, where a worker that is started later receives them.
     ///
     /// - Parameter count: 1 to 1,000. If `worker.concurrency` is set, that value is used instead.
     public func limitPrefetch(to count: Int) {
