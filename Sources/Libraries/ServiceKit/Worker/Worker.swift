@@ -38,6 +38,8 @@ package final class Worker: Service {
     private let database: Database
     private let metrics: WorkerMetrics
     private let copyFailures: OutageLog
+    /// False after the broker has not confirmed a copy during the shutdown, so that an outage delays it only once.
+    private let returnsCopies: Atomic<Bool> = Atomic(true)
     private let logger: Logger
 
     /// - Parameters:
@@ -110,7 +112,7 @@ package final class Worker: Service {
     /// Runs until a graceful shutdown or cancellation.
     ///
     /// On shutdown, the worker stops consuming, finishes the events in progress within `worker.drain`, acks them and
-    /// closes. The broker redelivers the rest.
+    /// closes. The rest returns to the queue.
     package func run() async throws {
         try await withThrowingTaskGroup(of: Void.self) { connections in
             connections.addTask { [consumer] in try await consumer.runUntilStopped() }
@@ -176,6 +178,37 @@ package final class Worker: Service {
             }
             group.cancelAll()
         }
+        var prefetched: [Delivery] = []
+        while !Task.isCancelled, let delivery = await consumer.next() { prefetched.append(delivery.restartingRetries()) }
+        await returnToQueue(prefetched.filter { (try? isAuthentic($0, EventEnvelope($0))) == true })
+    }
+
+    /// Replaces messages with copies while the worker stops. The broker would count a requeued message as returned, like
+    /// one of a worker that has crashed. If it does not confirm a copy, the original is requeued nevertheless.
+    private func returnToQueue(_ deliveries: [Delivery]) async {
+        let deliveries: [Delivery] = deliveries.filter { !consumer.isStale($0.tag) }
+        var outcomes: [PublishOutcome] = []
+        if !deliveries.isEmpty, publisher.status.isOpen, returnsCopies.load(ordering: .relaxed) {
+            let copies: [OutgoingMessage] = deliveries.map(freshCopy)
+            // Unstructured because the drain timeout has canceled this task.
+            outcomes = await Task { await publisher.publish(contentsOf: copies, within: .seconds(3)) }.value
+            if !outcomes.allSatisfy(\.isConfirmed) { returnsCopies.store(false, ordering: .relaxed) }
+        }
+        for (index, delivery) in deliveries.enumerated() {
+            consumer.settle(delivery.tag, index < outcomes.count && outcomes[index].isConfirmed ? .acknowledge : .requeue)
+            metrics.count(.requeued)
+        }
+    }
+
+    /// A copy for the end of the service's queue, which the broker has never returned.
+    private func freshCopy(of delivery: Delivery) -> OutgoingMessage {
+        var copy: OutgoingMessage = delivery.copy(exchange: service.failures, routingKey: ServiceTopology.retryKey)
+        // With this header, the copy remains a possible poison message. Otherwise, copies that crash the worker while
+        // they are handled together would use up the returns of the messages behind them.
+        if PoisonMessages.isSuspect(delivery) {
+            copy.properties.headers[RetryHeaders.crashes] = .int64(Int64(RetryHeaders.crashes(in: delivery.headers)))
+        }
+        return copy
     }
 
     // MARK: - One delivery
@@ -252,6 +285,7 @@ package final class Worker: Service {
         case .returned(.retry(let error, let delay), _): await retry(delivery, event, error, after: delay)
         case .returned(.postpone(let reason, let delay), _): await postpone(delivery, event, reason, after: delay)
         case .returned(.deadLetter(let error), _): await deadLetter(delivery, event, .permanent, error)
+        case .returned(.release, _) where Task.isShuttingDownGracefully: await returnToQueue([delivery])
         case .returned(.release, _):
             consumer.settle(delivery.tag, .requeue)
             metrics.count(.requeued)
@@ -477,12 +511,7 @@ package final class Worker: Service {
 
     /// Publishes a copy in place of a message that was returned often, before the broker dead-letters the original.
     private func republish(_ delivery: Delivery, _ event: EventEnvelope) async {
-        var copy = delivery.copy(exchange: service.failures, routingKey: ServiceTopology.retryKey)
-        // With this header, the copy remains a possible poison message. Otherwise, copies that crash the worker while
-        // they are handled together would use up the returns of the messages behind them.
-        let crashes = RetryHeaders.crashes(in: delivery.headers)
-        copy.properties.headers[RetryHeaders.crashes] = .int64(Int64(crashes))
-        guard await replace(delivery, event, with: copy) else { return }
+        guard await replace(delivery, event, with: freshCopy(of: delivery)) else { return }
         metrics.count(.republished)
         logger.warning(
             "High redelivery count, no crash recorded: republished with a fresh count",
