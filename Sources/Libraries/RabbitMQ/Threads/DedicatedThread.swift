@@ -2,12 +2,12 @@ internal import CLinux
 internal import Glibc
 
 /// Runs code that may block on a thread of its own instead of on Swift's cooperative pool.
-enum DedicatedThread {
+package enum DedicatedThread {
     /// The system refused to start a thread; the code did not run.
-    struct Unavailable: Error, CustomStringConvertible {
+    package struct Unavailable: Error, CustomStringConvertible {
         let errorNumber: Int32
 
-        var description: String { "no thread could be started (errno \(errorNumber))" }
+        package var description: String { "no thread could be started (errno \(errorNumber))" }
     }
 
     // Only pages that are used take memory. librabbitmq decodes nested tables recursively: a frame of 128 KiB can
@@ -39,7 +39,7 @@ enum DedicatedThread {
     }
 
     /// Runs `body` on a new thread and returns at once.
-    static func start(
+    package static func start(
         named name: String,
         _ body: @escaping @Sendable () -> Void
     ) throws(Unavailable) {

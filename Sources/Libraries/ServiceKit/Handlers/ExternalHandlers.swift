@@ -8,6 +8,7 @@ internal import Synchronization
 ///     look for a receipt ▶ wait for the breaker and the rate limit ▶ run the handler ▶ store the receipt and its writes
 struct ExternalHandlers: Sendable {
     let transactional: TransactionalHandlers
+    let attempts: RunningAttempts
 
     func handler<Event: EventPayload>(
         _ type: Event.Type,
@@ -17,6 +18,11 @@ struct ExternalHandlers: Sendable {
         _ handle: @escaping @Sendable (Event, ExternalContext) async throws -> HandlerResult
     ) -> EventHandler {
         var handler = EventHandler(type) { event, context in
+            // In a retry queue, the event occupies no handler.
+            guard let attempt = await attempts.begin(context.eventID) else {
+                return .postpone("an earlier attempt is still running", after: .seconds(5))
+            }
+            defer { withExtendedLifetime(attempt) {} }
             if let result = await resultWithoutRunning(event, context) {
                 if result.keepsEffect { await Timers.remove(context.envelope, from: transactional.database) }
                 return result
@@ -30,7 +36,11 @@ struct ExternalHandlers: Sendable {
                 }
                 // An earlier attempt that exceeded its timeout may still add writes.
                 external = ExternalContext(context)
-                return await server.run(for: context, within: timeout) { [external] in try await handle(event, external)
+                return await server.run(for: context, within: timeout) { [external] in
+                    defer { withExtendedLifetime(attempt) {} }
+                    return try await withTaskExecutorPreference(BlockingExecutor.shared) {
+                        try await handle(event, external)
+                    }
                 }
             }
             return result.keepsEffect ? await store(result, of: event, external) : result

@@ -44,7 +44,7 @@ package final class OfflineWorker: Sendable {
         keys.addOperator(key: Self.key)
         let outbox = Outbox(database, broker: all.broker, metrics: context.metrics, logger: context.logger)
         let setup = try await program.runSetUp(
-            all.own,
+            all,
             database: database,
             outbox: outbox,
             keys: keys,

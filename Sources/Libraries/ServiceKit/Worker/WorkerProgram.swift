@@ -98,17 +98,24 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
     }
 
     func runSetUp(
-        _ settings: Settings,
+        _ settings: AllSettings,
         database: Database,
         outbox: Outbox,
         keys: APIKeys,
         context: ProgramContext,
         isOffline: Bool = false
     ) async throws -> WorkerSetup {
-        let setup = WorkerSetup(service: service, database: database, outbox: outbox, keys: keys, context: context)
+        let setup = WorkerSetup(
+            service: service,
+            database: database,
+            outbox: outbox,
+            keys: keys,
+            deadline: settings.worker.deadline,
+            context: context
+        )
         setup.isOffline = isOffline
         setup.addReceiptsRoute()
-        try await setUp(settings, setup)
+        try await setUp(settings.own, setup)
         try setup.checkHandlers()
         setup.addDataRoutes()
         return setup
@@ -153,7 +160,7 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
         var broker = settings.broker.identifying(settings.database)
         let outbox = Outbox(database, broker: broker.named("events"), metrics: context.metrics, logger: logger)
         let setup = try await runSetUp(
-            settings.own,
+            settings,
             database: database,
             outbox: outbox,
             keys: settings.admin.keys,

@@ -8,6 +8,8 @@ package struct WorkerSettings: Hashable, Sendable {
     package var concurrency: Int
     /// How long events in progress may take to finish when the worker stops.
     package var drain: Duration
+    /// After this time, a handler counts as hung; nil if it never does.
+    package var deadline: Duration? = .seconds(1_200)
     package var retry: RetrySchedule
     package var exchange: String
     /// Receives the outcome of each event; nil disables reporting.
@@ -37,7 +39,8 @@ package struct WorkerSettings: Hashable, Sendable {
 }
 
 extension WorkerSettings {
-    /// Reads `worker.prefetch`, `worker.concurrency`, `worker.drain`, `worker.filter` and `retry.delays`.
+    /// Reads `worker.prefetch`, `worker.concurrency`, `worker.drain`, `worker.deadline`, `worker.filter`
+    /// and `retry.delays`.
     package init(reading reader: inout SettingsReader) {
         let defaults = WorkerSettings()
         let prefetch = reader.integer(
@@ -55,18 +58,31 @@ extension WorkerSettings {
         self.init(
             prefetch: prefetch,
             concurrency: concurrency,
-            drain: reader.duration(
-                "worker.drain",
-                in: .zero ... .seconds(3_600),
-                default: defaults.drain,
-                "time to finish the events in progress when the worker stops"
-            ),
+            drain: Self.drain(reading: &reader),
             retry: RetrySchedule(reading: &reader),
             filter: EventFilter(reading: &reader)
         )
+        let help: String = "time after which a handler counts as hung, or off"
+        deadline = reader.value("worker.deadline", default: deadline, shownAs: "20m", help) {
+            text throws(InvalidValue) in
+            if text == "off" { return nil }
+            guard let duration = Duration(text: text), (.seconds(1) ... .seconds(86_400)).contains(duration) else {
+                throw InvalidValue("must be a duration from 1s to 24h, or off")
+            }
+            return duration
+        }
         if prefetch < concurrency {
             reader.refuse("worker.prefetch", because: "must be at least worker.concurrency, \(concurrency)")
         }
+    }
+
+    package static func drain(reading reader: inout SettingsReader) -> Duration {
+        reader.duration(
+            "worker.drain",
+            in: .zero ... .seconds(3_600),
+            default: WorkerSettings().drain,
+            "time to finish the events in progress when the worker stops"
+        )
     }
 }
 

@@ -7,6 +7,7 @@ internal import ServiceLifecycle
 /// Registers the handlers of a worker, and provides what they need.
 public final class WorkerSetup {
     private var transactional: TransactionalHandlers
+    private let attempts: RunningAttempts
     private(set) var handlers: [EventHandler] = []
     private(set) var batchHandlerCount: Int = 0
     private var prefetchLimit: Int?
@@ -57,7 +58,15 @@ public final class WorkerSetup {
     /// than `GET` always do.
     public let routes: Router<ServiceRequestContext>
 
-    init(service: String, database: Database, outbox: Outbox, keys: APIKeys, context: ProgramContext) {
+    init(
+        service: String,
+        database: Database,
+        outbox: Outbox,
+        keys: APIKeys,
+        deadline: Duration?,
+        context: ProgramContext
+    ) {
+        attempts = RunningAttempts(deadline: deadline)
         routes = Router(keys: keys, metrics: context.metrics)
         self.database = database
         logger = context.logger
@@ -158,6 +167,9 @@ public final class WorkerSetup {
     /// delivery can repeat the handler, so send `context.eventID` to the other server as an idempotency key. After
     /// SIGTERM, no further handler starts.
     ///
+    /// The handler may block its thread. If it then outlives its timeout, the event's retry does not run in this process
+    /// until the handler has returned, or has run for `worker.deadline`.
+    ///
     /// - Parameters:
     ///   - type: The events to handle.
     ///   - timeout: After this time, the handler is cancelled and the event is retried. Keep it below 20 minutes,
@@ -184,7 +196,7 @@ public final class WorkerSetup {
         limit: RateLimit?,
         _ handle: @escaping @Sendable (Event, ExternalContext) async throws -> HandlerResult
     ) {
-        let external = ExternalHandlers(transactional: transactional)
+        let external = ExternalHandlers(transactional: transactional, attempts: attempts)
         let server: ExternalServer = server(type.eventType, breaker, limit)
         handlers.append(external.handler(type, timeout: timeout, server: server, limit: limit, handle))
     }
@@ -201,7 +213,7 @@ public final class WorkerSetup {
         _ handle: @escaping @Sendable (ExternalContext) async throws -> HandlerResult
     ) {
         let server: ExternalServer = server(types?.first ?? "all-events", breaker, limit)
-        handlers += ExternalHandlers(transactional: transactional)
+        handlers += ExternalHandlers(transactional: transactional, attempts: attempts)
             .handler(UntypedEvent.self, timeout: timeout, server: server, limit: limit) { try await handle($1) }
             .copies(for: types)
     }
@@ -284,9 +296,13 @@ public final class WorkerSetup {
         _ type: Event.Type,
         _ handle: @escaping @Sendable (Event, EventContext) async -> HandlerResult
     ) {
-        onExternalWithoutReceipt(type, limits: CallLimits(), handle)
+        onExternalWithoutReceipt(type, limits: CallLimits()) { event, context in
+            await withTaskExecutorPreference(BlockingExecutor.shared) { await handle(event, context) }
+        }
     }
 
+    /// Like the method above, for a handler that never blocks its thread.
+    ///
     /// - Parameter limits: Nil if the handler takes as little time as one that only uses the database.
     package func onExternalWithoutReceipt<Event: EventPayload>(
         _ type: Event.Type,
