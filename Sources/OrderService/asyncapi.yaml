@@ -629,6 +629,7 @@ components:
               type: string
               description: 'The error of the last attempt: one line, at most 1 KiB.'
             retry-crashes: { type: integer, minimum: 1, description: How many attempts ended with a crash. }
+            retry-hung: { const: true, description: A handler of the event has exceeded worker.deadline. }
             retry-call-failures: { type: integer, minimum: 1, description: 'Failed calls to another server, counted or not.' }
             retry-call-refused-at: { type: integer, description: 'When that server refused the event, in milliseconds since 1970.' }
             retry-calls-unknown: { type: integer, minimum: 1, description: Emails or text messages that got no reply. }

@@ -9,6 +9,8 @@ package enum RetryHeaders {
     package static let error = "retry-error"
     /// How many of the attempts ended with a crash of the worker; see `PoisonMessages`.
     package static let crashes = "retry-crashes"
+    /// Marks an event whose handler has exceeded `worker.deadline`. It is then handled while no other handler runs.
+    static let hung: String = "retry-hung"
     package static let reason = "dead-letter-reason"
     package static let service = "dead-letter-service"
 
@@ -20,7 +22,7 @@ package enum RetryHeaders {
 
     private static let all: Set = [
         attempt, firstFailedAt, lastFailedAt, error, crashes, reason, service, callFailures, callRefusedAt,
-        callsUnknown,
+        callsUnknown, hung,
     ]
 
     package static func attempts(in headers: FieldTable) -> Int { count(attempt, in: headers) }

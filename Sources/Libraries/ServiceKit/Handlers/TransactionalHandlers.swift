@@ -12,6 +12,7 @@ struct TransactionalHandlers: Sendable {
     let database: Database
     let databaseGuard: DatabaseGuard
     let outbox: Outbox
+    let watchdog: HandlerWatchdog = HandlerWatchdog()
     /// Whether `data.retention` deletes rows that the handlers need for later events of the same order.
     var hasRowsPerOrder: Bool = false
     /// Whether `events replay --again` runs the external handlers for events that have a receipt.
@@ -47,7 +48,7 @@ struct TransactionalHandlers: Sendable {
                 return isExternal && isRepeat(context) && earlier == EventReceipts.expired ? .done : earlier
             }
             let own = publishing(context, in: transaction)
-            let result = try handle(own)
+            let result = try watchdog.watch([context], hasDeadline: !isExternal) { try handle(own) }
             if case .deadLetter = result, own.publishing?.keepsWrites.load(ordering: .relaxed) == true { return result }
             guard result.keepsEffect else { throw Rollback(result: result) }
             try EventReceipts.insert(context.eventID, result, in: transaction)
@@ -64,7 +65,7 @@ struct TransactionalHandlers: Sendable {
             let events: [BatchedEvent<Event>] = new.compactMap { event, own in
                 (event.payload as? Event).map { BatchedEvent(payload: $0, context: event.context, transaction: own) }
             }
-            return try handle(events, transaction)
+            return try watchdog.watch(new.map(\.0.context)) { try handle(events, transaction) }
         }
         return EventHandler(type) { await write(DecodedEvent($0, $1), in: batches) }
     }

@@ -57,8 +57,8 @@ package final class PoisonMessages: Sendable {
         self.logger = logger
         isolationLog = OutageLog(
             began: """
-                Possible poison messages: processing them one at a time. They were redelivered after crashes, lost \
-                connections, or Get messages in the management UI
+                Possible poison messages: processing them one at a time. They were redelivered after crashes, hung \
+                handlers, lost connections, or Get messages in the management UI
                 """,
             ended: "Processing events concurrently again",
             logger: logger

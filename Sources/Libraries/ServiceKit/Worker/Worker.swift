@@ -40,6 +40,7 @@ package final class Worker: Service {
     private let copyFailures: OutageLog
     /// False after the broker has not confirmed a copy during the shutdown, so that an outage delays it only once.
     private let returnsCopies: Atomic<Bool> = Atomic(true)
+    private let inProgress: Mutex<[DeliveryTag: Delivery]> = Mutex([:])
     private let logger: Logger
 
     /// - Parameters:
@@ -215,7 +216,11 @@ package final class Worker: Service {
 
     private func process(_ delivery: Delivery) async {
         metrics.begin(delivery)
-        defer { metrics.end(delivery) }
+        inProgress.withLock { $0[delivery.tag] = delivery }
+        defer {
+            metrics.end(delivery)
+            inProgress.withLock { $0[delivery.tag] = nil }
+        }
         metrics.countResubscriptions(consumer.resubscriptions)
         let event: EventEnvelope
         do throws(UndecodableEvent) {
@@ -236,6 +241,12 @@ package final class Worker: Service {
             return report(event, .skipped)
         }
         if PoisonMessages.isSuspect(delivery) { return await processPossiblePoisonMessage(delivery, event) }
+        // Otherwise, the events in the same commit would wait for it again.
+        if delivery.headers[RetryHeaders.hung] != nil {
+            return await poisonMessages.runExclusively {
+                await settle(delivery, event, after: runHandler(delivery, event))
+            }
+        }
         await poisonMessages.beginConcurrentRun()
         let run: HandlerRun = await runHandler(delivery, event)
         await settle(delivery, event, after: run)
@@ -537,6 +548,33 @@ package final class Worker: Service {
             "Event crashed its worker and is scheduled for retry",
             metadata: metadata(event.id, attempts, error)
         )
+    }
+
+    // MARK: - Hung handlers
+
+    /// Records the failure of a handler that never returns, without the database, and closes the consumer. The caller
+    /// must then end the process.
+    func abandon(_ events: [EventContext], after deadline: Duration) async {
+        consumer.cancel()
+        let ids: Set<String> = Set(events.map(\.eventID))
+        await withTaskGroup { group in
+            for var delivery in inProgress.withLock({ Array($0.values) }) {
+                guard let event = try? EventEnvelope(delivery), ids.contains(event.id) else { continue }
+                delivery.properties.headers[RetryHeaders.hung] = .bool(true)
+                group.addTask { [self, delivery] in
+                    // It is unknown which event of a batch is the cause, so none uses up an attempt.
+                    guard ids.count == 1 else {
+                        _ = await replace(delivery, event, with: freshCopy(of: delivery))
+                        return
+                    }
+                    let error: String = "the handler did not return within \(deadline.text) (worker.deadline)"
+                    await retry(delivery, event, error, after: nil)
+                }
+            }
+        }
+        // This takes at least 200 ms, in which the outcome is published.
+        consumer.stop()
+        while consumer.status != .stopped, (try? await Task.sleep(for: .milliseconds(20))) != nil {}
     }
 
     // MARK: - Reports

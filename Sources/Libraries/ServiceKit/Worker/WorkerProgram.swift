@@ -199,12 +199,19 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
             metrics: context.metrics,
             logger: logger
         )
+        let deadline: DeadlineService = DeadlineService(
+            watchdog: setup.watchdog,
+            deadline: settings.worker.deadline,
+            worker: worker,
+            logger: logger
+        )
         // They stop in the reverse order.
-        return [DatabaseService(database: database), retention, admin, outbox, worker]
+        return [DatabaseService(database: database), retention, admin, outbox, deadline, worker]
     }
 
     private func addHealthChecks(_ worker: Worker, _ outbox: Outbox, _ setup: WorkerSetup) {
         setup.health.register("broker") { worker.status.isOpen ? .ok : .failing("\(worker.status)") }
+        setup.health.register("running_handler") { [watchdog = setup.watchdog] in watchdog.health }
         setup.health.register("outbox") { outbox.failure.map { .failing("events are not published: \($0)") } ?? .ok }
         setup.health.register("database") { [database = setup.database, databaseGuard = setup.databaseGuard] in
             databaseGuard.health == .ok ? await database.health() : databaseGuard.health

@@ -30,6 +30,8 @@ public final class WorkerSetup {
     /// True in a `TestWorker`, in which calls wait neither for rate limits nor for other events.
     var isOffline: Bool = false
 
+    var watchdog: HandlerWatchdog { transactional.watchdog }
+
     var subscriptions: Subscriptions {
         Subscriptions(service: transactional.service, handled: handlers.map(\.eventType), optional: optionalTypes)
     }
@@ -88,7 +90,8 @@ public final class WorkerSetup {
     /// and does not run the handler. Other results, and errors, roll the writes back. While the database is
     /// unavailable, events wait in the queue.
     ///
-    /// No other handler of the service writes at the same time, in any instance.
+    /// No other handler of the service writes at the same time, in any instance. If the handler runs for longer than
+    /// `worker.deadline`, the attempt fails, and the process ends.
     ///
     /// - Parameters:
     ///   - type: The events to handle.
