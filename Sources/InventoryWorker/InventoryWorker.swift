@@ -13,6 +13,8 @@ enum InventoryWorker {
             migrations: Stock.migrations,
             settings: { (file: Catalog.file(reading: &$0), options: CatalogFile.Options(reading: &$0)) },
             setUp: { settings, worker in
+                // With two databases, each would sell the whole stock.
+                try await worker.requireSharedDatabase()
                 let catalog = try Catalog.starting(settings.file, options: settings.options, logger: worker.logger)
                 let added = try await Stock.add(catalog, to: worker.database, warn: worker.logger.configurationWarning)
                 worker.logger.info("Catalog loaded", metadata: ["new_products": "\(added)"])

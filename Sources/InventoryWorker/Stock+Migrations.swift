@@ -105,5 +105,6 @@ extension Stock {
                 """
         ),
         .comparingBytes("inventory-retention-2", in: ["shipments"]),
+        .databaseID,
     ]
 }

@@ -21,6 +21,8 @@ public struct BrokerSettings: Hashable, Sendable {
     package var consumerTag: String = "worker"
     /// Replaces `connectionName` in the management UI, but not in the log.
     package var instanceName: String?
+    /// Compared with the other connections before the first one opens. After a conflict, the client never connects.
+    package var sharedValue: SharedValue?
 
     /// Creates settings with at least one endpoint.
     public init(

@@ -43,6 +43,12 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
     /// Identifies temporary bindings. It is constant, so that a new connection removes those of an interrupted one.
     private let renewalID: Int64 = .random(in: 1...Int64(Int32.max))
 
+    /// Whether a connection has ever been open.
+    private var hasOpened: Bool = false
+    /// Connections in a row that have ended while the ``SharedValue`` was compared.
+    private var interruptedComparisons: Int = 0
+    private var hasConflict: Bool = false
+
     /// The negotiated interval.
     private var heartbeat: Duration?
     private var lastSent = Deadline.now
@@ -191,25 +197,72 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
     /// timeout on every attempt.
     private mutating func declareTopology() throws(RabbitMQError) {
         let declarations = handle.topology.declarations(renewingBindingsOf: deletedExchanges, renewalID: renewalID)
-        for method in declarations + channel.setup {
-            step = (.declare, "the setup of \(method.subject)")
-            limit(to: handle.settings.connectTimeout)
-            try encoder.write(method)
-            guard case .channelClose(let code, let text) = try waitForReply() else { continue }
-            logMismatch(try method.mismatch(code, text))
-            try encoder.write(.channelCloseOk)
-            try encoder.write(.channelOpen)
-            _ = try waitForReply()
-        }
+        for method in declarations { try declare(method) }
+        if let value = handle.settings.sharedValue { try compare(value) }
+        for method in channel.setup { try declare(method) }
         deletedExchanges = []
         step = nil
-        isOpen = true
+        (isOpen, hasOpened) = (true, true)
         openedAt = .now
         isFailureLogged = false
         loggedRefusal = nil
         channel.opened()
         handle.status = blockReason.map(ConnectionStatus.blocked) ?? .open
         handle.logger.info("Broker connection established", metadata: description)
+    }
+
+    private mutating func declare(_ method: OutboundMethod) throws(RabbitMQError) {
+        if let (code, text) = try refusal(of: method) { logMismatch(try method.mismatch(code, text)) }
+    }
+
+    /// Sends a request, and returns the broker's reason if it refuses it. The channel is then opened again.
+    private mutating func refusal(of method: OutboundMethod) throws(RabbitMQError) -> (code: ReplyCode, text: String)? {
+        step = (.declare, "the setup of \(method.subject)")
+        limit(to: handle.settings.connectTimeout)
+        try encoder.write(method)
+        guard case .channelClose(let code, let text) = try waitForReply() else { return nil }
+        try encoder.write(.channelCloseOk)
+        try encoder.write(.channelOpen)
+        _ = try waitForReply()
+        return (code, text)
+    }
+
+    /// Makes this connection one of those that hold the value.
+    ///
+    /// - Throws: If others hold another value, and this client has never been open. A client that was open continues,
+    ///   and so does one that cannot compare the value.
+    private mutating func compare(_ value: SharedValue) throws(RabbitMQError) {
+        interruptedComparisons += 1
+        var reason: String? = "the connection ended twice during the comparison"
+        // The broker needs a moment to remove the queue of a client that has just ended.
+        for pause in hasOpened ? [0] : [0, 250, 750] where interruptedComparisons <= 2 && reason != nil {
+            let end: Deadline = .after(.milliseconds(pause))
+            while !end.isPast(at: .now) { try turn(until: end) }
+            reason = try hold(value)
+        }
+        interruptedComparisons = 0
+        guard let reason else { return }
+        hasConflict = !hasOpened && reason.contains("inequivalent arg 'alternate-exchange'")
+        if hasConflict { throw RabbitMQError(.refused(.preconditionFailed), during: .consume, value.conflict) }
+        let error: RabbitMQError = RabbitMQError(.refused(.preconditionFailed), during: .declare, reason)
+        log(.warning, "Cannot confirm that all workers use the same database; continuing", error)
+    }
+
+    /// Returns the broker's reason if it refuses.
+    ///
+    /// Only the declaration after the binding decides, because the exchange can be replaced until then. An exchange that
+    /// never got a binding would stay forever; deleting the queue removes it, so that the next try succeeds.
+    private mutating func hold(_ value: SharedValue) throws(RabbitMQError) -> String? {
+        let (queue, exchange) = (value.newQueue(), OutboundMethod.exchangeDeclare(value.exchange, isPassive: false))
+        let binding: Binding = Binding(exchange: value.exchange.name, queue: queue.name)
+        if let refusal = try refusal(of: .queueDeclare(queue, isPassive: false)) { return refusal.text }
+        _ = try refusal(of: exchange)
+        for method in [.queueBind(binding), exchange] {
+            guard let reason = try refusal(of: method)?.text else { continue }
+            _ = try refusal(of: .queueDelete(queue.name))
+            return reason
+        }
+        return nil
     }
 
     /// Publishes or consumes until the client stops and no work is pending.
@@ -250,7 +303,7 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
         if let name = handle.topology.deletedExchange(reportedBy: error, wasOpen: wasOpen) {
             deletedExchanges.insert(name)
         }
-        if isOpen {
+        if isOpen || hasConflict {
             isOpen = false
             // The socket may still work, for example if the broker closed only the channel.
             try? encoder.write(.connectionClose(.success, "reconnecting"))
@@ -269,6 +322,11 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
             return
         }
         handle.status = .waiting(error)
+        if hasConflict {
+            handle.logger.error("Not consuming until the next start", metadata: ["reason": "\(error.detail)"])
+            while stopDeadline == nil { try? turn() }
+            return
+        }
         logFailure(error, wasOpen: wasOpen)
         // A connection that closes soon after it opened counts as a failure. Otherwise it would be opened ten times per
         // second.

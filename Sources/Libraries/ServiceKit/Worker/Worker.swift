@@ -49,6 +49,7 @@ package final class Worker: Service {
     ///   - database: The service's database, which records the possible poison message that is being handled.
     ///   - topology: Declared together with the service's own exchanges and queues.
     ///   - hasTimers: Whether the database has their table.
+    ///   - databaseID: If the running workers have another one, this worker never consumes.
     package init(
         service: String,
         handlers: [EventHandler],
@@ -60,6 +61,7 @@ package final class Worker: Service {
         hasTimers: Bool = false,
         repeatingTimers: [RepeatingTimer] = [],
         record: ServiceRecord? = nil,
+        databaseID: SharedValue? = nil,
         metrics: PrometheusRegistry,
         logger: Logger
     ) {
@@ -69,8 +71,10 @@ package final class Worker: Service {
         self.logger = logger
         self.handlers = Dictionary(uniqueKeysWithValues: handlers.map { ($0.eventType, $0) })
         let topology = self.service.topology(exchange: settings.exchange, retry: settings.retry) + topology
+        var consuming: BrokerSettings = broker
+        consuming.sharedValue = databaseID
         consumer = Consumer(
-            settings: broker,
+            settings: consuming,
             queue: self.service.queue,
             prefetch: max(settings.prefetch, settings.concurrency),
             topology: topology,

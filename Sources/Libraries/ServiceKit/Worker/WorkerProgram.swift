@@ -180,6 +180,7 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
             hasTimers: true,
             repeatingTimers: setup.repeatingTimers,
             record: setup.record,
+            databaseID: setup.databaseID,
             metrics: context.metrics,
             logger: logger
         )
@@ -242,7 +243,7 @@ extension BrokerSettings {
     /// workers of a service share one database.
     package func identifying(_ database: DatabaseLocation) -> BrokerSettings {
         var settings = self
-        settings.clientProperties["database"] = .string("\(database)")
+        settings.clientProperties["database"] = .string(database.fullDescription)
         settings.clientProperties[Self.databaseIDProperty] = database.identity.map { .string($0) }
         return settings
     }

@@ -2,6 +2,7 @@ internal import Curl
 public import Hummingbird
 public import Logging
 public import OrderEvents
+internal import RabbitMQ
 internal import ServiceLifecycle
 
 /// Registers the handlers of a worker, and provides what they need.
@@ -29,7 +30,10 @@ public final class WorkerSetup {
     var mailer: Mailer?
     /// True in a `TestWorker`, in which calls wait neither for rate limits nor for other events.
     var isOffline: Bool = false
+    /// Set by ``requireSharedDatabase()``.
+    var databaseID: SharedValue?
 
+    var service: String { transactional.service }
     var watchdog: HandlerWatchdog { transactional.watchdog }
 
     var subscriptions: Subscriptions {
