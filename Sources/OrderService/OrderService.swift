@@ -40,7 +40,7 @@ enum OrderService {
             context.metrics.addPaymentMetrics(database)
         }
         let databaseHealth = DatabaseHealth(logger: logger)
-        let outbox = await openOutbox(settings, database: database, health: databaseHealth, context)
+        let outbox = try await openOutbox(settings, database: database, health: databaseHealth, context)
         context.health.addOrderChecks(outbox: outbox, database: database, health: databaseHealth)
         context.metrics.addOrderMetrics(outbox: outbox, limit: settings.outboxLimit)
         database.addMetrics(to: context.metrics)
@@ -103,11 +103,13 @@ enum OrderService {
         database: Database,
         health: DatabaseHealth,
         _ context: ProgramContext
-    ) async -> Outbox {
+    ) async throws -> Outbox {
         let logger: Logger = context.logger
+        var broker: BrokerSettings = settings.broker
+        broker.optionalTopology = try await MainQueues.topology(ifNew: database)
         let outbox = Outbox(
             database,
-            broker: settings.broker,
+            broker: broker,
             // A payment without an order must reach the service's own queue, even before its consumer has connected.
             topology: settings.eventTypes.countsPayments
                 ? .orderService(retry: settings.retry, types: settings.eventTypes.external) : .sharedExchanges,

@@ -198,6 +198,10 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
     private mutating func declareTopology() throws(RabbitMQError) {
         let declarations = handle.topology.declarations(renewingBindingsOf: deletedExchanges, renewalID: renewalID)
         for method in declarations { try declare(method) }
+        for method in hasOpened ? [] : handle.settings.optionalTopology.declarations {
+            // After a refused queue, its binding would be refused, too. One line in the broker's log is enough.
+            if try refusal(of: method)?.code == .accessRefused { break }
+        }
         if let value = handle.settings.sharedValue { try compare(value) }
         for method in channel.setup { try declare(method) }
         deletedExchanges = []

@@ -1,0 +1,29 @@
+import FoundationEssentials
+import OrderEvents
+import RabbitMQ
+import ServiceKit
+
+/// The queues of inventory and notification. An event that is published before a queue is bound never reaches it, and in
+/// a new system, the order service may start first.
+enum MainQueues {
+    /// Empty once an order has been published, so that a queue that an operator has removed does not come back.
+    ///
+    /// Each worker adds the retry queues of its own settings.
+    static func topology(ifNew database: Database) async throws -> Topology {
+        // `orderctl up` has declared the queues of exactly the services that it runs.
+        guard ProcessInfo.processInfo.environment[RunningSystem.processVariable] == nil else { return Topology() }
+        let (isUsed, retired): (Bool, [String]) = try await database.read(timeout: .seconds(10)) { tx in
+            let published: [Row] = try tx.query(
+                sql: """
+                    SELECT 1 FROM orders WHERE NOT EXISTS (SELECT 1 FROM outbox WHERE outbox.event_id = orders.event_id)
+                    LIMIT 1
+                    """
+            )
+            let retired: [String] = try tx.query(sql: "SELECT name FROM services WHERE record IS NULL", as: String.self)
+            return (!published.isEmpty, retired)
+        }
+        let services: [String] = [StandardService.inventory, .notification].map(\.name).filter { !retired.contains($0) }
+        let noRetries: RetrySchedule = try RetrySchedule(delays: [])
+        return isUsed ? Topology() : services.reduce(Topology()) { $0 + ServiceTopology($1).topology(retry: noRetries) }
+    }
+}
