@@ -48,6 +48,9 @@ enum OrderService {
         let journeys = JourneyStore(database, metrics: context.metrics)
         // Clients that follow orders must leave connections for new orders.
         let streams = JourneyStreams(database, limit: max(1, settings.limits.connections / 2), metrics: context.metrics)
+        let folder: InstanceFolder? = .standalone(broker: settings.broker)
+        var keys: APIKeys = settings.keys
+        folder?.addKey(to: &keys, host: settings.host)
         let router = Router.orderService(
             orders: OrderRoutes(
                 store: OrderStore(database, outbox: outbox, health: databaseHealth),
@@ -59,7 +62,7 @@ enum OrderService {
             ),
             database: database,
             outbox: outbox,
-            keys: settings.keys,
+            keys: keys,
             rate: settings.rate,
             retry: settings.retry,
             health: context.health,
@@ -73,7 +76,8 @@ enum OrderService {
             port: settings.port,
             portKey: "http.port",
             limits: settings.limits,
-            logger: logger
+            logger: logger,
+            onListening: { folder?.register(Topology.orderServiceName, host: settings.host, port: $0, logger: logger) }
         )
         let consumer: Worker = OutcomeConsumer(database: database, outbox: outbox, journeys: journeys)
             .worker(settings, context)

@@ -34,8 +34,10 @@ package final class ProgramUnderTest: Sendable {
         var inherited = ProcessInfo.processInfo.environment.filter {
             ["PATH", "HOME", "LANG"].contains($0.key)
         }
-        // A worker without a broker must not join a system that the developer runs in the checkout.
-        if name.hasSuffix("-worker"), directory == PackageLayout.root { inherited["UP_DIRECTORY"] = "/nonexistent" }
+        // A program must neither join a system that the developer runs in the checkout, nor register there.
+        if name.hasSuffix("-worker") || name == "order-service", directory == PackageLayout.root {
+            inherited["UP_DIRECTORY"] = "/proc/nonexistent"
+        }
         // A worker that joins a running system gets the files of that system.
         let joinsSystem = name.hasSuffix("-worker") && environment["UP_DIRECTORY"] != nil
         let configuration = environment["CONFIG_DIRECTORY"] ?? directory.appending("Config").string

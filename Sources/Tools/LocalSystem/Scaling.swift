@@ -51,7 +51,7 @@ package struct Scaling {
             throw CommandError.unavailable("Cannot write to \(directory): \(error).")
         }
         let after = try await waitForChange(staying: staying)
-        let others = RunningSystem.instances(in: directory.string).map(\.service)
+        let others = InstanceFolder(in: directory.string).instances.filter(\.hasJoinedUp).map(\.service)
         return Set(services + others).sorted()
             .map { service in
                 Row(

@@ -36,6 +36,8 @@ package struct APIKeys: Sendable {
 
     /// Whether requests need no key, except those whose ``RouteAccess`` is strict.
     package private(set) var isOpen = false
+    /// Whether `http.keys` is set, even to `open`.
+    private(set) var isConfigured: Bool = false
     private var keys: [Key] = []
 
     /// Accepts requests without a key.
@@ -73,6 +75,7 @@ package struct APIKeys: Sendable {
             )
         }
         self = keys ?? .open
+        isConfigured = keys != nil
     }
 
     /// Parses `open,shop/orders:write+orders:read/<64 hexadecimal digits>`. Errors contain no part of the text.

@@ -159,13 +159,11 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
         database.addMetrics(to: context.metrics)
         var broker = settings.broker.identifying(settings.database)
         let outbox = Outbox(database, broker: broker.named("events"), metrics: context.metrics, logger: logger)
-        let setup = try await runSetUp(
-            settings,
-            database: database,
-            outbox: outbox,
-            keys: settings.admin.keys,
-            context: context
-        )
+        let folder: InstanceFolder? =
+            settings.system.map { InstanceFolder(in: $0.directory) } ?? .standalone(broker: settings.broker)
+        var keys: APIKeys = settings.admin.keys
+        if settings.system == nil, settings.admin.port != nil { folder?.addKey(to: &keys, host: settings.admin.host) }
+        let setup = try await runSetUp(settings, database: database, outbox: outbox, keys: keys, context: context)
         try await setup.subscriptions.store(in: database)
         broker.clientProperties[BrokerSettings.awaitedTypesProperty] =
             .string(setup.subscriptions.awaited.joined(separator: ","))
@@ -191,7 +189,7 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
             health: context.health,
             metrics: context.metrics,
             logger: logger,
-            onListening: { settings.system?.register(adminHost: settings.admin.host, port: $0, logger: logger) }
+            onListening: { folder?.register(service, host: settings.admin.host, port: $0, logger: logger) }
         )
         let retention = DataRetention(
             database,

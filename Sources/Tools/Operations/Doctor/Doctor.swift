@@ -178,13 +178,10 @@ package struct Doctor {
                     }
                     instances.append("\(name) \(service.workers)")
                     guard service.workers == 0 else { continue }
-                    findings.append(
-                        .missingWorker(
-                            of: name,
-                            waiting: service.waiting,
-                            isScalable: location.scalableServices.contains(name)
-                        )
-                    )
+                    let isScalable: Bool = location.scalableServices.contains(name)
+                    var finding: Finding = .missingWorker(of: name, waiting: service.waiting, isScalable: isScalable)
+                    if !known.contains(name), services.neverStarted.contains(name) { finding.state = .warning }
+                    findings.append(finding)
                 }
                 return (findings, instances)
             }

@@ -23,7 +23,7 @@ extension Topology {
         of services: [String],
         retryDelays: String?,
         at location: SystemLocation,
-        without retired: Set<String> = []
+        without absent: Set<String> = []
     ) throws -> Topology {
         var environment = ProcessInfo.processInfo.environment
         var services = services
@@ -31,7 +31,7 @@ extension Topology {
             let folder = try ProgramFolder.own.configuration(environment: environment)
             let configured = ProgramFolder.own.services(configuredIn: folder, environment: environment)
             // The order service is also a consumer: of outcomes, and of events from other services.
-            services = Set(configured + location.services).subtracting(retired).sorted() + [Topology.orderServiceName]
+            services = Set(configured + location.services).subtracting(absent).sorted() + [Topology.orderServiceName]
         }
         if let folder = try? ProgramFolder.own.configuration(environment: environment) {
             environment["CONFIG_DIRECTORY"] = folder.string

@@ -24,6 +24,14 @@ package struct KnownServices: Sendable {
     /// The services with the address of a worker.
     package var addressed: [String] { names.filter { !client.addresses(of: $0).isEmpty } }
 
+    /// The standard services that are not configured, and of which there is no trace of a worker. The order service of a
+    /// new system declares their queues, but no retry queues.
+    package var neverStarted: Set<String> {
+        guard !client.location.isUp, errors.records == nil || errors.queues == nil else { return [] }
+        return Set(StandardService.names).subtracting(records.keys).subtracting(addressed)
+            .filter { service in !queues.contains { $0.hasPrefix("\(service).retry.") } }
+    }
+
     /// Nil if the list is complete.
     package var warning: String? {
         (errors.records ?? errors.queues).map { "The list of services may be incomplete. \($0)" }

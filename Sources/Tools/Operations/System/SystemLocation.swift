@@ -26,7 +26,7 @@ package struct SystemLocation: Sendable {
     var scalableServices: [String] = []
     private var workers: [String: [String]] = [:]
     private var processes: [UpFile.Process] = []
-    private(set) var startedByHand: [RunningSystem.Instance] = []
+    private(set) var startedByHand: [InstanceFolder.Instance] = []
 
     /// The services whose workers `up` runs or the settings name, sorted.
     package var services: [String] { workers.keys.sorted() }
@@ -121,7 +121,8 @@ package struct SystemLocation: Sendable {
 }
 
 extension SystemLocation {
-    /// Finds the system. The order of priority is: flag, running `up`, environment variable, settings file, default.
+    /// Finds the system. The order of priority is: flag, running `up`, environment variable, settings file, a program that
+    /// was started by hand, default.
     ///
     /// - Parameter flags: Their values by name, such as `rabbitmq-url`.
     /// - Throws: `SettingsError` with all invalid settings, or ``CommandError`` if the user named a directory without a
@@ -160,15 +161,33 @@ extension SystemLocation {
             let names: [String] = AwaitedTypes.list(up.environments?.values.first?["PERSONAL_NAMES"] ?? "")
             location.personalData = PersonalData(adding: location.personalData.addedNames + names)
             location.workers.merge(up.workers.filter { $0.key != "analytics" || analyticsURL == nil }) { $1 }
-            location.startedByHand = RunningSystem.instances(in: directory.string)
-                .filter { $0.service != "analytics" || analyticsURL == nil }
+            location.startedByHand = InstanceFolder(in: directory.string).instances.filter(\.hasJoinedUp)
             location.processes = up.processes
             location.scalableServices = up.scalableServices ?? []
         } else {
+            let isFound: Bool = location.addPrograms(in: InstanceFolder(in: directory.string), settings: reader)
             let isNamed = UpDirectory.isNamed(named, environment: environment)
-            try UpDirectory.checkSettingsFallback(in: directory, isNamed: isNamed)
+            try UpDirectory.checkSettingsFallback(in: directory, isNamed: isNamed && !isFound)
         }
+        if analyticsURL != nil { location.startedByHand.removeAll { $0.service == "analytics" } }
         return location
+    }
+
+    /// Adds the programs that run without `up`, unless the settings name another system. Returns whether there are any.
+    private mutating func addPrograms(in folder: InstanceFolder, settings: SettingsReader) -> Bool {
+        let programs: [InstanceFolder.Instance] = folder.instances.filter {
+            settings.isSet("rabbitmq.url") ? $0.uses(broker) : !$0.hasJoinedUp
+        }
+        let addresses: [String] = programs.filter { $0.service == Topology.orderServiceName }.map(\.admin)
+        if !settings.isSet("order.service.url") {
+            orderService = addresses.first ?? orderService
+        } else if !addresses.contains(orderService.replacing("//localhost:", with: "//127.0.0.1:")) {
+            return false
+        }
+        guard !programs.isEmpty else { return false }
+        startedByHand = programs.filter { $0.service != Topology.orderServiceName }
+        if orderServiceLogin == nil { key = key ?? folder.key }
+        return true
     }
 }
 

@@ -15,7 +15,7 @@ struct DoctorCommand: AsyncParsableCommand {
     @OptionGroup var options: TopologyOptions
 
     func run() async throws {
-        let (topology, location) = try await options.resolve()
+        let (topology, location) = try await options.resolve(onlyStarted: true)
         let doctor = Doctor(
             location,
             topology: topology,

@@ -10,16 +10,18 @@ struct TopologyOptions: ParsableArguments {
 
     /// The expected topology of the services, and the addresses of the system.
     ///
-    /// - Parameter isOffline: Contacts no server, so retired services that the settings still name are included.
-    func resolve(isOffline: Bool = false) async throws -> (Topology, SystemLocation) {
+    /// - Parameters:
+    ///   - isOffline: Contacts no server, so retired services that the settings still name are included.
+    ///   - onlyStarted: Leaves out the services that have never run and are not configured.
+    func resolve(isOffline: Bool = false, onlyStarted: Bool = false) async throws -> (Topology, SystemLocation) {
         let location = try await location.locate(retryDelays: retryDelays)
         for service in services where !service.isServiceName {
             throw CommandError.usage("\"\(service)\" is not the name of a service.")
         }
-        let retired: Set<String> =
-            isOffline || !services.isEmpty
-            ? [] : await KnownServices(ServiceClient(location), timeout: .seconds(2)).retired
-        return (try .expected(of: services, retryDelays: retryDelays, at: location, without: retired), location)
+        let known: KnownServices? =
+            isOffline || !services.isEmpty ? nil : await KnownServices(ServiceClient(location), timeout: .seconds(2))
+        let absent: Set<String> = known.map { $0.retired.union(onlyStarted ? $0.neverStarted : []) } ?? []
+        return (try .expected(of: services, retryDelays: retryDelays, at: location, without: absent), location)
     }
 
     /// The command that declares missing objects of the same services.
