@@ -18,7 +18,7 @@ x-program: &program
   pull_policy: never
   restart: unless-stopped
   init: true
-  # Workers finish in-flight events for up to 25 s, then close their connections.
+  # worker.drain, and 10 s to close the connections.
   stop_grace_period: 35s
   # Each order adds lines to the log, which Docker does not limit by default.
   logging: &logging

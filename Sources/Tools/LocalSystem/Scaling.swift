@@ -14,10 +14,10 @@ package struct Scaling {
 
     private let requests: [WorkerCount]
     private let directory: FilePath
-    /// In seconds.
-    private let timeout: Int
+    /// In seconds; nil for 60, or for as long as a surplus worker may take to stop.
+    private let timeout: Int?
 
-    package init(_ requests: [WorkerCount], in directory: FilePath, timeout: Int) {
+    package init(_ requests: [WorkerCount], in directory: FilePath, timeout: Int?) {
         (self.requests, self.directory, self.timeout) = (requests, directory, timeout)
     }
 
@@ -50,7 +50,7 @@ package struct Scaling {
         } catch {
             throw CommandError.unavailable("Cannot write to \(directory): \(error).")
         }
-        let after = try await waitForChange(staying: staying)
+        let after = try await waitForChange(from: before, staying: staying)
         let others = InstanceFolder(in: directory.string).instances.filter(\.hasJoinedUp).map(\.service)
         return Set(services + others).sorted()
             .map { service in
@@ -87,7 +87,14 @@ package struct Scaling {
         )
     }
 
-    private func waitForChange(staying: [UpFile.Process]) async throws -> UpFile {
+    private func defaultTimeout(_ file: UpFile) -> Int {
+        requests.filter { $0.count < file.workers[$0.service]?.count ?? 0 }
+            .map { Duration.stopTimeout(of: $0.service, environment: file.environments?[$0.service] ?? [:]) }
+            .reduce(60) { max($0, Int($1.components.seconds) + 5) }
+    }
+
+    private func waitForChange(from before: UpFile, staying: [UpFile.Process]) async throws -> UpFile {
+        let timeout: Int = timeout ?? defaultTimeout(before)
         let deadline = ContinuousClock.now + .seconds(timeout)
         let http = HTTPClient(connections: 1)
         var settled = Set(staying.map(\.pid))

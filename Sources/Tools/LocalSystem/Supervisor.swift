@@ -16,6 +16,8 @@ package actor Supervisor {
         var process: ChildProcess
         var program: UpPlan.Program
         var port: UInt16
+        /// How long it may take to end after SIGTERM.
+        var stopTimeout: Duration
         /// When a surplus worker received SIGTERM.
         var drainingSince: ContinuousClock.Instant?
     }
@@ -39,8 +41,6 @@ package actor Supervisor {
     private static let startTimeout = Duration.seconds(120)
     /// How long the order service waits for the workers to report their types of events.
     private static let typesTimeout: Duration = .seconds(30)
-    /// How long programs may take to end: workers finish events for up to 25 s and then close their connections.
-    private static let stopTimeout = Duration.seconds(35)
 
     /// Prepares the directory, checks the settings, and runs the system until it is stopped.
     ///
@@ -116,11 +116,11 @@ package actor Supervisor {
         UpFile.remove(in: plan.directory)
         // The programs end before the broker, so that they can finish their work.
         await withTaskGroup(of: Void.self) { group in
-            for (name, program) in programs {
+            for program in programs.values {
                 group.addTask { [printer] in
                     program.process.send(SIGTERM)
-                    if await program.process.waitForExit(within: Self.stopTimeout) == nil {
-                        printer.print(Self.killNote(name))
+                    if await program.process.waitForExit(within: program.stopTimeout) == nil {
+                        printer.print(Self.killNote(program))
                     }
                     await program.process.kill()
                 }
@@ -299,7 +299,8 @@ package actor Supervisor {
                 output: .lines { [printer] in printer.print($0, from: program.name) }
             )
         )
-        programs[program.name] = Running(process: process, program: program, port: port)
+        let stopTimeout: Duration = .stopTimeout(of: program.service, environment: environment)
+        programs[program.name] = Running(process: process, program: program, port: port, stopTimeout: stopTimeout)
         saveFile()
         guard let exit = await process.waitForExit() else { return nil }
         programs[program.name] = nil
@@ -370,8 +371,8 @@ package actor Supervisor {
     private func drainSurplusWorkers() {
         for (name, running) in programs {
             if let since = running.drainingSince {
-                guard since.duration(to: .now) > Self.stopTimeout else { continue }
-                printer.print(Self.killNote(name))
+                guard since.duration(to: .now) > running.stopTimeout else { continue }
+                printer.print(Self.killNote(running))
                 programs[name]?.drainingSince = .now
                 running.process.sendToGroup(SIGKILL)
             } else if surplus.contains(name) {
@@ -433,8 +434,9 @@ package actor Supervisor {
         }
     }
 
-    private static func killNote(_ name: String) -> String {
-        "Killing \(name), which has not stopped within \(stopTimeout.text). Its events in progress are delivered again."
+    private static func killNote(_ running: Running) -> String {
+        "Killing \(running.program.name), which has not stopped within \(running.stopTimeout.text). "
+            + "Its events in progress are delivered again."
     }
 
     private static func text(_ error: any Error, starting name: String) -> String {

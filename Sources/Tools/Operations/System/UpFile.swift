@@ -32,7 +32,7 @@ package struct UpFile: Codable, Equatable, Sendable {
     /// The settings for workers that are started by hand, by key; see `RunningSystem`. They contain secrets.
     var settings: [String: String]?
     /// Their environment variables, by service. They contain secrets.
-    var environments: [String: [String: String]]?
+    package var environments: [String: [String: String]]?
 
     package init(
         orderService: String,

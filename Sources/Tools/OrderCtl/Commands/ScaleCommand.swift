@@ -19,8 +19,8 @@ struct ScaleCommand: AsyncParsableCommand {
     @Option(help: "Directory of a running `orderctl up` (UP_DIRECTORY; default .run).")
     var directory: String?
 
-    @Option(help: "Seconds to wait for the change.")
-    var timeout: Int = 60
+    @Option(help: "Seconds to wait for the change (default 60, or as long as worker.drain needs).")
+    var timeout: Int?
 
     @Flag(help: "Print JSON instead of a table.")
     var json: Bool = false
@@ -28,7 +28,7 @@ struct ScaleCommand: AsyncParsableCommand {
     private var requests: [WorkerCount] { counts.compactMap(WorkerCount.init) }
 
     func validate() throws {
-        try check("--timeout", timeout, in: 1...3_600)
+        if let timeout { try check("--timeout", timeout, in: 1...3_600) }
         for text in counts where WorkerCount(argument: text) == nil {
             throw ValidationError(
                 "'\(text)' must be a service and a number from 0 to \(WorkerCount.range.upperBound), such as inventory=3"
