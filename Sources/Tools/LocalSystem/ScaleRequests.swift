@@ -24,6 +24,11 @@ struct ScaleRequests {
             .flatMap { WorkerCount.range.contains($0) ? $0 : nil }
     }
 
+    /// When the number was last requested.
+    func time(of service: String) -> Date? {
+        (try? FileManager.default.attributesOfItem(atPath: folder.appending(service).string))?[.modificationDate] as? Date
+    }
+
     func removeAll() {
         try? FileManager.default.removeItem(atPath: folder.string)
     }

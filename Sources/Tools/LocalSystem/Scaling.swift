@@ -40,6 +40,7 @@ package struct Scaling {
         }
         // These workers need not be ready, so that scaling down works during an outage.
         let staying = before.processes.filter { process in
+            if before.failures?[process.name] != nil { return false }
             guard let service = process.service, let count = ScaleRequests(in: directory).count(of: service) else {
                 return true
             }
@@ -108,9 +109,15 @@ package struct Scaling {
                 let names = WorkerCount.names(of: request.service, count: request.count)
                 let running = file.processes.filter { $0.service == request.service }
                 for process in running where !settled.contains(process.pid) && .now < deadline {
-                    if await http.isReady(at: process.admin ?? "") { settled.insert(process.pid) }
+                    if await http.readiness(at: process.admin ?? "")?.status == 200 { settled.insert(process.pid) }
                 }
                 let ready = running.filter { settled.contains($0.pid) }.map(\.name)
+                for name in names where !ready.contains(name) {
+                    guard let failure = file.failures?[name], failure != before.failures?[name] else { continue }
+                    throw CommandError.unavailable(
+                        "\(name) cannot start: \(failure.reason)\n`orderctl up` keeps trying; see its log."
+                    )
+                }
                 pending += names.filter { !ready.contains($0) }.map { "\($0) is not ready" }
                 pending += running.filter { !names.contains($0.name) }.map { "\($0.name) has not ended" }
             }

@@ -6,6 +6,7 @@ package import Operations
 import OrderEvents
 import RabbitMQ
 import ServiceKit
+import Synchronization
 package import SystemPackage
 import UnixSignals
 
@@ -24,7 +25,7 @@ package actor Supervisor {
 
     private let plan: UpPlan
     private let printer: LogPrinter
-    /// Called once, when all programs are ready, or after the timeout if only some are.
+    /// Called once, when all programs are ready, or when it is clear that only some will be.
     private let announce: @Sendable (UpFile, _ missing: [String]) async -> Void
     private let node: RabbitMQNode?
     private let http = HTTPClient(connections: 1)
@@ -33,6 +34,7 @@ package actor Supervisor {
     private var supervised: Set<String>
     /// The workers that `orderctl scale` has removed, until they have ended.
     private var surplus: Set<String> = []
+    private var failures: StartFailures = StartFailures()
     private var brokerPID: Int32?
     private var isAnnounced = false
     private var isFileOutdated = false
@@ -214,7 +216,10 @@ package actor Supervisor {
         for service in Set(plan.services).subtracting(missing).subtracting(StandardService.names) {
             types.formUnion(await AwaitedTypes.ofStoppedService(service, inDirectory: plan.directory.string))
         }
-        while !missing.isEmpty, .now < limit {
+        func canStart(_ service: String) -> Bool {
+            plan.programs.contains { $0.service == service && failures.all[$0.name] == nil }
+        }
+        while missing.contains(where: canStart), .now < limit {
             try await Task.sleep(for: .milliseconds(25))
             for worker in programs.values where missing.contains(worker.program.service) {
                 guard let reported = await awaited.ofWorker(at: "http://127.0.0.1:\(worker.port)") else { continue }
@@ -231,8 +236,9 @@ package actor Supervisor {
     }
 
     private func supervise(_ program: UpPlan.Program) async throws {
-        try await keepRunning(program.name) { try await self.run(program) }
+        try await keepRunning(program.name, service: program.service) { try await self.run(program) }
         supervised.remove(program.name)
+        failures.remove(program.name)
         if surplus.remove(program.name) != nil { printer.print("\(program.name) has stopped.") }
     }
 
@@ -243,6 +249,7 @@ package actor Supervisor {
     /// process is started again.
     private func keepRunning(
         _ name: String,
+        service: String? = nil,
         _ run: @Sendable () async throws -> ChildProcess.Exit?
     ) async throws {
         var delay = RestartDelay()
@@ -265,7 +272,12 @@ package actor Supervisor {
                 printer.print("\(problem) Restarting it.")
             }
             reported = problem
-            try? await Task.sleep(for: delay.next(after: duration))
+            // `orderctl scale` ends the delay, so that it need not wait after a repair.
+            let (end, requests) = (ContinuousClock.now + delay.next(after: duration), ScaleRequests(in: plan.directory))
+            let request: Date? = service.flatMap(requests.time)
+            while .now < end, !Task.isCancelled, service.flatMap(requests.time) == request {
+                try? await Task.sleep(until: min(end, .now + .milliseconds(200)))
+            }
         }
     }
 
@@ -290,13 +302,19 @@ package actor Supervisor {
             port = try FreePort.reserve()
             environment["ADMIN_PORT"] = "\(port)"
         }
+        let start: ContinuousClock.Instant = .now
+        let lastLine: Mutex<String> = Mutex("")
         let process = try await ChildProcess.start(
             ChildCommand(
                 executable: program.executable,
                 arguments: program.arguments,
                 environment: environment,
                 workingDirectory: plan.workingDirectory,
-                output: .lines { [printer] in printer.print($0, from: program.name) }
+                output: .lines { [printer] lines in
+                    printer.print(lines, from: program.name)
+                    // The error comes through standard error, so the log's last lines can arrive after it.
+                    if let line = lines.last(where: { $0.hasPrefix(program.service) }) { lastLine.withLock { $0 = line } }
+                }
             )
         )
         let stopTimeout: Duration = .stopTimeout(of: program.service, environment: environment)
@@ -304,6 +322,7 @@ package actor Supervisor {
         saveFile()
         guard let exit = await process.waitForExit() else { return nil }
         programs[program.name] = nil
+        failures.record(program.name, pid: process.pid, exit, after: .now - start, error: lastLine.withLock { $0 })
         saveFile()
         guard !surplus.contains(program.name) else { return nil }
         // A restart does not fix invalid settings. A worker whose port is taken ends with the same code, but gets
@@ -317,12 +336,24 @@ package actor Supervisor {
     private func announceWhenReady() async throws {
         let limit = ContinuousClock.now + Self.startTimeout
         var missing = plan.programs.map(\.name)
+        var blockedSince: [String: ContinuousClock.Instant] = [:]
         while true {
             // There is one more check after the timeout, because `up` may have been suspended (Ctrl-Z).
             let isLast = ContinuousClock.now >= limit
-            for name in missing where await isReady(name) { missing.removeAll { $0 == name } }
-            if missing.isEmpty || isLast { break }
+            for name in missing {
+                let readiness: Readiness = await readiness(of: name)
+                if readiness == .ready { missing.removeAll { $0 == name } }
+                blockedSince[name] = readiness == .blocked ? blockedSince[name] ?? .now : nil
+            }
+            // Other commands cannot use the system until it is announced.
+            let isWaiting: Bool = missing.contains { name in
+                failures.all[name] == nil && blockedSince[name].map { .now < $0 + .seconds(5) } ?? true
+            }
+            if !isWaiting || isLast { break }
             try await Task.sleep(for: .milliseconds(100))
+        }
+        for name in missing {
+            if let failure = failures.all[name] { printer.print("\(name) cannot start: \(failure.reason)") }
         }
         guard missing.count < plan.programs.count else {
             throw CommandError.unavailable(
@@ -334,9 +365,18 @@ package actor Supervisor {
         await announce(file, missing)
     }
 
-    private func isReady(_ name: String) async -> Bool {
-        guard let port = programs[name]?.port else { return false }
-        return await http.isReady(at: "http://127.0.0.1:\(port)")
+    private enum Readiness {
+        case ready, starting
+        /// A worker that is not ready for another reason than a connection that it is still opening.
+        case blocked
+    }
+
+    private func readiness(of name: String) async -> Readiness {
+        guard let running = programs[name], let response = await http.readiness(at: "http://127.0.0.1:\(running.port)")
+        else { return .starting }
+        if response.status == 200 { return .ready }
+        let broker: String = (try? JSONValue(response.body))?.object?["checks"]?.object?["broker"]?.string ?? ""
+        return running.program.isWorker && (broker == "ok" || broker.contains("refused the request")) ? .blocked : .starting
     }
 
     // MARK: - Scaling
@@ -394,7 +434,7 @@ package actor Supervisor {
                     admin: running.program.isWorker ? "http://127.0.0.1:\(running.port)" : nil
                 )
             }
-        return UpFile(
+        var file: UpFile = UpFile(
             orderService: plan.location.orderService,
             rabbitmq: plan.rabbitmq,
             management: plan.location.management,
@@ -404,6 +444,8 @@ package actor Supervisor {
             settings: plan.workerSettings,
             environments: plan.sharedEnvironments
         )
+        if !failures.all.isEmpty { file.failures = failures.all }
+        return file
     }
 
     /// Updates `up.json`, which exists from the moment when the system is ready.
@@ -462,7 +504,7 @@ struct RestartDelay {
 }
 
 extension HTTPClient {
-    func isReady(at address: String) async -> Bool {
-        (try? await send(HTTPRequest("GET", "\(address)/health/ready", timeout: .seconds(1))))?.status == 200
+    func readiness(at address: String) async -> HTTPResponse? {
+        try? await send(HTTPRequest("GET", "\(address)/health/ready", timeout: .seconds(1)))
     }
 }

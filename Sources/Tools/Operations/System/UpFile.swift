@@ -20,6 +20,18 @@ package struct UpFile: Codable, Equatable, Sendable {
         package var service: String? { name.wholeMatch(of: /(.+)-worker-[0-9]+/).map { String($0.1) } }
     }
 
+    /// A program that has ended repeatedly soon after its start.
+    package struct StartFailure: Codable, Equatable, Sendable {
+        /// Of the last attempt.
+        package var pid: Int32
+        /// How it ended, and its error message.
+        package var reason: String
+
+        package init(pid: Int32, reason: String) {
+            (self.pid, self.reason) = (pid, reason)
+        }
+    }
+
     var orderService: String
     /// The broker's address with the operator's login.
     package var rabbitmq: String
@@ -33,6 +45,8 @@ package struct UpFile: Codable, Equatable, Sendable {
     var settings: [String: String]?
     /// Their environment variables, by service. They contain secrets.
     package var environments: [String: [String: String]]?
+    /// By the name of the process.
+    package var failures: [String: StartFailure]?
 
     package init(
         orderService: String,
@@ -51,7 +65,7 @@ package struct UpFile: Codable, Equatable, Sendable {
 
     enum CodingKeys: String, CodingKey {
         case orderService = "order_service"
-        case rabbitmq, management, dashboard, key, processes, settings, environments
+        case rabbitmq, management, dashboard, key, processes, settings, environments, failures
     }
 
     /// The admin addresses of the workers, by service.
