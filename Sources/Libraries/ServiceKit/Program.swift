@@ -59,6 +59,8 @@ public struct Program<Settings: Sendable>: Sendable {
         umask(0o077)
         // A thread that wakes up does not interrupt a running one (`SCHED_BATCH`).
         clinux_batch_process()
+        // For a service's own calls of `print`; the log does not use this buffer.
+        clinux_line_buffer_stdout()
         let code = await run(
             arguments: Array(CommandLine.arguments.dropFirst()),
             environment: ProcessInfo.processInfo.environment
@@ -96,7 +98,7 @@ public struct Program<Settings: Sendable>: Sendable {
         } catch {
             let known = error as? any ExplainedError
             // Some settings, such as the path of a database, turn out to be wrong only when they are used.
-            let text = known.map { sources.addingOrigin(to: $0.explanation) } ?? LogText.escaped("\(error)")
+            let text = known.map { sources.addingOrigin(to: $0.explanation) } ?? LogText.escaped(error.text)
             LogOutput.standardError.write(Array("\(name): \(text)\n".utf8))
             return known?.exitCode ?? .failure
         }

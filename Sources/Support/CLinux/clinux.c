@@ -3,6 +3,7 @@
 
 #include <dirent.h>
 #include <sched.h>
+#include <stdio.h>
 #include <stdlib.h>
 
 static void batch(pid_t thread) {
@@ -36,3 +37,5 @@ int clinux_poll(int wake, int socket, int wants_writable, int64_t timeout_ns) {
   if (fds[1].revents & (POLLOUT | POLLERR | POLLHUP)) result |= CLINUX_WRITABLE;
   return result;
 }
+
+void clinux_line_buffer_stdout(void) { (void)setvbuf(stdout, NULL, _IOLBF, 0); }

@@ -71,7 +71,7 @@ private struct RequestMiddleware: RouterMiddleware {
             if Self.concernsConnection(error, context) { throw error }
             let problem = HTTPProblem(error)
             if problem.status == .internalServerError {
-                let text = "\(error)".singleLine(limit: 1_024)
+                let text = error.text.singleLine(limit: 1_024)
                 context.logger.error(
                     "Request failed",
                     metadata: ["route": "\(request.method) \(route ?? "none")", "error": "\(text)"]

@@ -26,7 +26,7 @@ public enum HandlerResult: Hashable, Sendable {
     /// A constraint violation would occur again, so the event is dead-lettered. If the database is unavailable, the
     /// event is postponed and the attempt is not counted. Other errors are retried.
     public static func failure(_ error: any Error) -> HandlerResult {
-        guard let error = error as? DatabaseError else { return .retry("\(error)") }
+        guard let error = error as? DatabaseError else { return .retry(error.text) }
         if error.kind == .constraint { return .deadLetter("\(error)") }
         return error.isOutage ? .postpone("\(error)", after: .seconds(5)) : .retry("\(error)")
     }

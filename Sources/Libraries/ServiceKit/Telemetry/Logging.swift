@@ -172,7 +172,7 @@ package struct ProgramLogHandler: LogHandler {
     package func log(event: LogEvent) {
         var fields = event.metadata ?? [:]
         if !metadata.isEmpty { fields.merge(metadata) { own, _ in own } }
-        if let error = event.error { fields["error"] = .string("\(error)") }
+        if let error = event.error { fields["error"] = .string(error.text) }
         if OTLPTracer.isEnabled, let trace = ServiceContext.current?.trace {
             fields["trace_id"] = .string(trace.traceID)
             fields["span_id"] = .string(trace.spanID)

@@ -32,6 +32,9 @@ void clinux_batch_thread(void);
 /* The same for all threads of the process. */
 void clinux_batch_process(void);
 
+/* Writes standard output after each line, even if it is a pipe. */
+void clinux_line_buffer_stdout(void);
+
 #define CLINUX_READABLE 1
 #define CLINUX_WRITABLE 2
 #define CLINUX_WOKEN 4
