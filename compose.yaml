@@ -83,6 +83,9 @@ services:
       context: .
       dockerfile: Config/container/Dockerfile
     command: "orderctl broker logins --into /logins --address broker:5672 --database postgres:5432/shop"
+    environment:
+      # The services that may publish events.
+      BROKER_PUBLISHERS: ${BROKER_PUBLISHERS:-}
     restart: "no"
     # New volumes belong to root. The container has no capabilities.
     user: root

@@ -20,6 +20,10 @@ other:
   # Services from other packages. Give each of them a url, like the three above.
   # services: none
 
+broker:
+  # Services whose logins may publish events, such as billing,fraud. `orderctl up` and `orderctl broker logins` read it.
+  # publishers: none
+
 rabbitmq:
   # The URL contains a password, so set RABBITMQ_URL instead. Several URLs, separated by commas, are tried in turn.
   # url: amqp://guest:guest@127.0.0.1:5672/

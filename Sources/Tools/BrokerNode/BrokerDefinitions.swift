@@ -36,7 +36,7 @@ package struct BrokerDefinitions: Sendable {
         sections["users"]?.array?.compactMap { $0.object?["name"]?.string } ?? []
     }
 
-    /// Adds the user of a worker, unless the template has it. A service that publishes events must be in the template.
+    /// Adds the user of a worker, unless the template has it.
     package mutating func add(worker service: String) {
         guard !users.contains(service) else { return }
         change("users") {
@@ -59,6 +59,21 @@ package struct BrokerDefinitions: Sendable {
                     ])
                 )
             )
+        }
+    }
+
+    /// Adds the events exchange to the write permission of a user.
+    package mutating func permitPublishing(by user: String) {
+        let exchange: String = OrderEvents.exchange.replacing(".", with: #"\."#)
+        change("permissions") { entries in
+            for index in entries.indices {
+                guard var entry = entries[index].object, entry["user"]?.string == user else { continue }
+                // An empty alternative would permit everything.
+                let patterns: [String] = [entry["write"]?.string ?? "", "^\(exchange)$"].filter { !$0.isEmpty }
+                entry.members.removeAll { $0.name == "write" }
+                entry.members.append(("write", .string(patterns.joined(separator: "|"))))
+                entries[index] = .object(entry)
+            }
         }
     }
 

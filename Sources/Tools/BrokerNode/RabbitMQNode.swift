@@ -236,6 +236,8 @@ package struct NodeSettings: Sendable {
     package var logins: BrokerLogins
     /// Workers that get a user in addition to those of `definitions.json`.
     package var additionalUsers: [String]
+    /// The users that may also publish events.
+    package var publishers: [String] = []
     /// Environment variables that mark the processes of the node.
     package var marks: [String: String] = [:]
     /// The cluster of the node; `nil` is a single node with its own port mapper.
@@ -392,6 +394,7 @@ private struct NodeFiles {
             }
             var definitions = try BrokerDefinitions(inFolder: settings.configuration)
             for user in settings.additionalUsers { definitions.add(worker: user) }
+            for user in settings.publishers { definitions.permitPublishing(by: user) }
             // The node imports this file at each start.
             try PrivateFile.write(
                 definitions.rendered(with: settings.logins),

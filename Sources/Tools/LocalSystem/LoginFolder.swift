@@ -18,9 +18,10 @@ package struct LoginFolder {
 
     /// Writes all files and returns the users. The containers run as other users, so the files are readable by
     /// everyone.
-    package func write(configuration: FilePath, services: [String]) throws -> [String] {
+    package func write(configuration: FilePath, services: [String], publishers: [String] = []) throws -> [String] {
         var definitions = try BrokerDefinitions(inFolder: configuration.appending("rabbitmq"))
         for service in services { definitions.add(worker: service) }
+        for service in publishers { definitions.permitPublishing(by: service) }
         let own = path.appending(BrokerLogins.operatorName)
         let logins = try BrokerLogins.loadOrCreate(in: own.appending("logins.json"), for: definitions.users)
         let users = definitions.users.sorted()

@@ -104,6 +104,10 @@ package struct UpPlan: Sendable {
         var reader = SettingsReader(of: "orderctl", flags: flags, environment: environment)
         location = SystemLocation(reading: &reader)
         try reader.finish()
+        node?.publishers = location.publishers
+        for service in location.publishers where !services.contains(service) {
+            notes.append("broker.publishers names \(service), which is not a service of this system.")
+        }
         let dashboardPort = try Self.port(UInt16(clamping: location.dashboard.port), for: "the dashboard", &notes)
         dashboard = "http://127.0.0.1:\(dashboardPort)/?token=\(DashboardSettings.token(for: logins.operatorKey))"
 

@@ -202,7 +202,10 @@ final class OutboxRelay: Sendable {
         switch failed {
         case .unroutable(let reason): return .unroutable(reason)
         case .unknown(let reason) where reason.contains("ACCESS_REFUSED"):
-            return .broker("\(reason); give the login write permission for it in rabbitmq/definitions.json")
+            return .broker(
+                "\(reason); add the service to broker.publishers in orderctl.yaml, or give its login write permission "
+                    + "in rabbitmq/definitions.json"
+            )
         default: return .broker("\(failed)")
         }
     }

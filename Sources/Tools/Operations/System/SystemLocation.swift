@@ -20,6 +20,8 @@ package struct SystemLocation: Sendable {
     package var personalData: PersonalData
     /// The limit for each run of `pg_dump` or `pg_restore`.
     var backupTimeout: Duration
+    /// The services whose logins may publish events.
+    package var publishers: [String]
     /// Whether `orderctl up` is running in the directory.
     package var isUp = false
     /// The services that `orderctl scale` accepts.
@@ -99,6 +101,7 @@ package struct SystemLocation: Sendable {
             default: .seconds(86_400),
             "time limit for the backup or restore of one PostgreSQL database"
         )
+        publishers = reader.publishers()
         let others: [String] = reader.otherServices()
         let services = Set(["analytics", "inventory", "notification"] + ProgramFolder.own.builtServices() + others)
         for service in services where !reader.keys.contains("\(service).url") {
@@ -205,6 +208,11 @@ extension SettingsReader {
             }
             return names
         }
+    }
+
+    package mutating func publishers() -> [String] {
+        let rule: String = "must be names of services, separated by commas, such as billing,fraud"
+        return list("broker.publishers", "services whose logins may publish events", rule: rule, isValid: \.isServiceName)
     }
 
     /// Reads the settings of a program as that program does.

@@ -47,7 +47,7 @@ struct BrokerCommand: AsyncParsableCommand {
             discussion: """
                 Writes <into>/<user>/url and <into>/<user>/keys, the values of RABBITMQ_URL and HTTP_KEYS, for each user; \
                 <into>/operator/key, the value of ORDER_SERVICE_KEY; and <into>/broker/definitions.json for the broker to \
-                import. Existing secrets in <into>/operator/logins.json are kept. The services in other.services get logins, too.
+                import. Existing secrets in <into>/operator/logins.json are kept. The services in other.services get logins, too, and those in broker.publishers may publish events.
 
                 With --database, the users also get a login and a schema in a PostgreSQL database: \
                 <into>/<user>/database, the value of DATABASE_URL, and <into>/postgresql/logins.sql, a script for psql.
@@ -69,8 +69,12 @@ struct BrokerCommand: AsyncParsableCommand {
             let services: [String] = ProgramFolder.own.builtServices() + reader.otherServices()
             // Its permissions would include the shared exchanges, whose names begin with `orders.`.
             if services.contains("orders") { reader.refuse("other.services", because: "the name orders is reserved") }
+            let publishers: [String] = reader.publishers()
             guard reader.problems.isEmpty else { throw SettingsError(problems: reader.problems) }
-            let users = try folder.write(configuration: configuration, services: services)
+            let users = try folder.write(configuration: configuration, services: services, publishers: publishers)
+            for service in publishers where !users.contains(service) {
+                Console.error("Warning: broker.publishers names \(service), which has no login; add it to other.services.")
+            }
             guard !json else { return try Console.json(["users": users]) }
             Console.line("Created logins for \(users.joined(separator: ", ")) in \(into).")
         }
