@@ -26,7 +26,8 @@ struct ScaleRequests {
 
     /// When the number was last requested.
     func time(of service: String) -> Date? {
-        (try? FileManager.default.attributesOfItem(atPath: folder.appending(service).string))?[.modificationDate] as? Date
+        (try? FileManager.default.attributesOfItem(atPath: folder.appending(service).string))?[.modificationDate]
+            as? Date
     }
 
     func removeAll() {

@@ -313,7 +313,9 @@ package actor Supervisor {
                 output: .lines { [printer] lines in
                     printer.print(lines, from: program.name)
                     // The error comes through standard error, so the log's last lines can arrive after it.
-                    if let line = lines.last(where: { $0.hasPrefix(program.service) }) { lastLine.withLock { $0 = line } }
+                    if let line = lines.last(where: { $0.hasPrefix(program.service) }) {
+                        lastLine.withLock { $0 = line }
+                    }
                 }
             )
         )
@@ -376,7 +378,8 @@ package actor Supervisor {
         else { return .starting }
         if response.status == 200 { return .ready }
         let broker: String = (try? JSONValue(response.body))?.object?["checks"]?.object?["broker"]?.string ?? ""
-        return running.program.isWorker && (broker == "ok" || broker.contains("refused the request")) ? .blocked : .starting
+        return running.program.isWorker && (broker == "ok" || broker.contains("refused the request"))
+            ? .blocked : .starting
     }
 
     // MARK: - Scaling

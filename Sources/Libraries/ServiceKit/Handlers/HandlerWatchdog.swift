@@ -29,7 +29,8 @@ final class HandlerWatchdog: Sendable {
     private let state: Mutex<(runs: [Int: Run], lastID: Int)> = Mutex(([:], 0))
 
     /// Calls a handler's closure for at least one event.
-    func watch<Value>(_ events: [EventContext], hasDeadline: Bool = true, _ call: () throws -> Value) rethrows -> Value {
+    func watch<Value>(_ events: [EventContext], hasDeadline: Bool = true, _ call: () throws -> Value) rethrows -> Value
+    {
         let id: Int = state.withLock { state in
             state.lastID += 1
             state.runs[state.lastID] = Run(events: events, hasDeadline: hasDeadline)

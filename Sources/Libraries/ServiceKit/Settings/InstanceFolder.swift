@@ -36,7 +36,8 @@ package struct InstanceFolder: Sendable {
         let environment: [String: String] = ProcessInfo.processInfo.environment
         var folder: InstanceFolder = InstanceFolder(in: RunningSystem.directory(environment: environment))
         folder.broker = broker
-        let hasUp: Bool = environment[RunningSystem.processVariable] != nil || RunningSystem.isRunning(in: folder.directory)
+        let hasUp: Bool =
+            environment[RunningSystem.processVariable] != nil || RunningSystem.isRunning(in: folder.directory)
         return hasUp ? nil : folder
     }
 
@@ -127,6 +128,8 @@ package struct InstanceFolder: Sendable {
 extension BrokerSettings {
     /// The host, port and virtual host of each URL.
     fileprivate var nodes: [String] {
-        endpoints.map { "\(Loopback.contains($0.host) ? "localhost" : $0.host):\($0.port)/\($0.virtualHost.percentEncoded)" }
+        endpoints.map {
+            "\(Loopback.contains($0.host) ? "localhost" : $0.host):\($0.port)/\($0.virtualHost.percentEncoded)"
+        }
     }
 }

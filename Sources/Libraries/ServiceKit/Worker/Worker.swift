@@ -184,7 +184,9 @@ package final class Worker: Service {
             group.cancelAll()
         }
         var prefetched: [Delivery] = []
-        while !Task.isCancelled, let delivery = await consumer.next() { prefetched.append(delivery.restartingRetries()) }
+        while !Task.isCancelled, let delivery = await consumer.next() {
+            prefetched.append(delivery.restartingRetries())
+        }
         await returnToQueue(prefetched.filter { (try? isAuthentic($0, EventEnvelope($0))) == true })
     }
 
@@ -200,7 +202,10 @@ package final class Worker: Service {
             if !outcomes.allSatisfy(\.isConfirmed) { returnsCopies.store(false, ordering: .relaxed) }
         }
         for (index, delivery) in deliveries.enumerated() {
-            consumer.settle(delivery.tag, index < outcomes.count && outcomes[index].isConfirmed ? .acknowledge : .requeue)
+            consumer.settle(
+                delivery.tag,
+                index < outcomes.count && outcomes[index].isConfirmed ? .acknowledge : .requeue
+            )
             metrics.count(.requeued)
         }
     }

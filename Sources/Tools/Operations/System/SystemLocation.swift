@@ -212,7 +212,12 @@ extension SettingsReader {
 
     package mutating func publishers() -> [String] {
         let rule: String = "must be names of services, separated by commas, such as billing,fraud"
-        return list("broker.publishers", "services whose logins may publish events", rule: rule, isValid: \.isServiceName)
+        return list(
+            "broker.publishers",
+            "services whose logins may publish events",
+            rule: rule,
+            isValid: \.isServiceName
+        )
     }
 
     /// Reads the settings of a program as that program does.

@@ -73,7 +73,9 @@ struct BrokerCommand: AsyncParsableCommand {
             guard reader.problems.isEmpty else { throw SettingsError(problems: reader.problems) }
             let users = try folder.write(configuration: configuration, services: services, publishers: publishers)
             for service in publishers where !users.contains(service) {
-                Console.error("Warning: broker.publishers names \(service), which has no login; add it to other.services.")
+                Console.error(
+                    "Warning: broker.publishers names \(service), which has no login; add it to other.services."
+                )
             }
             guard !json else { return try Console.json(["users": users]) }
             Console.line("Created logins for \(users.joined(separator: ", ")) in \(into).")
