@@ -298,6 +298,12 @@ package.targets += [
     readmeService(of: "34981c8"),
     readmeService(of: "cefad8b"),
     readmeService(of: "a2ebc72"),
+    .executableTarget(
+        name: "JobWorker",
+        dependencies: ["OrderEvents", "ServiceKit"],
+        path: "Tests/JobWorker",
+        packageAccess: false
+    ),
     // Runs the fuzz tests over their saved inputs.
     .testTarget(
         name: "FuzzerTests",

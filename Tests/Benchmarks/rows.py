@@ -48,6 +48,10 @@ ROWS = [
     Row("drain.backlog", "the same while 50,000 orders drain", "ms", NONE, 250, more_is_better=False),
     Row("drain.slowest", "response during that time", "ms", NONE, None),
     Row("drain.time", "until the backlog is gone", "s", NONE, None),
+    *(
+        Row(f"join.{milliseconds}", f"jobs of {milliseconds} ms, three workers join one", "/s", "one worker", 3.6)
+        for milliseconds in (50, 1000, 10000)
+    ),
     Row("reserved", "orders until all effects, with order.reserved", "/s", "without it", 0.75),
     Row("http", "POST /orders, durable, 32 connections", "/s", FASTAPI, None),
     Row("http.tuned", "the same", "/s", FASTAPI + ", tuned", None),

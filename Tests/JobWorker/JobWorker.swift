@@ -1,0 +1,81 @@
+import Foundation
+import OrderEvents
+import ServiceKit
+
+/// A user's service for tests and `Config/bench join`. The SKU of an order selects what its handler does, and the quantity
+/// for how many milliseconds. It prints a line when a job begins, and when it ends.
+@main
+enum JobWorker {
+    enum Handler: String, CaseIterable {
+        case external, limited, database, batch
+    }
+
+    struct Invoiced: EventPayload, Codable {
+        static let eventType = "jobs.invoiced"
+    }
+
+    struct PaperJam: LocalizedError {
+        var errorDescription: String? { "the printer is jammed" }
+    }
+
+    static func main() async {
+        let isBroken = ProcessInfo.processInfo.environment["JOBS_BROKEN_WHILE"].map(FileManager.default.fileExists)
+        let table = isBroken == true ? "CREATE TABEL jobs" : "CREATE TABLE jobs (id TEXT)"
+        await WorkerProgram(
+            service: "jobs",
+            summary: "runs jobs",
+            migrations: [Migration("jobs-1", sql: table)],
+            settings: { $0.choice("jobs.handler", default: Handler.external, "kind of handler") },
+            setUp: { handler, worker in
+                switch handler {
+                case .external, .limited:
+                    let limit = handler == .limited ? worker.rateLimit("printer", perSecond: 1) : nil
+                    let timeout = ProcessInfo.processInfo.environment["JOBS_SECONDS"].flatMap { Int($0) } ?? 600
+                    worker.onExternal(Order.Created.self, timeout: .seconds(timeout), limit: limit) { order, context in
+                        try await run(order, attempt: context.attempt)
+                    }
+                case .database: worker.on(Order.Created.self) { try store($0, in: $1) }
+                case .batch:
+                    worker.onBatch(Order.Created.self) { orders, tx in try orders.map { try store($0.payload, in: tx) }
+                    }
+                }
+            }
+        )
+        .main()
+    }
+
+    private static func run(_ order: Order.Created, attempt: Int) async throws -> HandlerResult {
+        let job = order.items[0]
+        report("begins \(order.id)")
+        switch job.sku {
+        case "sleep": try await Task.sleep(for: .milliseconds(job.quantity))
+        case "block" where attempt == 1: try block(seconds: Double(job.quantity) / 1_000)
+        case "down": throw CallFailure("the printer is off", hint: .busy)
+        default: break
+        }
+        report("ends \(order.id)")
+        return .done
+    }
+
+    private static func block(seconds: Double) throws {
+        try Process.run(URL(filePath: "/bin/sleep"), arguments: ["\(seconds)"]).waitUntilExit()
+    }
+
+    private static func store(_ order: Order.Created, in tx: Transaction) throws -> HandlerResult {
+        let job = order.items[0]
+        switch job.sku {
+        case "block": Thread.sleep(forTimeInterval: Double(job.quantity) / 1_000)
+        case "print": print("printed \(order.id)")
+        case "jam": throw PaperJam()
+        case "publish": try tx.publish(Invoiced())
+        default: break
+        }
+        try tx.execute(sql: "INSERT INTO jobs VALUES (\(order.id))")
+        return .done
+    }
+
+    /// Without a buffer, whatever the program does to that of `print`.
+    private static func report(_ line: String) {
+        FileHandle.standardError.write(Data("job \(line)\n".utf8))
+    }
+}
