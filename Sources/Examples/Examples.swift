@@ -20,6 +20,7 @@ enum Examples {
         case "batch": await batch.main()
         case "routes": await routes.main()
         case "billing": await billing.main()
+        case "invoice": await invoices.main()
         case "alert": await alert.main()
         case "reminder": await reminders.main()
         case "daily-sales": await dailySales.main()

@@ -7,6 +7,8 @@ import Testing
 
 @Suite("The README and the documentation", .serialized, .throttled)
 struct DocumentationTests {
+    private static let byHand = "## One terminal per program"
+
     static func page(_ name: String) throws -> DocumentationPage {
         try DocumentationPage("\(DocumentationPage.folder)/\(name).md")
     }
@@ -15,7 +17,7 @@ struct DocumentationTests {
     func commands() async throws {
         try await OrderSystem.run { system in
             try await PageWalk.run(
-                DocumentationPage(),
+                DocumentationPage().without(Self.byHand),
                 Self.page("Guides/Troubleshooting"),
                 Self.page("Guides/Services"),
                 Self.page("Guides/Orders"),
@@ -23,6 +25,38 @@ struct DocumentationTests {
                 Self.page("Guides/Reports"),
                 on: system
             )
+        }
+    }
+
+    @Test("the README's programs work with one terminal each", .broker)
+    func terminals() async throws {
+        let blocks = try DocumentationPage().blocks.filter { $0.heading == Self.byHand }
+        try #require(blocks.map(\.language) == ["sh", "sh", "sh", "text"])
+        try await Terminals.run { shop in
+            try FileManager.default.createDirectory(
+                atPath: shop.directory.text(of: ".build"),
+                withIntermediateDirectories: true
+            )
+            try FileManager.default.createSymbolicLink(
+                atPath: shop.directory.text(of: ".build/debug"),
+                withDestinationPath: PackageLayout.programs.string
+            )
+            func terminal(_ commands: String) async throws -> ProgramUnderTest {
+                let settings = ["HOME": shop.directory.text, "CATALOG_FILE": ""]
+                return try await shop.launch(
+                    "/bin/bash",
+                    settings,
+                    arguments: ["-ec", "\(blocks[0].text)\n\(commands)"]
+                )
+            }
+            var programs: [ProgramUnderTest] = []
+            for line in blocks[1].text.split(separator: "\n") { programs.append(try await terminal(String(line))) }
+            try await eventually("all are connected") { programs.map { $0.count("established") } == [3, 2, 2] }
+            let address = try await programs[0].address()
+            let user = try await terminal(blocks[2].text.replacing("http://127.0.0.1:8001", with: address))
+            #expect(try await user.exit() == .code(0), "\(user.transcript)")
+            #expect(PageWalk.missing(blocks[3].text, in: user.lines).isEmpty, "\(user.transcript)")
+            _ = try await programs[2].line(containing: "Sending email")
         }
     }
 

@@ -18,6 +18,7 @@ struct ExampleTests {
 
     private static let examples: [String: [String: String]] = [
         "retry": [:], "dead-letter": [:], "publish": [:], "two-events": [:], "batch": [:], "routes": [:],
+        "invoice": [:],
         "filter": ["WORKER_FILTER": #"currency == "USD" && total >= 1000 && sku in ["1", "TV-55"]"#],
         "cancellation": ["WORKER_CONCURRENCY": "1"],
     ]
@@ -41,7 +42,7 @@ struct ExampleTests {
                 [
                     "payment done 2", "parcels dead-lettered 1", "coupons done 1: Coupon: 10%",
                     "profiles done 1: Order counted", "profiles done 1: Coupon counted",
-                    "insurance done 1: Insured for 1500.00", "spending done 1: Order added",
+                    "insurance done 1: Insured for 1500.00", "spending done 1: Order added", "invoices done 1",
                 ],
                 for: #"{"user_id":1,"product_id":1,"quantity":600,"price":2.50}"#,
                 system

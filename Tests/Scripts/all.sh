@@ -85,13 +85,14 @@ on_rabbitmq_4() {
   local status=0
   # These test decisions of the client, which are the same with every broker.
   local independent='^BrokerTests.(EventVersion|Filter|SecureRefusal|SlowBroker)Tests'
+  local filter='^BrokerTests|FirstOrderTests|ManagementGuideTests|DatabaseIDTests|StartedByHandTests'
   Config/rabbitmq-4 true || status=$?
   if [ "$status" -eq 75 ] && [ "${CI:-}" != true ]; then
     leave_out 'the tests on RabbitMQ 4, which is not available on this machine'
     return 0
   fi
   [ "$status" -eq 0 ] || return "$status"
-  SERVERS=Config/rabbitmq-4 tests --no-parallel --filter '^BrokerTests|FirstOrderTests|ManagementGuideTests' --skip "$independent"
+  SERVERS=Config/rabbitmq-4 tests --no-parallel --filter "$filter" --skip "$independent"
 }
 
 # The fault scripts run two instances of each service here. Of the scripts that concern only the broker, wire-cut is
@@ -103,6 +104,7 @@ suites_on_postgresql() {
   filter+='|^EndToEndTests.(AddedService|MessageSize|OrderExport|PaymentAndShipping|PersonalData|SalesReport)Tests'
   filter+='|^EndToEndTests.(PostgreSQLProgram|PostgreSQLSystem|Restore|Retention|SharedDatabase|Shop|TwoInstances)Tests'
   filter+='|^EndToEndTests.(ServerCallTests.(badEvents|refusesEverything)|WaitingBookingTests)'
+  filter+='|^EndToEndTests.(DatabaseIDTests|HungHandlerTests.deadline)'
   FAULT_SCRIPTS=${FAULT_SCRIPTS:-$scripts} SERVERS=Config/postgresql tests --filter "$filter"
 }
 

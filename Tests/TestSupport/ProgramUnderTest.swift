@@ -35,7 +35,7 @@ package final class ProgramUnderTest: Sendable {
             ["PATH", "HOME", "LANG"].contains($0.key)
         }
         // A program must neither join a system that the developer runs in the checkout, nor register there.
-        if name.hasSuffix("-worker") || name == "order-service", directory == PackageLayout.root {
+        if name != "orderctl", !name.hasPrefix("/"), directory == PackageLayout.root {
             inherited["UP_DIRECTORY"] = "/proc/nonexistent"
         }
         // A worker that joins a running system gets the files of that system.

@@ -13,11 +13,13 @@ struct DocumentationPage: Sendable {
         var text: String
         /// For example `README.md:24`.
         var place: String
+        /// The last heading before it.
+        var heading: String
     }
 
     let path: String
     let lines: [String]
-    let blocks: [Block]
+    private(set) var blocks: [Block]
     /// The lines outside the fences.
     let prose: [String]
 
@@ -35,7 +37,8 @@ struct DocumentationPage: Sendable {
                     blocks.append(block)
                     open = nil
                 } else {
-                    open = Block(language: String(line.dropFirst(3)), text: "", place: "\(path):\(index + 1)")
+                    let (place, heading) = ("\(path):\(index + 1)", prose.last { $0.hasPrefix("#") } ?? "")
+                    open = Block(language: String(line.dropFirst(3)), text: "", place: place, heading: heading)
                     content = []
                 }
             } else if open == nil {
@@ -47,6 +50,13 @@ struct DocumentationPage: Sendable {
         guard open == nil else { throw TestFailure(description: "\(path) has an unclosed code block") }
         self.blocks = blocks
         self.prose = prose
+    }
+
+    /// The page without the blocks of one section.
+    func without(_ heading: String) -> DocumentationPage {
+        var page = self
+        page.blocks.removeAll { $0.heading == heading }
+        return page
     }
 
     /// The rows of all tables, without their headers.

@@ -5,6 +5,11 @@ import OrderEvents
 import TestSupport
 
 extension OrderSystem {
+    /// The arguments of `up` for a system whose only worker is `Tests/JobWorker`.
+    static let onlyJobs =
+        ["--program", "\(PackageLayout.programs)/JobWorker"]
+        + ["inventory", "notification", "analytics"].map { "--\($0)-workers=0" }
+
     /// The number of events per outcome that all workers of a service have counted since they started.
     func outcomes(of service: String) async throws -> [String: Int] {
         var sums: [String: Int] = [:]

@@ -159,7 +159,7 @@ struct PageWalk {
     }
 
     /// The shown lines that were not printed. Charts are not compared, because they depend on the time.
-    private static func missing(_ shown: String, in output: some Sequence<String>) -> [Substring] {
+    static func missing(_ shown: String, in output: some Sequence<String>) -> [Substring] {
         let printed = Set(output.map { masked($0) })
         return shown.split(separator: "\n")
             .filter { !$0.contains(/^…$|┤|┼|^ +[0-9:]{5} +[0-9:]{5}$/) && !printed.contains(masked($0)) }

@@ -1,0 +1,109 @@
+import BrokerNode
+import Curl
+import FoundationEssentials
+import TestSupport
+import Testing
+
+@Suite("One terminal per program", .serialized, .broker)
+struct StartedByHandTests {
+    private static let programs = ["order-service", "inventory-worker", "notification-worker"]
+
+    @Test(
+        "in each order of starting, stock and confirmations are exact",
+        arguments: [[0, 1, 2], [0, 2, 1], [1, 0, 2], [1, 2, 0], [2, 0, 1], [2, 1, 0]]
+    )
+    func anyOrder(order: [Int]) async throws {
+        try await Terminals.run { shop in
+            var (running, orders): ([Int: ProgramUnderTest], Int) = ([:], 0)
+            for index in order {
+                running[index] = try await shop.start(Self.programs[index])
+                guard running[0] != nil else { continue }
+                for _ in 1...3 { try await shop.order() }
+                orders += 3
+                try await eventually("they are published") { running[0]?.count("Published to") == orders }
+            }
+            try await eventually("all are reserved and confirmed") {
+                try await shop.count("orders WHERE status = 'reserved'", of: "order-service") == orders
+                    && running[2]?.count("Sending email") == orders
+            }
+            #expect(try await shop.stock() == 50 - orders)
+        }
+    }
+
+    @Test("an order reaches inventory although the order service restarts before it can publish")
+    func restartBeforePublishing() async throws {
+        try await Terminals.run { shop in
+            let offline = try await shop.start("order-service", ["RABBITMQ_URL": "amqp://127.0.0.1:1"])
+            try await shop.order("1", 2)
+            await offline.stop()
+            try await shop.start("notification-worker")
+            _ = try await shop.start("order-service").line(containing: "Published to")
+            try await shop.start("inventory-worker")
+            try await eventually("the stock is reduced") { try await shop.stock() == 48 }
+        }
+    }
+
+    @Test("an order service that may not declare the queues works, and later ones do not bring a queue back")
+    func onlyOnce() async throws {
+        try await Terminals.run { shop in
+            let permissions = #"{"configure":"^order","write":"^order","read":"^order"}"#
+            let url = try await shop.host.setUser(password: "secret", permissions: permissions)
+            let limited = try await shop.startReady("order-service", ["RABBITMQ_URL": url])
+            try await shop.startReady("inventory-worker")
+            try await shop.order()
+            try await eventually("it is reserved") { try await shop.stock() == 49 }
+            await limited.stop()
+            try await shop.startReady("order-service")
+            #expect(try await shop.management("GET", "queues/{vhost}/notification").status == 404)
+        }
+    }
+
+    @Test("orderctl finds the programs of its folder, and does not miss a service that has never run")
+    func tools() async throws {
+        try await Terminals.run { shop in
+            try await shop.startReady("order-service")
+            let inventory = try await shop.startReady("inventory-worker")
+            try await shop.order()
+            try await eventually("doctor only warns about the waiting email") {
+                let doctor = try await shop.orderctl("doctor")
+                return doctor.exit == .code(0) && doctor.output.contains("1 message, but no consumer")
+            }
+            _ = try await shop.startReady("notification-worker").line(containing: "Sending email")
+            let results = [
+                try await shop.orderctl("stock", "1", "--add", "5"), try await shop.orderctl("doctor"),
+                try await shop.orderctl("audit"), try await shop.orderctl("events", "replay", "--to", "inventory"),
+            ]
+            for result in results {
+                #expect(result.exit == .code(0) && !result.output.contains("analytics"), "\(result)")
+            }
+            #expect(try await shop.stock() == 54)
+            let key = try FileManager.default.attributesOfItem(atPath: shop.directory.text(of: ".run/operator.key"))
+            #expect(key[.posixPermissions] as? UInt == 0o600)
+
+            for other in [["ORDER_SERVICE_URL": "http://127.0.0.1:1"], ["RABBITMQ_URL": "amqp://127.0.0.1:1"]] {
+                #expect(
+                    try await shop.orderctl("stock", settings: other).error.contains("address of inventory is unknown")
+                )
+            }
+            await inventory.stop()
+            try await shop.order()
+            try await eventually("a stopped service is a problem") {
+                try await shop.orderctl("doctor").exit == .code(1)
+            }
+        }
+    }
+
+    @Test(
+        "there is no key with http.keys, on another address than loopback, or in a read-only folder",
+        arguments: [["HTTP_KEYS": "open"], ["ADMIN_HOST": "0.0.0.0"], ["UP_DIRECTORY": "/proc/self"]]
+    )
+    func noKey(settings: [String: String]) async throws {
+        try await Terminals.run { shop in
+            try await shop.host.declareSharedExchanges()
+            let worker = try await shop.launch("inventory-worker", settings)
+            _ = try await worker.line(containing: "inventory-worker consume")
+            #expect(!FileManager.default.fileExists(atPath: shop.directory.text(of: ".run/operator.key")))
+            #expect(worker.count("Cannot register") == 0)
+        }
+    }
+}
