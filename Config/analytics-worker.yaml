@@ -30,6 +30,7 @@ worker:
   # prefetch: 256       # maximum number of unacknowledged messages
   # concurrency: 64     # events handled at the same time; if not set, half of the prefetch, at least 64
   # drain: 25s          # time to finish the events in progress when the worker stops
+  # deadline: 20m       # time after which a handler counts as hung; off: never
   # Selects the events to handle, such as 'total >= 100 && product_id in [1, 2] && type == "order.created"'. The worker
   # acks the others and counts them. Use single quotes, because ! and # have a special meaning in YAML.
   # filter: true

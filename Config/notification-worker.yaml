@@ -27,10 +27,11 @@ http:
   # keys: none
 
 worker:
-  # With a mail server or webhook, both default to 4 events per connection, and at least 16.
+  # With a mail server, a webhook or a rate, both default to a few more events than can be sent at the same time.
   # prefetch: 256       # maximum number of unacknowledged messages
   # concurrency: 64     # events handled at the same time
   # drain: 25s          # time to finish the events in progress when the worker stops
+  # deadline: 20m       # time after which a handler counts as hung; off: never
   # Selects the events to handle, such as 'total >= 100 && product_id in [1, 2] && type == "order.created"'. The worker
   # acks the others and counts them. Use single quotes, because ! and # have a special meaning in YAML.
   # filter: true
