@@ -29,7 +29,13 @@ struct Outlets: Sendable {
         let outlets: [Outlet] = email.breaker === sms.breaker ? [email] : [email, sms]
         let connections: Int = outlets.compactMap(\.connections).reduce(0, +)
         // A server's timeout is minutes, so this is the time of a slow one that still works.
-        if connections > 0 { return CallLimits(connections: connections, rates: email.rates, duration: .seconds(5)) }
+        if connections > 0 {
+            return CallLimits(
+                connections: email.connections == nil ? nil : connections,
+                rates: email.rates,
+                duration: .seconds(5)
+            )
+        }
         return email.rates.isEmpty ? nil : CallLimits(rates: email.rates, duration: .seconds(1))
     }
 }

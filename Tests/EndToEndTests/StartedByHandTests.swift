@@ -93,6 +93,19 @@ struct StartedByHandTests {
         }
     }
 
+    @Test("orderctl does not mix the programs of two systems in one folder")
+    func twoSystems() async throws {
+        try await Terminals.run { shop in
+            try await shop.startReady("order-service")
+            try await shop.startReady("inventory-worker")
+            try await shop.start("analytics-worker", ["RABBITMQ_URL": "amqp://127.0.0.1:1/second"])
+            #expect(try await shop.orderctl("stats").error.contains("address of analytics is unknown"))
+            #expect(try await shop.orderctl("stock").exit == .code(0))
+            let unset = ["RABBITMQ_URL": ""]
+            #expect(try await shop.orderctl("stock", settings: unset).error.contains("address of inventory is unknown"))
+        }
+    }
+
     @Test(
         "there is no key with http.keys, on another address than loopback, or in a read-only folder",
         arguments: [["HTTP_KEYS": "open"], ["ADMIN_HOST": "0.0.0.0"], ["UP_DIRECTORY": "/proc/self"]]

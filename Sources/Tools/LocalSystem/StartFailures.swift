@@ -1,22 +1,28 @@
 import BrokerNode
 import Operations
 
-/// Finds the programs that cannot start: those that have ended twice in a row soon after their start.
+/// Finds the programs that cannot start: those that have ended repeatedly soon after their start, for some seconds.
 struct StartFailures {
-    /// A program waits for its database for 10 s before it gives up.
-    private static let startTime: Duration = .seconds(15)
+    /// A program that runs for this long has started. It waits for its database for 10 s before it gives up.
+    static let startTime: Duration = .seconds(15)
 
     private(set) var all: [String: UpFile.StartFailure] = [:]
-    private var failedOnce: Set<String> = []
+    private var failingSince: [String: ContinuousClock.Instant] = [:]
 
-    mutating func record(_ name: String, pid: Int32, _ exit: ChildProcess.Exit, after time: Duration, error: String) {
-        guard time < Self.startTime else { return remove(name) }
-        guard !failedOnce.insert(name).inserted else { return }
+    mutating func record(
+        _ name: String,
+        pid: Int32,
+        _ exit: ChildProcess.Exit,
+        startedAt start: ContinuousClock.Instant,
+        error: String
+    ) {
+        guard .now < start + Self.startTime else { return remove(name) }
+        guard let first = failingSince[name] else { return failingSince[name] = start }
+        guard .now >= first + .seconds(3) else { return }
         all[name] = UpFile.StartFailure(pid: pid, reason: error.isEmpty ? "\(exit)" : "\(exit); \(error.prefix(500))")
     }
 
     mutating func remove(_ name: String) {
-        all[name] = nil
-        failedOnce.remove(name)
+        (all[name], failingSince[name]) = (nil, nil)
     }
 }

@@ -17,6 +17,7 @@ package actor Supervisor {
         var process: ChildProcess
         var program: UpPlan.Program
         var port: UInt16
+        let start: ContinuousClock.Instant = .now
         /// How long it may take to end after SIGTERM.
         var stopTimeout: Duration
         /// When a surplus worker received SIGTERM.
@@ -324,7 +325,7 @@ package actor Supervisor {
         saveFile()
         guard let exit = await process.waitForExit() else { return nil }
         programs[program.name] = nil
-        failures.record(program.name, pid: process.pid, exit, after: .now - start, error: lastLine.withLock { $0 })
+        failures.record(program.name, pid: process.pid, exit, startedAt: start, error: lastLine.withLock { $0 })
         saveFile()
         guard !surplus.contains(program.name) else { return nil }
         // A restart does not fix invalid settings. A worker whose port is taken ends with the same code, but gets
@@ -358,9 +359,7 @@ package actor Supervisor {
             if let failure = failures.all[name] { printer.print("\(name) cannot start: \(failure.reason)") }
         }
         guard missing.count < plan.programs.count else {
-            throw CommandError.unavailable(
-                "Not ready after \(Self.startTimeout.text): \(missing.joined(separator: ", "))."
-            )
+            throw CommandError.unavailable("No program has become ready; see the log above.")
         }
         isAnnounced = true
         saveFile()
@@ -407,6 +406,11 @@ package actor Supervisor {
                     }
                 }
                 drainSurplusWorkers()
+                for (name, running) in programs where .now >= running.start + StartFailures.startTime {
+                    let hasRecovered: Bool = failures.all[name] != nil
+                    failures.remove(name)
+                    if hasRecovered { saveFile() }
+                }
             }
         }
     }

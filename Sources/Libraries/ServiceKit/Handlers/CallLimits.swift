@@ -4,6 +4,8 @@ package struct CallLimits: Sendable {
     /// compared with others.
     private static let spareEvents: Int = 4
 
+    /// Equal for handlers that share their breaker and their rate limits.
+    let group: [ObjectIdentifier?]
     private let breaker: CircuitBreaker?
     private let connections: Int?
     private let callsAtFullRate: Int?
@@ -17,6 +19,7 @@ package struct CallLimits: Sendable {
     /// The breaker can get its limit of connections after the handler is registered.
     init(_ breaker: CircuitBreaker?, connections: Int? = nil, rates: [RateLimit], duration: Duration) {
         (self.breaker, self.connections) = (breaker, connections)
+        group = [breaker.map(ObjectIdentifier.init)] + rates.map(ObjectIdentifier.init)
         callsAtFullRate = rates.filter { $0.interval > .zero }.map { Int(min(duration / $0.interval, 1e6)) + 1 }.min()
     }
 

@@ -37,6 +37,7 @@ struct ExternalHandlers: Sendable {
                 // An earlier attempt that exceeded its timeout may still add writes.
                 external = ExternalContext(context)
                 return await server.run(for: context, within: timeout) { [external] in
+                    attempt.enterHandler()
                     defer { withExtendedLifetime(attempt) {} }
                     return try await withTaskExecutorPreference(BlockingExecutor.shared) {
                         try await handle(event, external)

@@ -5,7 +5,6 @@ import Synchronization
 final class RunningAttempts: Sendable {
     /// An attempt lasts until the last reference to it is released.
     final class Attempt: Sendable {
-        fileprivate let start: ContinuousClock.Instant = .now
         private let eventID: String
         private let owner: RunningAttempts
 
@@ -13,14 +12,20 @@ final class RunningAttempts: Sendable {
             (self.eventID, self.owner) = (eventID, owner)
         }
 
+        /// Call it when the handler begins, because the wait for a server does not count toward the deadline.
+        func enterHandler() {
+            owner.entries.withLock { if $0[eventID]?.id == ObjectIdentifier(self) { $0[eventID]?.start = .now } }
+        }
+
         deinit {
-            owner.starts.withLock { if $0[eventID] == start { $0[eventID] = nil } }
+            let id: ObjectIdentifier = ObjectIdentifier(self)
+            owner.entries.withLock { if $0[eventID]?.id == id { $0[eventID] = nil } }
         }
     }
 
     /// Nil if a retry waits for as long as it takes.
     private let deadline: Duration?
-    private let starts: Mutex<[String: ContinuousClock.Instant]> = Mutex([:])
+    private let entries: Mutex<[String: (id: ObjectIdentifier, start: ContinuousClock.Instant)]> = Mutex([:])
 
     init(deadline: Duration?) {
         self.deadline = deadline
@@ -31,10 +36,10 @@ final class RunningAttempts: Sendable {
     /// It waits briefly, which is enough for a handler that has just been canceled.
     func begin(_ eventID: String) async -> Attempt? {
         for _ in 0..<25 {
-            let attempt: Attempt? = starts.withLock { starts in
-                if let start = starts[eventID], deadline.map({ .now < start + $0 }) ?? true { return nil }
+            let attempt: Attempt? = entries.withLock { entries in
+                if let start = entries[eventID]?.start, deadline.map({ .now < start + $0 }) ?? true { return nil }
                 let attempt: Attempt = Attempt(eventID, in: self)
-                starts[eventID] = attempt.start
+                entries[eventID] = (ObjectIdentifier(attempt), .now)
                 return attempt
             }
             if let attempt { return attempt }

@@ -16,7 +16,7 @@ package struct InstanceFolder: Sendable {
         package let pid: Int32
         /// The base URL of its HTTP server.
         package let admin: String
-        fileprivate let brokers: Set<String>
+        package let brokers: Set<String>
 
         package var hasJoinedUp: Bool { brokers.isEmpty }
 

@@ -14,7 +14,7 @@ import Synchronization
 ///   handler runs: otherwise, a worker that crashes on every message would never reach some of them.
 package final class PoisonMessages: Sendable {
     /// A lost connection causes one return, and a broker restart two. Three or more may be due to a crash.
-    private static let suspiciousReturns = 3
+    static let suspiciousReturns = 3
     /// Leaves ten more deliveries in which the worker can replace the message.
     static let returnLimit = 10
     /// Crashes before a message is dead-lettered, even if the retry schedule is shorter: an operator may have killed

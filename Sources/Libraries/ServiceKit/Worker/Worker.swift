@@ -249,13 +249,15 @@ package final class Worker: Service {
             metrics.count(.filtered)
             return report(event, .skipped)
         }
-        if PoisonMessages.isSuspect(delivery) { return await processPossiblePoisonMessage(delivery, event) }
         // Otherwise, the events in the same commit would wait for it again.
-        if delivery.headers[RetryHeaders.hung] != nil {
+        if delivery.headers[RetryHeaders.hung] != nil,
+            PoisonMessages.returns(of: delivery) < PoisonMessages.suspiciousReturns
+        {
             return await poisonMessages.runExclusively {
                 await settle(delivery, event, after: runHandler(delivery, event))
             }
         }
+        if PoisonMessages.isSuspect(delivery) { return await processPossiblePoisonMessage(delivery, event) }
         await poisonMessages.beginConcurrentRun()
         let run: HandlerRun = await runHandler(delivery, event)
         await settle(delivery, event, after: run)

@@ -244,8 +244,8 @@ public final class WorkerSetup {
         guard let largest = needs.max() else { return nil }
         guard needs.count == handlers.count else { return standard }
         // Several servers get equal shares of the handlers.
-        let hasOneServer: Bool = handlers.allSatisfy { $0.server?.breaker === handlers[0].server?.breaker }
-        return hasOneServer ? largest : min(largest * (servers.count + 1), standard)
+        let groups: Int = Set(handlers.map(\.limits?.group)).count
+        return groups == 1 ? largest : min(largest * (groups + 1), standard)
     }
 
     /// Gives each server an equal share of the handlers, and one more share to the events that need none of them.

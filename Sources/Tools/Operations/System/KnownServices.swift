@@ -27,7 +27,9 @@ package struct KnownServices: Sendable {
     /// The standard services that are not configured, and of which there is no trace of a worker. The order service of a
     /// new system declares their queues, but no retry queues.
     package var neverStarted: Set<String> {
-        guard !client.location.isUp, errors.records == nil || errors.queues == nil else { return [] }
+        // Without the records, that is unknown; but an order service that is down is the problem to report first.
+        let isDown: Bool = errors.records?.code == ExitCode.unavailable.rawValue
+        guard !client.location.isUp, errors.records == nil || isDown else { return [] }
         return Set(StandardService.names).subtracting(records.keys).subtracting(addressed)
             .filter { service in !queues.contains { $0.hasPrefix("\(service).retry.") } }
     }

@@ -39,8 +39,11 @@ package struct SystemLocation: Sendable {
     /// The base URLs of a service's workers, including those that were started by hand.
     func workers(of service: String) -> [String] {
         let listed = workers[service] ?? []
-        return listed + startedByHand.filter { $0.service == service && !listed.contains($0.admin) }.map(\.admin)
+        let known: [String] = listed.map(Self.numeric)
+        return listed + startedByHand.filter { $0.service == service && !known.contains($0.admin) }.map(\.admin)
     }
+
+    private static func numeric(_ url: String) -> String { url.replacing("//localhost:", with: "//127.0.0.1:") }
 
     /// Describes the instance with a base URL so that an operator can find its log.
     func instance(of service: String, at address: String) -> String {
@@ -178,14 +181,14 @@ extension SystemLocation {
 
     /// Adds the programs that run without `up`, unless the settings name another system. Returns whether there are any.
     private mutating func addPrograms(in folder: InstanceFolder, settings: SettingsReader) -> Bool {
-        let programs: [InstanceFolder.Instance] = folder.instances.filter {
-            settings.isSet("rabbitmq.url") ? $0.uses(broker) : !$0.hasJoinedUp
-        }
+        let all: [InstanceFolder.Instance] = folder.instances.filter { !$0.hasJoinedUp }
+        // A folder can have several systems, which their brokers distinguish.
+        var programs: [InstanceFolder.Instance] = all.filter { $0.uses(broker) }
+        if programs.isEmpty, !settings.isSet("rabbitmq.url"), Set(all.map(\.brokers)).count == 1 { programs = all }
         let addresses: [String] = programs.filter { $0.service == Topology.orderServiceName }.map(\.admin)
-        if !settings.isSet("order.service.url") {
+        if !addresses.contains(Self.numeric(orderService)) {
+            guard !settings.isSet("order.service.url") else { return false }
             orderService = addresses.first ?? orderService
-        } else if !addresses.contains(orderService.replacing("//localhost:", with: "//127.0.0.1:")) {
-            return false
         }
         guard !programs.isEmpty else { return false }
         startedByHand = programs.filter { $0.service != Topology.orderServiceName }
