@@ -64,7 +64,8 @@ def migrations(checkout):
         r'Migration\(\s*"([a-z-]+\d+)",\s*sql: (?:"""(.*?)"""|"(.*?)"|(\w+))', source, re.DOTALL
     ):
         text = re.sub(r"\\\(Timestamp\.now\.\w+\)", "<now>", text or line or constants[constant])
-        found[name] = " ".join(re.sub(r"\\\((?:\w+\.)?(\w+)\)", lambda match: constants[match[1]], text).split())
+        text = re.sub(r"\\\((?:\w+\.)?(\w+)\)", lambda match: constants[match[1]].strip(), text)
+        found[name] = " ".join(text.split())
     return found
 
 
