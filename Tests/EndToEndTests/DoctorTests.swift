@@ -154,11 +154,11 @@ struct DoctorTests {
 
     @Test("it names consumers of other programs, and workers that use different databases")
     func consumers() async throws {
-        #expect(try await orderctl("topology", "apply", "inventory").exit == .code(0))
+        #expect(try await orderctl("topology", "apply", "analytics").exit == .code(0))
         let directory = try TemporaryDirectory()
         func worker(_ database: String) async throws -> ProgramUnderTest {
             try await ProgramUnderTest.start(
-                "inventory-worker",
+                "analytics-worker",
                 environment: [
                     "RABBITMQ_URL": try TestBroker.current().url,
                     "DATABASE_URL": "sqlite:\(directory.text(of: database))",
@@ -166,7 +166,7 @@ struct DoctorTests {
             )
         }
         func consumerProblems() async throws -> [Finding] {
-            try await problems().filter { $0.check == "queue inventory" }
+            try await problems().filter { $0.check == "queue analytics" }
         }
         let workers = [try await worker("a.db"), try await worker("a.db")]
         for worker in workers { _ = try await worker.line(containing: "Broker connection established") }
@@ -177,7 +177,7 @@ struct DoctorTests {
         settings.clientProperties = ["product": "Billing"]
         let consumer = Consumer(
             settings: settings,
-            queue: "inventory",
+            queue: "analytics",
             prefetch: 1,
             topology: Topology(),
             logger: Logger(label: "billing")

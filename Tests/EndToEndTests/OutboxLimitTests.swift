@@ -23,7 +23,7 @@ struct OutboxLimitTests {
             return bindings.text.contains("\"source\":\"orders.events\"")
         }
         // If the broker is killed before a new quorum queue is registered, the queue never gets a leader (3.10).
-        for queue in ["inventory.retry.1s", "order-service.retry.1s"] {
+        for queue in ["inventory.retry.1s", "order-service.retry.1s", "notification.dead"] {
             try await system.broker.waitUntilRegistered(queue)
         }
         await system.broker.node.kill()
