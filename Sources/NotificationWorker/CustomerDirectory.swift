@@ -68,7 +68,7 @@ struct CustomerDirectory: Sendable {
     private static func customer(_ row: inout Table<Customer>.Row) throws(InvalidValue) -> Customer {
         let names = [row[5], row[6]].compactMap(\.self)
         let fullName = row[0] ?? (names.isEmpty ? nil : names.joined(separator: " "))
-        var customer = Customer(name: fullName, email: row[1], phone: row[2], language: row[4])
+        var customer = Customer(name: fullName?.withoutLineBreaks, email: row[1], phone: row[2], language: row[4])
         if let name = customer.name, name.unicodeScalars.count > 200 || name.singleLine() != name {
             throw InvalidValue("name must be one line of at most 200 characters")
         }

@@ -10,6 +10,23 @@ public enum SpreadsheetNumber: Equatable, Sendable {
         self = Int64(text).map(Self.whole) ?? (text.utf8.count <= 40 ? Self.formatted(text) : .other)
     }
 
+    /// - Parameter decimalMark: That of the column, if its other values show it.
+    package init(_ text: String, decimalMark: Character?) {
+        self.init(text)
+        guard self == .ambiguous, let decimalMark else { return }
+        self.init(text.contains(decimalMark) ? "\(text)0" : text.filter(\.isNumber))
+    }
+
+    /// The decimal mark that a number reveals: a point for `0.000`, `6.30` and `1,200,000`, but none for `1.200`.
+    package static func decimalMark(of text: String) -> Character? {
+        guard let last = text.last(where: ".,".contains), text.last?.isNumber == true, text.utf8.count <= 40,
+            text.allSatisfy({ $0.isNumber || ".,'’ \u{A0}\u{202F}".contains($0) }),
+            SpreadsheetNumber(text) != .ambiguous
+        else { return nil }
+        guard text.count(where: { $0 == last }) > 1 else { return last }
+        return SpreadsheetNumber(text) == .other ? nil : last == "." ? "," : "."
+    }
+
     private static func formatted(_ text: String) -> SpreadsheetNumber {
         func isMark(_ character: Character) -> Bool { !character.isASCII || !character.isNumber }
         let parts = text.split(maxSplits: 1, omittingEmptySubsequences: false) { $0 == "e" || $0 == "E" }

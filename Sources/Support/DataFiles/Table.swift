@@ -90,14 +90,8 @@ public struct Table<Value: Sendable>: Sendable {
         include: (inout Row) -> Bool = { _ in true },
         merge: (Value, inout Row) throws(InvalidValue) -> Value? = { _, _ in nil }
     ) throws(SettingsError) {
-        let file: TextFile
-        do {
-            file = try TextFile(path: path, maxMiB: 256)
-        } catch {
-            throw SettingsError(problems: ["\(setting): \(error.message(for: path))"])
-        }
         try self.init(
-            file,
+            TextFile(table: path, setting: setting),
             path: path,
             layout: layout,
             skipsBadRows: skipsBadRows,
@@ -173,6 +167,16 @@ public struct Table<Value: Sendable>: Sendable {
         }
         guard problems.isEmpty else { throw SettingsError(problems: problems) }
         warnings += rowWarnings.messages
+    }
+}
+
+extension TextFile {
+    package init(table path: String, setting: String) throws(SettingsError) {
+        do {
+            self = try TextFile(path: path, maxMiB: 256)
+        } catch {
+            throw SettingsError(problems: ["\(setting): \(error.message(for: path))"])
+        }
     }
 }
 

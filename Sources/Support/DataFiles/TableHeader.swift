@@ -28,7 +28,8 @@ struct TableHeader {
                 var rest = reader
                 rest.separator = separator
                 guard let fields = try? rest.next() else { continue }
-                if case let filled = fields.filter({ !$0.isEmpty }), filled.count > widest.count { widest = filled }
+                let filled: [String] = fields.filter { !$0.isEmpty }
+                if filled.count > widest.count, !isNote(filled, before: rest) { widest = filled }
                 guard let header = TableHeader(fields, line: reader.line, layout) else {
                     continue
                 }
@@ -64,6 +65,13 @@ struct TableHeader {
         }
         reader = rest
         return header
+    }
+
+    /// Whether the fields are mostly comments or sentences, or the next row does not have their separator.
+    private static func isNote(_ fields: [String], before rest: CSVReader) -> Bool {
+        var rest: CSVReader = rest
+        if let next = try? rest.next(), next.count == 1, next != [""], fields.count > 1 { return true }
+        return fields.count { $0.hasPrefix("# ") || $0.utf8.count { $0 == 0x20 } >= 5 } * 2 > fields.count
     }
 
     private init?(_ fields: [String], line: Int, _ layout: TableLayout) {

@@ -10,6 +10,8 @@ public struct CatalogFile: Sendable {
         /// Reads an empty count as WooCommerce does.
         public var isEmptyStockUnlimited: Bool = false
         public var columns: ColumnNames = ColumnNames()
+        /// The flag that sets `skipsBadRows`. An error names it if at least half of the rows are valid.
+        package var skipFlag: String?
 
         public init() {}
 
@@ -40,17 +42,32 @@ public struct CatalogFile: Sendable {
 
     /// - Parameter setting: The setting or flag that names the file.
     public init(path: String, setting: String, options: Options = Options()) throws(SettingsError) {
-        var reader = CatalogRowReader(options: options)
-        let table = try Table<CatalogRow>(
-            path: path,
-            setting: setting,
-            layout: Self.layout.with(options.columns),
-            skipsBadRows: options.skipsBadRows,
-            parse: { row throws(InvalidValue) in try reader.read(&row) },
-            include: { reader.include(&$0) },
-            merge: { earlier, row throws(InvalidValue) in try reader.merge(earlier, &row) }
-        )
-        try self.init(table, reader)
+        let file: TextFile = try TextFile(table: path, setting: setting)
+        var reader: CatalogRowReader = CatalogRowReader(options: options)
+        func read(skipsBadRows: Bool) -> Result<Table<CatalogRow>, SettingsError> {
+            reader = CatalogRowReader(options: options, seenMarks: reader.seenMarks)
+            return Result { () throws(SettingsError) in
+                try Table<CatalogRow>(
+                    file,
+                    path: path,
+                    layout: Self.layout.with(options.columns),
+                    skipsBadRows: skipsBadRows,
+                    parse: { row throws(InvalidValue) in try reader.read(&row) },
+                    include: { reader.include(&$0) },
+                    merge: { earlier, row throws(InvalidValue) in try reader.merge(earlier, &row) }
+                )
+            }
+        }
+        var table: Result<Table<CatalogRow>, SettingsError> = read(skipsBadRows: options.skipsBadRows)
+        // Only the whole column shows what `12.000` means.
+        if reader.hasAmbiguousCounts { table = read(skipsBadRows: options.skipsBadRows) }
+        if case .failure(let error) = table, let flag = options.skipFlag,
+            let rest = try? read(skipsBadRows: true).get(),
+            rest.values.count >= rest.skipped.count
+        {
+            throw SettingsError(problems: error.problems + ["To import the other rows, add \(flag)."])
+        }
+        try self.init(table.get(), reader)
     }
 
     init(_ file: TextFile, path: String) throws(SettingsError) {
@@ -66,6 +83,15 @@ public struct CatalogFile: Sendable {
         let untitled: [Int] = products.indices.filter { table.values[$0].handle != nil && products[$0].name == nil }
         if !reader.titles.isEmpty {
             warn("Variants get no name, because no row with their handle has a title", untitled)
+        }
+        if let columnAdvice, columns["option1"] == nil {
+            let variants: [Int] = products.indices.filter { table.values[$0].handle != nil && products[$0].name != nil }
+            let groups: [[String?]: [Int]] = Dictionary(grouping: variants) {
+                [table.values[$0].handle, products[$0].name]
+            }
+            let advice: String =
+                "Variants share a name. Name the columns of their options, as in option1=Header; \(columnAdvice). They are"
+            warn(advice, groups.values.filter { $0.count > 1 }.joined().sorted())
         }
         try clearUncertainStock(table, reader)
     }

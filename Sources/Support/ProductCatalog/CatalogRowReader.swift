@@ -1,4 +1,5 @@
 import DataFiles
+import OrderEvents
 import ServiceKit
 
 /// Reads the rows of a catalog. A product is unlimited only if the file says that it is not counted; in doubt, never.
@@ -13,16 +14,28 @@ struct CatalogRowReader {
     /// The possible parents without a count, as their variants name them.
     private(set) var uncounted: Set<String> = []
     private(set) var hasRows: Bool = false
+    /// The decimal marks that the counts in each column reveal.
+    private(set) var seenMarks: [CatalogColumn: Set<Character>] = [:]
+    private(set) var hasAmbiguousCounts: Bool = false
+    private let marks: [CatalogColumn: Character]
     private var lastTitle: String?
 
-    init(options: CatalogFile.Options) {
+    /// - Parameter seenMarks: Those of an earlier pass over the file.
+    init(options: CatalogFile.Options, seenMarks: [CatalogColumn: Set<Character>] = [:]) {
         self.options = options
+        marks = seenMarks.compactMapValues { $0.count == 1 ? $0.first : nil }
     }
 
     /// A row without a SKU is not a product, but can have the title or the count of its variants.
     mutating func include(_ row: inout Row) -> Bool {
         hasRows = true
-        if let title = row[.name] {
+        for column in [countColumn(row), .newOnHand] {
+            guard let field = row[column], field.utf8.contains(where: ".,".utf8.contains) else { continue }
+            let text: String = String(field.drop { $0 == "-" })
+            if let mark = SpreadsheetNumber.decimalMark(of: text) { seenMarks[column, default: []].insert(mark) }
+            if SpreadsheetNumber(text) == .ambiguous { hasAmbiguousCounts = true }
+        }
+        if let title = row[.name]?.withoutLineBreaks {
             lastTitle = Catalog.isValidName(title) ? title : nil
             if let handle = row[.handle]?.lowercased(), titles[handle] == nil { titles[handle] = lastTitle }
         }
@@ -38,10 +51,10 @@ struct CatalogRowReader {
     }
 
     func read(_ row: inout Row) throws(InvalidValue) -> CatalogRow {
-        let values: [String] = [CatalogColumn.option1, .option2, .option3].compactMap { row[$0] }
+        let values: [String] = [CatalogColumn.option1, .option2, .option3].compactMap { row[$0]?.withoutLineBreaks }
             .filter { $0 != "Default Title" }
         let handle: String? = row[.handle]?.lowercased()
-        let name: String? = row[.name] ?? (handle == nil && !values.isEmpty ? lastTitle : nil)
+        let name: String? = row[.name]?.withoutLineBreaks ?? (handle == nil && !values.isEmpty ? lastTitle : nil)
         guard (values + [name].compactMap(\.self)).allSatisfy(Catalog.isValidName) else {
             throw InvalidValue("name \(Catalog.nameRule)")
         }
@@ -120,7 +133,8 @@ struct CatalogRowReader {
     private func count(_ row: inout Row) throws(InvalidValue) -> Int64? {
         let recount: String? = row[.newOnHand]
         if recount != nil, !options.isOnHand { row.warn("the column \"On hand (new)\" is read only with --on-hand") }
-        guard let text = (options.isOnHand ? recount : nil) ?? row[countColumn(row)] else { return nil }
+        let column: CatalogColumn = options.isOnHand && recount != nil ? .newOnHand : countColumn(row)
+        guard let text = row[column] else { return nil }
         switch text.word {
         case CatalogProduct.unlimitedName, "instock": return CatalogProduct.unlimited
         case "notstocked", "outofstock": return 0
@@ -134,14 +148,19 @@ struct CatalogRowReader {
         default: break
         }
         let isNegative: Bool = text.hasPrefix("-") || text.hasPrefix("\u{2212}")
-        switch SpreadsheetNumber(isNegative ? String(text.dropFirst()) : text) {
+        switch SpreadsheetNumber(
+            isNegative ? String(text.dropFirst()) : text,
+            decimalMark: isNegative ? nil : marks[column]
+        ) {
         case .whole(1...) where isNegative, .ambiguous where isNegative:
             row.warnSeparately("the count is negative, and is read as 0")
             return 0
         case .whole(let units) where (0...1_000_000_000).contains(units): return units
         case .ambiguous:
             throw InvalidValue("stock \"\(text)\" is ambiguous; write it without a thousands separator or decimals")
-        case .whole, .other: throw InvalidValue("stock must be an integer from 0 to 1000000000, or unlimited")
+        case .whole, .other:
+            let shown: String = LogText.escaped(String(text.unicodeScalars.prefix(40)))
+            throw InvalidValue("stock must be an integer from 0 to 1000000000, or unlimited, but is \"\(shown)\"")
         }
     }
 }

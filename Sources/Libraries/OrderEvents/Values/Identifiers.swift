@@ -17,6 +17,17 @@ extension String {
             }
     }
 
+    /// A name with one space in place of each tab or line break and the spaces around it.
+    public var withoutLineBreaks: String {
+        func isBreak(_ character: Character) -> Bool { character == "\t" || character.isNewline }
+        guard utf8.contains(where: { $0 < 0x20 || $0 == 0xC2 || $0 == 0xE2 }), contains(where: isBreak) else {
+            return self
+        }
+        let lines: [Substring] = split(whereSeparator: isBreak)
+            .compactMap { line in line.lastIndex { $0 != " " }.map { line[...$0].drop { $0 == " " } } }
+        return lines.joined(separator: " ")
+    }
+
     /// The `product_id` of a SKU, or the `user_id` of a customer id: 123 for `123`, but nil for `00123`.
     public var numericID: Int64? {
         Int64(self).flatMap { $0 > 0 && String($0) == self ? $0 : nil }

@@ -120,6 +120,7 @@ struct StockCommand: AsyncParsableCommand {
     private func importCatalog(_ path: String, _ client: ServiceClient) async throws {
         var options = CatalogFile.Options()
         options.skipsBadRows = skipBadRows
+        options.skipFlag = "--skip-bad-rows"
         options.isOnHand = onHand
         options.columns = try columnNames()
         options.isEmptyStockUnlimited = emptyStock == .unlimited
