@@ -110,9 +110,17 @@ package enum Backup {
         for database in workers { try await database.save(in: folder) }
         for (index, part) in parts.enumerated() where part.hasQueues {
             try Task.checkCancellation()
-            let letters = try await deadLetters(of: part.name, at: system.location)
-            try folder.deadLetters.append(letters)
-            manifest.services[index].deadLetters = letters.count
+            do {
+                let letters = try await deadLetters(of: part.name, at: system.location)
+                try folder.deadLetters.append(letters)
+                manifest.services[index].deadLetters = letters.count
+            } catch let error as CommandError where error.code == ExitCode.settings.rawValue {
+                guard case .deletes = await DeliveryLimit.of("\(part.name).dead", at: system.location) else {
+                    throw error
+                }
+                Progress.note(error.message)
+                (manifest.services[index].deadLetters, manifest.services[index].deadLettersUnread) = (0, true)
+            }
         }
         for database in databases.dropFirst(workers.count) { try await database.save(in: folder) }
         return manifest

@@ -17,6 +17,8 @@ package struct BackupFolder: Sendable {
             package var file: String?
             /// Nil if it has no queues.
             package var deadLetters: Int?
+            /// True if it had dead letters that a delivery limit would have deleted if they had been read.
+            package var deadLettersUnread: Bool?
             /// The number of messages that were ready in its queue before the snapshots; nil in backups of release 1.0.0.
             var queued: Int?
         }
@@ -29,9 +31,16 @@ package struct BackupFolder: Sendable {
         /// By file name.
         var checksums: [String: String] = [:]
 
-        /// What an operator has to do after a restore for services without a database in the backup.
+        /// The services whose dead letters are missing.
+        package var unread: [String] { services.filter { $0.deadLettersUnread == true }.map(\.name) }
+
+        /// What is missing in the backup, and what that means for a restore.
         package var notes: [String] {
-            services.filter { $0.file == nil }
+            unread.map { service in
+                "The backup lacks the messages of \(service).dead, which was not read. After a restore, \(service) gets the "
+                    + "events of the log that it has not handled, so these can fail again."
+            }
+                + services.filter { $0.file == nil }
                 .map { service in
                     "The backup has no database of \(service.name), only its dead letters. If it needs past events "
                         + "after a restore, run: orderctl events replay --to \(service.name)"

@@ -61,8 +61,14 @@ package struct CatchUp: Sendable {
             let queued = manifest.services.first { $0.name == service }?.queued
             expected[service] = try await worker.expectedEvents(in: log, mayHaveBacklog: queued != 0)
         }
-        let earlier = try await Reconciliation(log: log, workers: workers, expected: expected, repairs: repairs)
-            .run(count)
+        let earlier = try await Reconciliation(
+            log: log,
+            workers: workers,
+            expected: expected,
+            repairs: repairs,
+            unread: manifest.unread
+        )
+        .run(count)
         summary.earlierEvents = earlier
         return summary
     }
@@ -78,6 +84,8 @@ private struct Reconciliation {
     let workers: [String: Database]
     let expected: [String: HandledTypes]
     let repairs: RepairHistory
+    /// The services whose dead letters are not in the backup.
+    let unread: [String]
 
     /// - Returns: The value of ``CatchUp/Summary/earlierEvents``.
     func run(_ send: CatchUp.Send) async throws -> [String: Int] {
@@ -140,7 +148,8 @@ private struct Reconciliation {
             if repairs.lastCopy(of: entry.id, for: service) != entry.id {
                 edited.append(entry)
             } else if let report,
-                report.state == .skipped || (report.state == .deadLettered && report.at < repairs.start)
+                report.state == .skipped
+                    || (report.state == .deadLettered && report.at < repairs.start && !unread.contains(service))
             {
                 // An event that left the dead letters before the dashboard's record begins was discarded or edited.
                 continue
