@@ -1,3 +1,4 @@
+import FoundationEssentials
 package import Hummingbird
 import Logging
 import Metrics
@@ -135,6 +136,10 @@ private struct RequestMiddleware: RouterMiddleware {
         case .scope(let required): (scope, needsKey) = (required, !keys.isOpen)
         case .strict: (scope, needsKey) = (.admin, true)
         }
+        if !needsKey, Self.isAfterRebinding(request, context), keys.key(of: request) == nil {
+            unauthorized.increment()
+            throw HTTPProblem(.forbidden, "A request from a web page with this Origin needs an API key.")
+        }
         guard needsKey || limiter != nil else { return }
         let key = keys.key(of: request)
         if let limiter {
@@ -155,6 +160,18 @@ private struct RequestMiddleware: RouterMiddleware {
             unauthorized.increment()
             throw problem
         }
+    }
+
+    /// Whether a web page may have pointed its own host name at this server (DNS rebinding). The page of a proxy has another
+    /// port, so its `Host` does not matter.
+    private static func isAfterRebinding(_ request: Request, _ context: ServiceRequestContext) -> Bool {
+        guard let origin = request.headers[.origin]?.lowercased(),
+            let match = origin.wholeMatch(of: /https?:\/\/([^:\[]+?)\.?(?::([0-9]+))?/),
+            Int(match.2 ?? (origin.hasPrefix("https") ? "443" : "80")) == context.channel?.localAddress?.port
+        else { return false }
+        let isAddress: Bool = match.1.allSatisfy("0123456789.".contains)
+        return !isAddress && !".\(match.1)".hasSuffix(".localhost")
+            && match.1 != ProcessInfo.processInfo.hostName.lowercased()
     }
 
     /// Probes and scrapes are not counted: a program that is not ready is not a failed request.

@@ -19,6 +19,11 @@ enum Console {
     ///
     /// - Returns: False if the reader, such as `head`, has closed the pipe.
     static func export(_ text: String) throws(CommandError) -> Bool {
+        // A CSV file keeps the control characters of users' text, but a terminal would run them.
+        let text: String =
+            isTerminal
+            ? text.unicodeScalars.split(separator: "\n", omittingEmptySubsequences: false)
+                .map { LogText.escaped(Substring($0)) }.joined(separator: "\n") : text
         do {
             try FileDescriptor.standardOutput.writeAll(Array(text.utf8))
             return true
