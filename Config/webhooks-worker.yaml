@@ -9,6 +9,7 @@ endpoint:               # the service runs only if it has a URL
   # secret: none        # with several, separated by commas, each signs
   # events: all         # the types to send, such as order.reserved,order.canceled
   # personal: false     # true also sends names, addresses, metadata and reasons
+  # keep: none          # members that are not personal, such as warehouse.city
   # timeout: 15s        # for one request, at most 1m
 
 log:

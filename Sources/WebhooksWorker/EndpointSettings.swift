@@ -12,6 +12,8 @@ struct EndpointSettings: Sendable {
     let events: [String]?
     let sendsPersonalData: Bool
     let personalData: PersonalData
+    /// The paths of members that are sent although their names are those of personal data.
+    let keptMembers: [String]
     let timeout: Duration
 
     init(reading reader: inout SettingsReader) {
@@ -40,6 +42,12 @@ struct EndpointSettings: Sendable {
         }
         sendsPersonalData = reader.flag("endpoint.personal", "whether names, addresses and metadata are sent")
         personalData = PersonalData(reading: &reader)
+        let kept: String? = reader.optional(
+            "endpoint.keep",
+            "members that are not personal, such as warehouse.city, separated by commas",
+            parse: SettingsReader.line
+        )
+        keptMembers = Self.words(kept ?? "")
         timeout = reader.duration(
             "endpoint.timeout",
             in: .milliseconds(100) ... .seconds(60),

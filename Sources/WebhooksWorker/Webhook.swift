@@ -9,7 +9,12 @@ struct Webhook: Sendable {
     let body: [UInt8]
 
     /// Returns nil if the body of the event is not JSON.
-    init?(_ event: EventEnvelope, withPersonalData: Bool, _ personalData: PersonalData = PersonalData()) {
+    init?(
+        _ event: EventEnvelope,
+        withPersonalData: Bool,
+        _ personalData: PersonalData = PersonalData(),
+        keeping kept: [String] = []
+    ) {
         guard let data = try? JSONValue(event.body) else { return nil }
         let time: Timestamp = event.time.flatMap { Timestamp($0) } ?? UUIDv7(event.id)?.timestamp ?? .now
         id = Self.percentEncoded(event.id)
@@ -20,7 +25,10 @@ struct Webhook: Sendable {
             json.member("timestamp", time)
             json.member("subject", plainSubject)
             json.member("version", event.version)
-            json.member("data", withPersonalData ? data : personalData.removed(from: Self.withoutAddressAsID(data)))
+            json.member(
+                "data",
+                withPersonalData ? data : personalData.removed(from: Self.withoutAddressAsID(data), keeping: kept)
+            )
         }
     }
 

@@ -30,7 +30,8 @@ enum WebhooksWorker {
                     let webhook = Webhook(
                         context.envelope,
                         withPersonalData: settings.sendsPersonalData,
-                        settings.personalData
+                        settings.personalData,
+                        keeping: settings.keptMembers
                     )
                 else {
                     return .deadLetter("the body is not JSON")

@@ -8,6 +8,11 @@ package struct Erasure: Sendable {
     private static let optionalMembers: Set<String> = [
         "name", "email", "phone", "language", "metadata", "reason", "tracking_number", "tracking_url",
     ]
+    package static let orderMembers: [String] = ["order_id", "orderId", "orderID"]
+    /// The recipient of a gift does not own its events.
+    private static let owners: Set<String> = Set(PersonalData.prefixes)
+        .subtracting(["recipient", "shipping", "delivery"])
+    private static let emailKeys: Set<String> = Set(([""] + owners).flatMap { ["\($0)email", "\($0)emailaddress"] })
 
     package let customerID: String?
     /// In lower case.
@@ -20,12 +25,26 @@ package struct Erasure: Sendable {
         self.email = email?.lowercased()
     }
 
-    /// Whether the body of an event has the customer's id or address.
+    /// Whether the body of an event has the customer's id or address, also in a member such as `customer`.
     package func owns(_ body: JSONValue) -> Bool {
         guard let object = body.object else { return false }
-        let ids = [object["customer_id"], object["user_id"]].compactMap { $0?.string ?? $0?.integer.map(String.init) }
-        return hasEmail(object) || object["customer"]?.object.map(hasEmail) == true
-            || ids.contains { isEmail($0) || ExactText($0) == customerID.map(ExactText.init) }
+        return hasEmail(object)
+            || object.members.contains { name, value in
+                let key: String = PersonalData.key(name)
+                guard let nested = value.object else { return ["customerid", "userid"].contains(key) && isID(value) }
+                return Self.owners.contains(key) && hasEmail(nested)
+                    || ["customer", "user"].contains(key) && nested["id"].map(isID) == true
+            }
+    }
+
+    /// The order that the body of an event names.
+    package static func orderID(in body: JSONValue) -> String? {
+        orderMembers.lazy.compactMap { body.object?[$0]?.string }.first
+    }
+
+    private func isID(_ value: JSONValue) -> Bool {
+        guard let id = value.string ?? value.integer.map(String.init) else { return false }
+        return isEmail(id) || ExactText(id) == customerID.map(ExactText.init)
     }
 
     /// - Parameter isOwn: Whether the event is known to belong to an order of the person.
@@ -67,7 +86,9 @@ package struct Erasure: Sendable {
     /// Replaces the person's address. In the person's own data, it replaces every address, because an address can also
     /// come from the customer directory.
     package func redacted(_ text: String, isOwn: Bool = false) -> String {
-        Contact.replacingEmails(in: text, with: Self.placeholder) { isOwn || endsWithEmail($0) }
+        Contact.replacingWords(in: text, with: Self.placeholder) { word, hasDomain in
+            (isOwn && hasDomain) || endsWithEmail(word)
+        }
     }
 
     /// The error of a failed attempt. Only inventory and analytics are known not to quote a customer's data.
@@ -86,15 +107,17 @@ package struct Erasure: Sendable {
             // Inventory must still find the product.
             return parent == "sku" || isOtherAddress ? value : .string(redacted(text))
         case .array(let elements): return .array(elements.map { withoutMentions($0, parent: parent) })
-        case .object(let object) where hasEmail(object): return erased(value, parent: PersonalData.key(parent))
+        // Beside a `payer_email`, the metadata of another person's order can have that person's address.
+        case .object(let object) where hasEmail(object, under: ["email", "emailaddress", "customeremail"]):
+            return erased(value, parent: PersonalData.key(parent))
         case .object(let object):
             return .object(JSONObject(members: object.members.map { (redacted($0), withoutMentions($1, parent: $0)) }))
         }
     }
 
-    private func hasEmail(_ object: JSONObject) -> Bool {
+    private func hasEmail(_ object: JSONObject, under keys: Set<String> = emailKeys) -> Bool {
         object.members.contains {
-            isEmail($1.string) && ["email", "emailaddress", "customeremail"].contains(PersonalData.key($0))
+            isEmail($1.string) && keys.contains(PersonalData.key($0))
         }
     }
 

@@ -25,6 +25,15 @@ public struct PersonalData: Sendable {
     )
     private static let erasedOnlyKeys: Set<String> = Set(erasedOnly.map(key))
     private static let productLists: Set<String> = ["items", "lineitems", "shortages", "products", "product"]
+    /// Beside one of these members, a `name` is that of a person.
+    private static let ofPersons: Set<String> = [
+        "customerid", "userid", "email", "emailaddress", "phone", "phonenumber", "mobile", "firstname", "lastname",
+        "birthday", "birthdate", "dateofbirth",
+    ]
+    private static let ofProducts: Set<String> = [
+        "productid", "variantid", "itemid", "quantity", "qty", "price", "unitprice", "amount", "unitamount", "total",
+        "count", "ean", "gtin", "barcode",
+    ]
 
     package let addedNames: [String]
     private let added: Set<String>
@@ -38,6 +47,39 @@ public struct PersonalData: Sendable {
     /// The value without its personal members, and with `[erased]` in place of other email addresses.
     public func removed(from value: JSONValue) -> JSONValue {
         replacing(in: value, member: { _ in nil }, text: { Self.replacingEmails(in: $0, with: Erasure.placeholder) })
+    }
+
+    /// Like ``removed(from:)``, but keeps the members whose path ends with one of these, such as `warehouse.city`.
+    public func removed(from value: JSONValue, keeping paths: [String]) -> JSONValue {
+        guard !paths.isEmpty else { return removed(from: value) }
+        let suffixes: [String] = paths.map { ".\(Self.key($0))" }
+        return Self.restoring(removed(from: value), from: value, path: "", suffixes) ?? value
+    }
+
+    private static func restoring(
+        _ rest: JSONValue?,
+        from original: JSONValue,
+        path: String,
+        _ suffixes: [String]
+    ) -> JSONValue? {
+        if suffixes.contains(where: path.hasSuffix) { return original }
+        if let elements = original.array {
+            let restored: [JSONValue] = elements.indices.compactMap {
+                restoring(rest?.array?[$0], from: elements[$0], path: path, suffixes)
+            }
+            return restored.isEmpty ? rest : .array(restored)
+        }
+        guard let members = original.object?.members else { return rest }
+        // The members that have remained are in their original order.
+        var remaining: ArraySlice<(name: String, value: JSONValue)> = rest?.object?.members[...] ?? []
+        var result: JSONObject = JSONObject()
+        for (name, value) in members {
+            let shown: String = replacingEmails(in: name, with: Erasure.placeholder)
+            let kept: JSONValue? = remaining.first?.name == shown ? remaining.popFirst()?.value : nil
+            guard let new = restoring(kept, from: value, path: "\(path).\(key(name))", suffixes) else { continue }
+            result.members.append((shown, new))
+        }
+        return result.members.isEmpty ? rest : .object(result)
     }
 
     /// Whether a member with this name is personal, unless it is the name of a product.
@@ -64,9 +106,7 @@ public struct PersonalData: Sendable {
             )
         case .object(let object):
             let keys: [String] = object.members.map { Self.key($0.name) }
-            let isPerson: Bool =
-                Self.prefixes.contains(parent) || keys.contains(where: ["customerid", "userid", "email"].contains)
-            let isProduct: Bool = Self.productLists.contains(parent) || (keys.contains("sku") && !isPerson)
+            let isProduct: Bool = Self.isProduct(keys, parent: parent, isErasure: isErasure)
             var result: JSONObject = JSONObject()
             for (key, (name, value)) in zip(keys, object.members) {
                 let isListed: Bool = contains(key: key) || (isErasure && Self.erasedOnlyKeys.contains(key))
@@ -83,8 +123,17 @@ public struct PersonalData: Sendable {
         }
     }
 
+    /// `items` can be a list of anything. In doubt, its names are not sent, but they are not erased either, because that
+    /// cannot be undone.
+    private static func isProduct(_ keys: [String], parent: String, isErasure: Bool) -> Bool {
+        guard !keys.contains(where: ofPersons.contains) else { return false }
+        if keys.contains("sku") { return !prefixes.contains(parent) }
+        guard productLists.contains(parent) else { return false }
+        return parent != "items" || isErasure || keys.contains(where: ofProducts.contains)
+    }
+
     package static func replacingEmails(in text: String, with replacement: String) -> String {
-        Contact.replacingEmails(in: text, with: replacement) { _ in true }
+        Contact.replacingEmails(in: text, with: replacement)
     }
 
     static func key(_ name: String) -> String {

@@ -19,23 +19,73 @@ public enum Contact {
             }
     }
 
-    /// Replaces words that look like email addresses. A word can begin before its address, as in `to=ada@example.com`.
-    static func replacingEmails(in text: String, with replacement: String, where matches: (String) -> Bool) -> String {
-        guard text.utf8.contains(UInt8(ascii: "@")) else { return text }
-        let scalars = Array(text.unicodeScalars)
-        var (result, copied) = (String.UnicodeScalarView(), 0)
-        for at in scalars.indices where scalars[at] == "@" && at >= copied {
-            let start = scalars[copied..<at].lastIndex { !isInLocalPart($0) }.map { $0 + 1 } ?? copied
-            let domain = scalars[(at + 1)...].prefix { $0 == "." || $0 == "-" || isLetterOrDigit($0) }
-            guard start < at, let last = domain.lastIndex(where: isLetterOrDigit), domain[..<last].contains("."),
-                matches(String(String.UnicodeScalarView(scalars[start...last])))
-            else { continue }
-            result.append(contentsOf: scalars[copied..<start])
-            result.append(contentsOf: replacement.unicodeScalars)
-            copied = last + 1
+    /// Replaces the email addresses in a text. In a link, the rest of the link stays.
+    static func replacingEmails(in text: String, with replacement: String) -> String {
+        replacing(in: text, with: replacement) { candidate, _ in candidate.hasLocalPart ? candidate.address : nil }
+    }
+
+    /// Replaces whole words that look like email addresses. A word can begin before its address, as in
+    /// `to=ada@example.com`.
+    static func replacingWords(
+        in text: String,
+        with replacement: String,
+        where matches: (_ word: String, _ hasDomain: Bool) -> Bool
+    ) -> String {
+        replacing(in: text, with: replacement) { candidate, scalars in
+            let word: String = String(String.UnicodeScalarView(scalars[candidate.word]))
+            return matches(word, candidate.address != nil) ? candidate.word : nil
         }
-        result.append(contentsOf: scalars[copied...])
-        return String(result)
+    }
+
+    /// The text around an `@`. `address` is nil if the domain cannot be one, as in `9V@1.5A` and `cup@3x.jpg`.
+    private typealias Candidate = (word: Range<Int>, address: Range<Int>?, hasLocalPart: Bool)
+
+    private static let fileExtensions: Set<String> = [
+        "jpg", "jpeg", "png", "gif", "webp", "avif", "svg", "bmp", "ico", "tif", "tiff", "heic", "pdf", "html", "css",
+        "js", "json", "csv", "txt", "webm",
+    ]
+
+    /// Reads each character at most twice.
+    private static func replacing(
+        in text: String,
+        with replacement: String,
+        select: (Candidate, [Unicode.Scalar]) -> Range<Int>?
+    ) -> String {
+        guard text.utf8.contains(where: "@%".utf8.contains) else { return text }
+        let scalars: [Unicode.Scalar] = Array(text.unicodeScalars)
+        func has(_ prefix: String, at index: Int) -> Bool { scalars[index...].starts(with: prefix.unicodeScalars) }
+        var result: [Unicode.Scalar] = []
+        var (copied, wordStart, partStart, isLink): (Int, Int, Int, Bool) = (0, 0, 0, false)
+        for (index, scalar) in scalars.enumerated() where index >= copied {
+            let markLength: Int = scalar == "@" ? 1 : isLink && has("%40", at: index) ? 3 : 0
+            if markLength > 0, wordStart < index, let (end, addressEnd) = domain(in: scalars[(index + markLength)...]) {
+                let start: Int = isLink ? partStart : wordStart
+                let address: Range<Int>? = addressEnd.map { start..<$0 }
+                if let range = select((wordStart..<end, address, start < index), scalars) {
+                    result += scalars[copied..<range.lowerBound] + replacement.unicodeScalars
+                    copied = range.upperBound
+                }
+            }
+            if markLength > 0 || !isInLocalPart(scalar) { wordStart = max(index + max(markLength, 1), copied) }
+            partStart = "/?&=#".unicodeScalars.contains(scalar) ? index + 1 : max(partStart, wordStart)
+            isLink = isLink ? isVisible(scalar) : scalar == "?" || has("://", at: index) || has("www.", at: index)
+        }
+        return copied == 0 ? text : String(String.UnicodeScalarView(result + scalars[copied...]))
+    }
+
+    /// The end of the labels at the beginning of the text, and that of the last one that can be a top-level domain.
+    private static func domain(in text: ArraySlice<Unicode.Scalar>) -> (end: Int, addressEnd: Int?)? {
+        let all: ArraySlice<Unicode.Scalar> = text.prefix { $0 == "." || $0 == "-" || isLetterOrDigit($0) }
+        guard let last = all.lastIndex(where: isLetterOrDigit), let dot = all[..<last].firstIndex(of: ".") else {
+            return nil
+        }
+        let topLevel: ArraySlice<Unicode.Scalar>? = all[dot...last].split(separator: ".")
+            .last { label in
+                let letters: ArraySlice<Unicode.Scalar> = label.prefix { $0 > "9" }
+                return letters.count >= 2
+                    && !fileExtensions.contains(String(String.UnicodeScalarView(letters)).lowercased())
+            }
+        return (last + 1, topLevel?.endIndex)
     }
 
     private static func isInLocalPart(_ scalar: Unicode.Scalar) -> Bool {
