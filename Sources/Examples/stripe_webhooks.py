@@ -5,6 +5,9 @@
 It listens on 127.0.0.1 at PORT (4242), behind your HTTPS proxy, and calls ORDER_SERVICE_URL (http://127.0.0.1:8001).
 Give each Checkout Session the order's reference as its client_reference_id, and subscribe to the types in PAYMENTS and
 REFUNDS, with API version 2024-10-28 or later. Stripe repeats a request until it gets a 2xx, for up to three days.
+
+The session must charge the order's total, with shipping and tax. Set its expires_at within payment.deadline: by
+default, a customer can still pay after 24 hours, when the order has long been canceled.
 """
 
 import hmac
@@ -41,7 +44,7 @@ def post(event: dict[str, Any], source: dict[str, Any], amount: int) -> str:
     """Returns the order's id. The key is the id of the session or refund, because several events can report it."""
     currency = source["currency"]
     decimals = 0 if currency in NO_DECIMALS else 3 if currency in THREE_DECIMALS else 2
-    data = {"amount": str(Decimal(amount).scaleb(-decimals)), "currency": currency.upper()}
+    data = {"id": source["id"], "amount": str(Decimal(amount).scaleb(-decimals)), "currency": currency.upper()}
     headers = {"Content-Type": "application/json", "Idempotency-Key": source["id"]}
     if key := os.environ.get("ORDER_SERVICE_KEY"):
         headers["Authorization"] = f"Bearer {key}"
@@ -53,16 +56,30 @@ def post(event: dict[str, Any], source: dict[str, Any], amount: int) -> str:
 def forward(event: dict[str, Any], store: sqlite3.Connection) -> tuple[int, str]:
     """A refund names only its PaymentIntent, so the store keeps the order of each."""
     store.execute("CREATE TABLE IF NOT EXISTS payments (intent TEXT PRIMARY KEY, order_id TEXT)")
+    store.execute("CREATE TABLE IF NOT EXISTS early_refunds (id TEXT PRIMARY KEY, intent TEXT, refund TEXT)")
     source = event["data"]["object"]
+    intent = source.get("payment_intent")
     # With a delayed method, such as a direct debit, a session is completed days before it is paid.
-    if event["type"] in PAYMENTS and source["payment_status"] == "paid":
+    if event["type"] in PAYMENTS and source["payment_status"] in ("paid", "no_payment_required"):
+        if source["amount_total"] is None:
+            return 200, "The session only saves a payment method."
         payment = {"type": "payment.completed", "reference": source["client_reference_id"]}
         order = post(payment, source, source["amount_total"])
-        store.execute("INSERT OR IGNORE INTO payments VALUES (?, ?)", (source["payment_intent"], order))
+        if intent:
+            store.execute("INSERT OR IGNORE INTO payments VALUES (?, ?)", (intent, order))
+        for (text,) in store.execute("SELECT refund FROM early_refunds WHERE intent = ?", (intent,)).fetchall():
+            refund = json.loads(text)
+            post({"type": "payment.refunded", "subject": order}, refund, refund["amount"])
     elif event["type"] in REFUNDS and source["status"] == "succeeded":
-        row = store.execute("SELECT order_id FROM payments WHERE intent = ?", (source["payment_intent"],)).fetchone()
+        row = store.execute("SELECT order_id FROM payments WHERE intent = ?", (intent,)).fetchone()
         if row is None:
-            return 503, "The payment of this refund has not arrived."
+            now = time.time()
+            if now - min(event.get("created", now), source.get("created", now)) < 3600:
+                return 503, "The payment of this refund has not arrived."
+            # It may belong to another application. If its payment still arrives, it is posted then.
+            kept = json.dumps({name: source[name] for name in ("id", "amount", "currency")})
+            store.execute("INSERT OR IGNORE INTO early_refunds VALUES (?, ?, ?)", (source["id"], intent, kept))
+            return 200, "No order has the payment of this refund."
         post({"type": "payment.refunded", "subject": row[0]}, source, source["amount"])
     return 200, "OK"
 

@@ -24,6 +24,7 @@ struct Deadline: EventPayload, Codable {
 struct Check: EventPayload, Codable {
     static let eventType: String = "fulfillment.check"
     var orderID: String
+    /// The payment or refund that the order service must have counted.
     var paymentID: String?
     var subject: String { orderID }
 

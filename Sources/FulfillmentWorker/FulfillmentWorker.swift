@@ -52,7 +52,13 @@ enum FulfillmentWorker {
             }
         }
         worker.on(Refund.self) { _, tx, context in
-            if let id = context.orderID { try Facts.change(of: id, in: tx) { $0.lastRefund = context.eventID } }
+            guard let id = context.orderID else { return .done("Refund received") }
+            try Facts.change(of: id, in: tx) { facts in
+                facts.lastRefund = context.eventID
+                // It may replace a refund whose amount was unknown.
+                guard facts.isReserved, !facts.hasBooking, facts.endedBy == nil, !settings.isManual else { return }
+                try Check(orderID: id, paymentID: context.eventID).schedule(in: tx)
+            }
             return .done("Refund received")
         }
         worker.on(Order.Canceled.self) { order, tx, context in try end(order.id, by: context, in: tx) }

@@ -63,11 +63,14 @@ struct Steps {
         let id: String = check.orderID
         // The order service reports a payment without an order.
         guard let state = try await settings.orders.state(of: id, after: check.paymentID) else { return .done }
-        if let reason = obstacle(state, try await facts(of: id)) {
+        let facts: Facts = try await facts(of: id)
+        if let reason = obstacle(state, facts) {
             let isOpen: Bool = ["accepted", "reserved"].contains(state.status)
-            let needsSums: Bool = settings.requirement == .full || state.payment?.status == .refunded
+            let needsSums: Bool =
+                settings.requirement == .full || state.payment?.status == .refunded || state.hasUnclearRefund
             return state.lacksEvent && isOpen && needsSums
-                ? wait(for: Payment.eventType, state, context) : .done("Not booked: \(reason)")
+                ? wait(for: check.paymentID == facts.lastRefund ? Refund.eventType : Payment.eventType, state, context)
+                : .done("Not booked: \(reason)")
         }
         context.store { tx in
             try Facts.change(of: id, in: tx) { facts in
@@ -132,13 +135,20 @@ struct Steps {
     private func obstacle(_ state: State, _ facts: Facts) -> String? {
         guard !settings.isManual else { return "shipping.manual is set" }
         guard state.status == "reserved" else { return "the order is \(state.status)" }
+        guard !state.hasUnclearRefund else { return "the amount of a refund is unknown" }
         return switch state.payment?.status ?? (state.order.total.minorUnits == 0 ? .paid : .unpaid) {
         case .paid, .refundDue: nil
-        case .partial: settings.requirement == .any ? nil : "the payment is partial"
+        case .partial: settings.requirement == .any || isGoodwill(state) ? nil : "the payment is partial"
         // As in release 1.1.0, `any` includes a payment that only this worker has received.
         case .unpaid: settings.requirement == .any && facts.isPaid ? nil : "the order is unpaid"
         case .refunded: "the payment is refunded"
         }
+    }
+
+    /// Whether the order was paid in full, and less than half of its total is missing after refunds.
+    private func isGoodwill(_ state: State) -> Bool {
+        guard let payment = state.payment, payment.paid >= state.order.total else { return false }
+        return payment.paid.minorUnits - payment.refunded.minorUnits > state.order.total.minorUnits / 2
     }
 
     /// An event from the broker can still be in the order service's queue. If it never arrives, the timer becomes a dead letter.

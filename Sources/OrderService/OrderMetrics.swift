@@ -8,12 +8,13 @@ extension PrometheusRegistry {
         let due = gauge("orders_refund_due", help: "Orders whose payment status is refund_due.")
         let partial = gauge("orders_partially_paid", help: "Orders that are still partially paid after an hour.")
         addCollector {
-            // A partial refund of a shipped order needs no action.
+            // A partial refund needs no action if the order is shipped, or if it is goodwill: over half is still held.
             let select: SQLStatement = """
                 SELECT (SELECT COUNT(*) FROM orders WHERE \(sql: Payments.condition(.refundDue))),
                     (SELECT COUNT(*) FROM orders WHERE \(sql: Payments.condition(.partial))
                         AND accepted_ms + 0 < \(Timestamp.now + .seconds(-3_600))
-                        AND (status <> 'shipped' OR paid_minor < total_minor))
+                        AND (paid_minor < total_minor
+                            OR (status <> 'shipped' AND paid_minor - refunded_minor <= total_minor / 2)))
                 """
             // The health checks report a database that cannot be read.
             let counts: (Int, Int)? = try? await database.read(timeout: .seconds(2)) {

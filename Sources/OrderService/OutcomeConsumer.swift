@@ -30,9 +30,25 @@ struct OutcomeConsumer: Sendable {
             broker: settings.broker.named("outcomes").identifying(settings.database),
             database: database,
             topology: .orderService(retry: settings.retry, types: settings.eventTypes.external),
+            origins: belongsToWorker,
             metrics: context.metrics,
             logger: context.logger
         )
+    }
+
+    /// Every worker's login can write to the outcomes exchange, also through an exchange of its own that it binds to it.
+    /// Waits while the database is unavailable.
+    @Sendable private func belongsToWorker(_ exchange: String) async throws -> Bool {
+        let service: String = String(exchange.prefix { $0 != "." })
+        let shipped: [String] = StandardService.names + ["fulfillment", "webhooks", "loyalty"]
+        if exchange == OrderEvents.outcomesExchange || shipped.contains(service) { return true }
+        while true {
+            let isAnnounced: Bool? = try? await database.read(timeout: .seconds(10)) {
+                try $0.queryOne(sql: "SELECT 1 FROM services WHERE name = \(service)") != nil
+            }
+            if let isAnnounced { return isAnnounced }
+            try await Task.sleep(for: .seconds(1))
+        }
     }
 
     func handlers(_ types: EventTypes, _ databaseGuard: DatabaseGuard) -> [EventHandler] {

@@ -28,6 +28,7 @@ extension Router where Context == ServiceRequestContext {
         EventRoutes(log: EventLog(database: database)).add(to: router)
         ErasureRoutes(database: database).add(to: router)
         ServiceRecords.addRoutes(to: router, database: database)
+        UnclearPayments.addRoute(to: router, database: database)
         RetentionRoute(database: database).add(to: router)
         APIDescriptions.add(to: router, keys: keys, retry: retry)
         router.addOperatorRoutes(health: health, metrics: metrics)

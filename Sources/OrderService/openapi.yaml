@@ -170,6 +170,7 @@ paths:
                   - type: object
                     properties:
                       has_event: { type: boolean, description: 'Whether `event` is stored, and so counted in `payment`.' }
+                      has_unclear_refund: { type: boolean, description: Present while the amount of a refund is unknown. }
                       service_started_at: { type: string, format: date-time, description: The latest start of any instance. }
         '401': { $ref: '#/components/responses/Unauthorized' }
         '403': { $ref: '#/components/responses/Problem' }
@@ -401,6 +402,24 @@ paths:
         '401': { $ref: '#/components/responses/Unauthorized' }
         '403': { $ref: '#/components/responses/Problem' }
         '429': { $ref: '#/components/responses/TryLater' }
+  /payments/ambiguous:
+    get:
+      operationId: listAmbiguousPayments
+      summary: Lists references of refused payments. If `http.keys` lists keys, it requires the scope `admin`.
+      responses:
+        '200':
+          description: Up to 100 references of the past week that matched several orders, newest first.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [references]
+                properties:
+                  references: { type: array, items: { type: string } }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Problem' }
+        '429': { $ref: '#/components/responses/TryLater' }
+        '503': { $ref: '#/components/responses/TryLater' }
   /services:
     get:
       operationId: listServices
@@ -519,7 +538,9 @@ paths:
                   emails: { type: array, items: { type: string }, description: The addresses in these orders. }
                   customer_ids:
                     { type: array, items: { type: string }, description: Their customer ids that contain an address. }
-                  all_customer_ids: { type: array, items: { type: string }, description: All their customer ids. }
+                  all_customer_ids:
+                    { type: array, items: { type: string }, description: Their customer ids that no other person has. }
+                  paid_unshipped: { type: integer, description: How many of them are paid but not shipped. }
                   next: { type: [string, 'null'] }
         '400': { $ref: '#/components/responses/Problem' }
         '401': { $ref: '#/components/responses/Unauthorized' }
@@ -552,6 +573,11 @@ paths:
                   items: { type: string }
                   maxItems: 100
                   description: Orders and mentions from the search.
+                keep:
+                  enum: [key, email]
+                  description: >-
+                    The search finds these orders again until they are erased without this member. With `email`, it
+                    also returns their addresses.
       responses:
         '200':
           description: The changes are on disk.
@@ -758,7 +784,7 @@ components:
             - { type: number, minimum: 0, maximum: 10000000000 }
             - $ref: '#/components/schemas/DecimalString'
             - { enum: [null, ''] }
-        name: { type: [string, 'null'], maxLength: 200, description: "The customer's name, on one line." }
+        name: { type: [string, 'null'], maxLength: 200, description: "The customer's name. Tabs and line breaks become spaces." }
         language:
           description: Without templates for `en-GB`, messages use `en`, or else the default language.
           type: [string, 'null']
@@ -924,7 +950,8 @@ components:
         reference:
           description: >-
             Names the order instead of `subject`. It must match one order, or one that is neither canceled nor
-            rejected. A repeated request keeps the order of the first.
+            rejected; in a CloudEvent that is not a payment or refund, it is ignored otherwise. A repeated request keeps
+            the order of the first.
           $ref: '#/components/schemas/Identifier'
         data:
           description: The body, nested at most 28 levels deep; `{}` by default. Personal data belongs under `metadata`.

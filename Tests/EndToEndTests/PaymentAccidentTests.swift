@@ -117,7 +117,7 @@ struct PaymentAccidentTests {
     @Test("the example posts Stripe's payments and refunds")
     func stripe() async throws {
         let system = try await LooseSystem()
-        let settings = Self.types.merging(["RABBITMQ_URL": "amqp://127.0.0.1:1/", "OUTBOX_LIMIT": "7"]) { $1 }
+        let settings = Self.types.merging(["RABBITMQ_URL": "amqp://127.0.0.1:1/", "OUTBOX_LIMIT": "12"]) { $1 }
         try await system.run("order-service", settings) { _, address in
             let result = try await ProgramUnderTest.run(
                 "\(PackageLayout.root)/.build/test-python/bin/python",

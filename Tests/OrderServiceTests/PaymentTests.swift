@@ -45,11 +45,12 @@ struct PaymentTests {
         let cases = [
             (49, "", "unpaid 0 0"), (0, "", "paid 0 0"), (0, "+5", "refund_due 5 0"), (0, "+5 -5", "paid 5 5"),
             (49, "+5", "partial 5 0"), (49, #"+5 +"44.00""#, "paid 49 0"), (49, "+null", "paid 49 0"),
-            (49, #"+"all""#, "paid 49 0"), (49, "+48.99999999999999", "paid 49 0"), (49, "+48.99", "partial 48.99 0"),
+            (49, #"+"all""#, "partial 0 0"), (49, "+48.99999999999999", "paid 49 0"), (49, "+48.99", "partial 48.99 0"),
             (49, "+-49", "partial 0 0"), (49, "+1e400", "partial 0 0"), (49, "+49 +49", "refund_due 98 0"),
             (49, "+49 +49 -49", "paid 98 49"), (49, "+49 -9", "partial 49 9"), (49, "+49 -9 -null", "refunded 49 49"),
             (49, "-49 +49", "refunded 49 49"), (49, #"+49,"currency":"EUR""#, "partial 0 0"),
             (49, #"+49,"currency":"usd""#, "paid 49 0"), (49, "cancel", "unpaid 0 0"),
+            (49, #"+49,"currency":"USD\t""#, "paid 49 0"),
             (49, "+5 cancel", "refund_due 5 0"), (49, "cancel +49 -null", "refunded 49 49"),
         ]
         for (total, steps, expected) in cases {
@@ -92,6 +93,8 @@ struct PaymentTests {
         try await rig.confirmEvents()
         _ = try await rig.log.prune(before: .now + .seconds(60), limit: 9)
         for amount in [5, 7] { _ = try await rig.pay(split, data: #"{"amount":\#(amount)}"#) }
+        let formatted = try await place()
+        _ = try await rig.pay(formatted, data: #"{"amount":"12,50"}"#)
         let undo = """
             DROP INDEX orders_payment; DROP INDEX orders_payment_status; DROP TABLE expired_payments; DROP TABLE last_start;
             DROP TABLE uncounted_orders; ALTER TABLE orders DROP paid_minor; ALTER TABLE orders DROP refunded_minor;
@@ -105,6 +108,7 @@ struct PaymentTests {
         #expect(
             try await [payment(old), payment(split), payment(unpaid)] == ["paid 49 0", "partial 12 0", "unpaid 0 0"]
         )
+        #expect(try await payment(formatted) == "paid 49 0")
     }
 
     @Test("a reference names one order, or the only open one, and a repeat keeps its order")

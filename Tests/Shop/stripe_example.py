@@ -2,7 +2,7 @@
 
 usage: stripe_example.py ORDER_SERVICE_URL DIRECTORY
 
-The service has no broker and outbox.limit=7, so its eighth event gets 503.
+The service has no broker and outbox.limit=12, so its thirteenth event gets 503.
 """
 
 import json
@@ -79,4 +79,14 @@ with ExitStack() as stack:
     for kind in ("refund.created", "refund.updated"):
         assert send(kind, refund("re_1", 690)) == 200 and pounds() == ["partial", 76.9, 6.9]
     assert send("refund.updated", refund("re_2", 7000)) == 200 and pounds() == ["refunded", 76.9, 76.9]
+
+    # A coupon of Stripe has covered the total.
+    covered = place("D", "EUR", 5)
+    assert send(completed, session("D", 0, "eur", "no_payment_required") | {"payment_intent": None}) == 200
+    assert covered() == ["partial", 0, 0]
+
+    late = place("E", "GBP", 10)
+    early = refund("re_3", 100) | {"payment_intent": "pi_E", "created": time.time() - 4000}
+    assert send("refund.created", early) == 200
+    assert send(completed, session("E", 1000, "gbp")) == 200 and late() == ["partial", 10, 1]
     assert send(completed, session("C", 100, "eur")) == 503 and last() == ["unpaid", 0, 0]

@@ -17,7 +17,8 @@ extension Erasure {
             : tx.query(sql: "SELECT id, body FROM events WHERE subject = \(subject)")
         var count = 0
         for row in rows {
-            guard let body = try row.json("body"), case let erased = applied(to: body, isOwn: isOwn),
+            guard let body = try row.json("body"),
+                case let erased = applied(to: body, isOwn: try isOwn || ownsOrder(namedIn: body, in: tx)),
                 erased != body || erasedSubject != subject
             else { continue }
             let text: String = String(decoding: erased.bytes, as: UTF8.self)
@@ -27,6 +28,26 @@ extension Erasure {
             count += 1
         }
         return count
+    }
+
+    func owns(customerID: String?, email: String?) -> Bool {
+        let members: [(String, String?)] = [("customer_id", customerID), ("email", email)]
+        return owns(.object(JSONObject(members: members.map { ($0, $1.map(JSONValue.string) ?? .null) })))
+    }
+
+    func ownsOrder(namedIn body: JSONValue, in tx: Transaction) throws -> Bool {
+        guard let id = Self.orderID(in: body), UUIDv7(id) != nil, let order = try StoredOrder.find(id, in: tx)?.order
+        else { return false }
+        return owns(customerID: order.customerID, email: order.email)
+    }
+
+    /// Whether each order with this customer id is the person's, or is erased already.
+    func ownsAllOrders(of id: String, in tx: Transaction) throws -> Bool {
+        let select: SQLStatement = """
+            SELECT DISTINCT COALESCE(email, '') FROM orders WHERE customer_id = \(id) AND COALESCE(is_erased, 0) = 0 LIMIT 100
+            """
+        return try owns(customerID: id, email: nil)
+            || tx.query(sql: select, as: String.self).allSatisfy { owns(customerID: nil, email: $0) }
     }
 
     /// Returns whether the order is erased, now or since an earlier erasure.

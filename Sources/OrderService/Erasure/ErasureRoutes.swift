@@ -30,6 +30,7 @@ struct ErasureRoutes: Sendable {
         ]
         return Response.json { writer in
             for (name, texts) in lists { writer.member(name, JSONValue.array(texts.map { .string($0) })) }
+            writer.member("paid_unshipped", found.unshipped)
             writer.member(next: found.next?.description)
         }
     }
@@ -37,11 +38,17 @@ struct ErasureRoutes: Sendable {
     private func erase(_ body: [UInt8]) async throws -> Response {
         var reader = try FieldReader(requestBody: body)
         let subjects = reader.identifiers("subjects", limit: 100)
+        let kept: PendingErasure.Kept? = reader.value("keep", "must be key or email") {
+            $0.string.flatMap { PendingErasure.Kept(rawValue: $0) }
+        }
         let erasure = try reader.finishWithErasure()
         var events = 0
         // One transaction each, because new orders wait for it.
         for subject in subjects {
-            events += try await database.write(timeout: Self.timeout) { try erasure.apply(toSubject: subject, in: $0) }
+            events += try await database.write(timeout: Self.timeout) { tx in
+                try PendingErasure.update(order: subject, keeping: kept, erasure, in: tx)
+                return try erasure.apply(toSubject: subject, in: tx)
+            }
         }
         return Response.json { $0.member("events", events) }
     }
@@ -49,7 +56,7 @@ struct ErasureRoutes: Sendable {
     /// PostgreSQL shows samples of each column in `pg_stats`.
     private func replaceStatistics() async throws {
         guard case .postgres = database.location else { return }
-        for table in ["orders", "events", "journey", "idempotency_keys"] {
+        for table in ["orders", "events", "journey", "idempotency_keys", "pending_erasures"] {
             try await database.write(lock: .none, timeout: Self.timeout) {
                 try $0.enqueue(sql: "ANALYZE \(unescaped: table)")
             }

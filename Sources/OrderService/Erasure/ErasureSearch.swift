@@ -26,8 +26,10 @@ struct ErasureSearch: Sendable {
     private(set) var mentions: [String] = []
     /// The email addresses in the person's orders.
     private(set) var emails: Set<String> = []
-    /// The customer ids of these orders.
+    /// The customer ids of these orders, except those that other people share, such as the id of all guests.
     private(set) var customerIDs: Set<String> = []
+    /// The number of the person's orders that are paid, but not shipped or erased yet.
+    private(set) var unshipped: Int = 0
     private(set) var next: Position?
 
     init(_ erasure: Erasure, after position: Position, in tx: Transaction) throws {
@@ -43,7 +45,13 @@ struct ErasureSearch: Sendable {
         // Orders and events can be large. A limit on journeys could end between the entries of one order.
         let limit = table == .journey ? Int.max : 32
         let rows = try Self.candidates(erasure, in: position, key: key, through: end, limit: limit, tx)
-        for row in rows { try add(row, of: table, erasure) }
+        for row in rows { try add(row, of: table, erasure, in: tx) }
+        if table == .orders, position.key.isEmpty {
+            for pending in try PendingErasure.all(of: erasure, in: tx) {
+                addOrder(pending.orderID, customerID: pending.customerID, email: pending.email)
+            }
+        }
+        customerIDs = try customerIDs.filter { try erasure.ownsAllOrders(of: $0, in: tx) }
         let last = try rows.count == limit ? rows[limit - 1].text(key) : end
         next =
             last.map { Position(table: table, key: $0) }
@@ -85,7 +93,10 @@ struct ErasureSearch: Sendable {
         var matches: [SQLStatement] = []
         if let pattern = erasure.emailPattern { matches += columns.map { "LOWER(\(sql: $0)) LIKE \(pattern)" } }
         if let id = erasure.customerID, position.table == .orders { matches.append("customer_id = \(id)") }
-        if position.table == .events { matches += erasure.customerPatterns.map { "body LIKE \($0)" } }
+        if position.table == .events {
+            matches += erasure.customerPatterns.map { "body LIKE \($0)" }
+            matches += Erasure.orderMembers.map { namesOrder(of: erasure, in: $0, tx) }
+        }
         guard !matches.isEmpty else { return [] }
         var range: [SQLStatement] = ["\(unescaped: key) > \(position.key)"]
         if let end { range.append("\(unescaped: key) <= \(end)") }
@@ -98,12 +109,31 @@ struct ErasureSearch: Sendable {
         )
     }
 
-    private mutating func add(_ row: Row, of table: Table, _ erasure: Erasure) throws {
+    /// Selects the events that name an order of the person in a member of their body, instead of in their subject.
+    private static func namesOrder(of erasure: Erasure, in member: String, _ tx: Transaction) -> SQLStatement {
+        let prefix: String = "\"\(member)\":\""
+        let start: String = "\(tx.isPostgreSQL ? "strpos" : "instr")(body, '\(prefix)')"
+        return """
+            (\(unescaped: start) > 0 AND EXISTS (SELECT 1 FROM orders
+                WHERE orders.id = substr(body, \(unescaped: "\(start) + \(prefix.count)"), 36) AND orders.id <> subject
+                    AND (customer_id = \(erasure.customerID) OR LOWER(email) LIKE \(erasure.emailPattern)
+                        OR LOWER(customer_id) LIKE \(erasure.emailPattern))))
+            """
+    }
+
+    private mutating func addOrder(_ id: String, customerID: String?, email: String?) {
+        orders.append(id)
+        if let email { emails.insert(email) }
+        if let customerID, customerID != Erasure.placeholder { customerIDs.insert(customerID) }
+    }
+
+    private mutating func add(_ row: Row, of table: Table, _ erasure: Erasure, in tx: Transaction) throws {
         switch table {
         case .orders: try add(StoredOrder(row: row), erasure)
         case .events:
             let (subject, body) = (try row.text("subject"), try row.json("body") ?? .null)
-            if erasure.applied(to: body) != body || erasure.redacted(subject) != subject { mentions.append(subject) }
+            let erased: JSONValue = erasure.applied(to: body, isOwn: try erasure.ownsOrder(namedIn: body, in: tx))
+            if erased != body || erasure.redacted(subject) != subject { mentions.append(subject) }
         case .journey:
             let detail = try row.text("detail")
             if erasure.redacted(detail) != detail { mentions.append(try row.text("order_id")) }
@@ -112,10 +142,10 @@ struct ErasureSearch: Sendable {
 
     private mutating func add(_ stored: StoredOrder, _ erasure: Erasure) throws {
         let order = stored.order
-        if erasure.owns(try JSONValue(JSONWriter.object(order.write))) {
-            orders.append(order.id)
-            if let email = order.email { emails.insert(email) }
-            if let id = order.customerID, id != Erasure.placeholder { customerIDs.insert(id) }
+        if erasure.owns(customerID: order.customerID, email: order.email) {
+            addOrder(order.id, customerID: order.customerID, email: order.email)
+            let isOpen: Bool = [.accepted, .reserved].contains(stored.status) && !order.isErased
+            if isOpen, ![.unpaid, .refunded].contains(stored.payment.status) { unshipped += 1 }
         } else if try erasure.applied(to: order) != order
             || stored.statusReason.map({ erasure.redacted($0) }) != stored.statusReason
         {

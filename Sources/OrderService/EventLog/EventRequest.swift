@@ -15,6 +15,8 @@ struct EventRequest: Sendable {
     let subject: String
     /// Names the order if there is no subject.
     let reference: String?
+    /// False for a CloudEvent that is not about money, whose extension `reference` can mean something else.
+    let requiresOrder: Bool
     let data: JSONValue
     private(set) var version: Int = 1
     /// A digest, because a key can be long, and can contain an email address that an erasure would have to delete.
@@ -34,9 +36,13 @@ struct EventRequest: Sendable {
             $0.singleLine(limit: 255) == $0
         }
         let data = reader.value("data", Self.dataRule) { Self.isValidData($0) ? $0 : nil }
-        reference = subject == nil ? reader.identifier("reference", limit: String.maxIdentifierLength) : nil
+        let isCloudEvent: Bool = isBinary || request.isStructuredCloudEvent
+        requiresOrder = !isCloudEvent || PaymentEvent.types.contains(type ?? "")
+        var checked: FieldReader = reader
+        reference = subject == nil ? checked.identifier("reference", limit: String.maxIdentifierLength) : nil
+        if requiresOrder { reader = checked }
         let keyParts: [String]
-        if isBinary || request.isStructuredCloudEvent {
+        if isCloudEvent {
             // Other members are optional attributes and extensions.
             _ = reader.value("specversion", isRequired: true, "must be 1.0") { $0.string == "1.0" ? true : nil }
             _ = reader.text("data_base64", "is not supported; send a JSON object as data") { _ in false }
@@ -85,6 +91,7 @@ struct EventRequest: Sendable {
         if isErased { return true }
         guard try JSONValue(event.body).normalized.bytes == data.normalized.bytes else { return false }
         guard let reference else { return ExactText(event.subject) == ExactText(subject) }
+        if !requiresOrder, event.subject.isEmpty { return true }
         return try tx.queryOne(sql: "SELECT 1 FROM orders WHERE id = \(event.subject) AND reference = \(reference)")
             != nil
     }

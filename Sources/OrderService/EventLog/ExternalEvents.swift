@@ -65,12 +65,15 @@ struct ExternalEvents: Sendable {
             var subject: String = request.subject
             if let reference = request.reference {
                 let ids: [String] = try orders(with: reference, in: tx)
-                guard ids.count == 1 else {
-                    return .unresolved(
-                        ids.isEmpty ? "matches no order" : "matches several orders; send the order's id as the subject"
-                    )
+                if ids.count == 1 {
+                    subject = ids[0]
+                } else if request.requiresOrder {
+                    guard let id = ids.min() else { return .unresolved("matches no order") }
+                    if PaymentEvent.types.contains(request.type) {
+                        try UnclearPayments.recordAmbiguous(order: id, in: tx)
+                    }
+                    return .unresolved("matches several orders; send the order's id as the subject")
                 }
-                subject = ids[0]
             }
             guard hasPlace else { return .outboxFull }
             let event = StoredEvent(
@@ -104,7 +107,7 @@ struct ExternalEvents: Sendable {
     }
 
     /// Adds an event from the broker to the log. One that is there already, such as a posted one, changes nothing.
-    /// A payment or refund without an order also becomes a dead letter.
+    /// A payment or refund without an order or a clear amount also becomes a dead letter.
     func keep(_ envelope: EventEnvelope) async throws -> HandlerResult {
         guard envelope.body.count <= Self.maxBodySize, let data = try? JSONValue(envelope.body),
             EventRequest.isValidData(data)
@@ -130,7 +133,9 @@ struct ExternalEvents: Sendable {
         let paid: [String] = events.filter { PaymentEvent.types.contains($0.type) }.map(\.subject)
         let orders: [String] =
             try paid.isEmpty ? [] : tx.query(sql: "SELECT id FROM orders WHERE id \(in: paid)", as: String.self)
+        let unclear: [String: String] = try orders.isEmpty ? [:] : UnclearPayments.errors(of: orders, in: tx)
         return events.map { event in
+            if let error = unclear[event.id] { return .deadLetter(error) }
             guard PaymentEvent.types.contains(event.type), !orders.contains(event.subject) else { return .done }
             return .deadLetter(
                 "unknown order: no order has the id in the subject of this \(event.type), so it is not counted"

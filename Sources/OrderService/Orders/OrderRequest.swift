@@ -69,7 +69,7 @@ extension OrderDraft {
         let quantity = reader.integer("quantity", isRequired: true, in: 1...10_000)
         let rule = "must be a number from 0.01 to 1000000.00 with at most two decimals"
         let price = reader.value("price", isRequired: true, rule) { value in
-            value.money.flatMap { (1...100_000_000).contains($0.minorUnits) ? $0 : nil }
+            Money(requested: value).flatMap { (1...100_000_000).contains($0.minorUnits) ? $0 : nil }
         }
         if let price { reader.checkDecimals("price", price, order.currency) }
         guard let userID, let productID, let quantity, let price else { return }
@@ -84,7 +84,11 @@ extension OrderDraft {
         let userID = reader.positiveInteger("user_id", upTo: .max).map { String($0) }
         order.customerID = reader.identifier("customer_id", limit: String.maxIdentifierLength) ?? userID
         if let userID, userID != order.customerID { reader.reject("user_id", "must equal customer_id, or be left out") }
-        order.name = reader.text("name", "must be one line of at most 200 characters") { $0.isOneLine(limit: 200) }
+        order.name =
+            reader.text("name", "must be one line of at most 200 characters") {
+                $0.withoutLineBreaks.isOneLine(limit: 200)
+            }?
+            .withoutLineBreaks
         order.language = reader.text("language", "must be a language tag, such as en or en-GB", Self.isLanguageTag)
         let metadata = reader.value(
             "metadata",
@@ -171,7 +175,7 @@ extension FieldReader {
             isRequired: isRequired,
             "must be a number or a decimal string from 0 to \(limit.jsonText) with at most two decimals"
         ) { value -> Money? in
-            let amount = value.money ?? value.string.flatMap { try? Money.parse($0) }
+            let amount: Money? = Money(requested: value.string.flatMap(JSONValue.init(decimal:)) ?? value)
             return amount.flatMap { $0.minorUnits >= 0 && $0 <= limit ? $0 : nil }
         }
         if let amount { checkDecimals(name, amount, currency) }
@@ -184,7 +188,27 @@ extension FieldReader {
     }
 }
 
+extension Money {
+    /// Accepts the error of binary floating point, as in `3.3000000000000003`, but no other third decimal.
+    fileprivate init?(requested value: JSONValue) {
+        guard case .number(let text) = value else { return nil }
+        if let exact = value.money {
+            self = exact
+            return
+        }
+        guard let cents = Double(text).map({ $0 * 100 }), let whole = Int64(exactly: cents.rounded()),
+            abs(cents - cents.rounded()) <= max(1e-8, 8 * cents.ulp)
+        else { return nil }
+        self.init(minorUnits: whole)
+    }
+}
+
 extension JSONValue {
+    fileprivate init?(decimal text: String) {
+        guard (try? JSONValue(Array(text.utf8))) == .number(text) else { return nil }
+        self = .number(text)
+    }
+
     var depth: Int {
         guard let children = array ?? object?.members.map(\.value) else { return 0 }
         return 1 + (children.map(\.depth).max() ?? 0)

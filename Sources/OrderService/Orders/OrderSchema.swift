@@ -185,6 +185,8 @@ enum OrderSchema {
             Payments.migration,
             ServiceRecords.migration,
             JourneyStore.longJourneys,
+            PendingErasure.migration,
+            UnclearPayments.migration,
         ]
 
     /// What `data.retention` deletes. An order stays until its event is published.
@@ -192,6 +194,9 @@ enum OrderSchema {
         "orders",
         id: "id",
         condition: "NOT EXISTS (SELECT 1 FROM outbox WHERE outbox.event_id = orders.event_id)",
-        dependents: ["idempotency_keys", "journey", "expired_events", "expired_payments"]
+        dependents: [
+            "idempotency_keys", "journey", "expired_events", "expired_payments", "unclear_amounts",
+            "ambiguous_payments",
+        ]
     )
 }

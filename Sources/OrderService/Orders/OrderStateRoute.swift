@@ -35,12 +35,14 @@ struct OrderStateRoute: Sendable {
             throw problem
         }
         let start: Timestamp? = try tx.queryOne(sql: "SELECT at_ms FROM last_start", as: Timestamp.self)
+        let hasUnclearRefund: Bool = try countsPayments && UnclearPayments.hasRefund(of: id, in: tx)
         return Response.json { writer in
             stored.order.writeWithoutPersonalData(to: &writer)
             writer.member("status", stored.status.rawValue)
             writer.member("has_event", hasEvent)
             guard countsPayments else { return }
             writer.member("payment", stored.payment)
+            if hasUnclearRefund { writer.member("has_unclear_refund", true) }
             writer.member("service_started_at", start)
         }
     }

@@ -75,7 +75,9 @@ enum Payments {
             let (order, total): (String, Money) = (try row.text("id"), try row.value("total_minor", as: Money.self))
             var sums: PaymentEvent.Sums = try PaymentEvent.Sums(row: row)
             for case (let id, _, let event?) in byOrder[order] ?? [] {
-                problems[id] = sums.add(event, total: total, currency: try row.text("currency"))
+                let problem: PaymentEvent.Problem? = sums.add(event, total: total, currency: try row.text("currency"))
+                problems[id] = problem?.reason
+                if !event.isLenient { try UnclearPayments.record(event, id: id, order: order, problem, in: tx) }
             }
             try tx.enqueue(
                 sql:
@@ -122,7 +124,10 @@ enum Payments {
             """
         let entries: [Entry] = try tx.query(sql: select)
             .map {
-                try ($0.text("id"), $0.text("order_id"), PaymentEvent(type: $0.text("type"), data: $0.json("body")))
+                try (
+                    $0.text("id"), $0.text("order_id"),
+                    PaymentEvent(type: $0.text("type"), data: $0.json("body"), isLenient: true)
+                )
             }
         try tx.enqueue(sql: "UPDATE orders SET paid_minor = NULL, refunded_minor = NULL WHERE id \(in: ids)")
         _ = try add(entries, in: tx)

@@ -5,27 +5,63 @@ package struct PaymentEvent: Sendable {
     package static let types: [String] = [completed, refunded]
 
     package let isRefund: Bool
+    /// Whether the event is read as in release 1.2.0, for which an amount that is not a decimal number is absent.
+    package let isLenient: Bool
     /// Nil means the order's total or, for a refund, all that is left.
-    private let amount: Double?
+    private let amount: StatedAmount?
     /// Nil means the order's currency.
     private let currency: String?
 
     package var refundsRest: Bool { isRefund && amount == nil }
 
     /// Nil for other types. Earlier releases accepted any data, so none is refused.
-    package init?(type: String, data: JSONValue?) {
+    package init?(type: String, data: JSONValue?, isLenient: Bool = false) {
         guard Self.types.contains(type) else { return nil }
-        isRefund = type == Self.refunded
-        currency = data?.object?["currency"]?.string.flatMap { $0.isEmpty ? nil : $0.uppercased() }
-        switch data?.object?["amount"] {
-        case .number(let text), .string(let text):
-            amount = text.allSatisfy(" +-.0123456789eE".contains) ? Double(text.filter { $0 != " " }) : nil
-        default: amount = nil
+        (isRefund, self.isLenient) = (type == Self.refunded, isLenient)
+        let code: String = (data?.object?["currency"]?.string ?? "").filter { isLenient || !$0.isWhitespace }
+        currency = code.isEmpty ? nil : code.uppercased()
+        let value: JSONValue = data?.object?["amount"] ?? .null
+        amount = isLenient ? StatedAmount(decimal: value) : StatedAmount(value)
+    }
+
+    /// Why an event counts as 0.
+    package struct Problem: Equatable, Sendable {
+        package let reason: String
+        /// Whether money has moved, but it is unknown how much.
+        package let isUnclear: Bool
+    }
+
+    /// The amount in hundredths.
+    private func count(total: Money, currency: String, after sums: Sums) -> (Int64, Problem?) {
+        func zero(_ reason: String, isUnclear: Bool) -> (Int64, Problem?) {
+            (0, Problem(reason: reason, isUnclear: isUnclear))
         }
+        guard self.currency ?? currency == currency, amount?.fits(currency) != false else {
+            return zero("the order's currency is \(currency)", isUnclear: false)
+        }
+        guard (isRefund ? sums.refunded : sums.paid) ?? 0 <= .max / 4 else {
+            return zero("the amount is out of range", isUnclear: isRefund)
+        }
+        guard let amount else {
+            guard isRefund else { return (total.minorUnits, nil) }
+            guard sums.paid ?? 0 > 0 || total.minorUnits == 0 else {
+                return zero("it has no amount, and precedes its payment", isUnclear: true)
+            }
+            return (max(0, (sums.paid ?? 0) - (sums.refunded ?? 0)), nil)
+        }
+        let readings: Set<Double> = amount.hundredths(in: currency)
+        guard readings.count == 1, let stated = readings.first else {
+            if !isRefund, readings.contains(Double(total.minorUnits)) { return (total.minorUnits, nil) }
+            return zero(readings.isEmpty ? "the amount is unreadable" : "the amount is ambiguous", isUnclear: true)
+        }
+        guard (0...Double(Order.maxTotal.minorUnits)).contains(stated) else {
+            return zero("the amount is out of range", isUnclear: isRefund)
+        }
+        return (Int64(stated), nil)
     }
 
     /// The two sums of an order, in hundredths. Each is nil until the order has an event of its type.
-    package struct Sums: Equatable, Sendable {
+    package struct Sums: Hashable, Sendable {
         package private(set) var paid: Int64?
         package private(set) var refunded: Int64?
 
@@ -33,23 +69,10 @@ package struct PaymentEvent: Sendable {
             (self.paid, self.refunded) = (paid, refunded)
         }
 
-        /// - Returns: The reason if the event counts as 0.
         @discardableResult
-        package mutating func add(_ event: PaymentEvent, total: Money, currency: String) -> String? {
-            let sum: Int64 = (event.isRefund ? refunded : paid) ?? 0
-            let implied: Int64 = event.isRefund ? max(0, (paid ?? 0) - sum) : total.minorUnits
-            // Clients that calculate with floating point send 76.89999999999999. Up to the limit, cents stay exact.
-            let stated: Double? = event.amount.map { ($0 * 100).rounded() }
-            let problem: String? =
-                if event.currency ?? currency != currency {
-                    "the order's currency is \(currency)"
-                } else if !(0...Double(Order.maxTotal.minorUnits)).contains(stated ?? 0) || sum > .max / 4 {
-                    "the amount is out of range"
-                } else {
-                    nil
-                }
-            let result: Int64 = problem == nil ? sum + (stated.map { Int64($0) } ?? implied) : sum
-            if event.isRefund { refunded = result } else { paid = result }
+        package mutating func add(_ event: PaymentEvent, total: Money, currency: String) -> Problem? {
+            let (amount, problem): (Int64, Problem?) = event.count(total: total, currency: currency, after: self)
+            if event.isRefund { refunded = (refunded ?? 0) + amount } else { paid = (paid ?? 0) + amount }
             return problem
         }
     }

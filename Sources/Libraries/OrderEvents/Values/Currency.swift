@@ -12,6 +12,11 @@ package enum Currency {
     /// False for currencies such as JPY, whose amounts are whole numbers.
     package static func hasDecimals(_ code: String) -> Bool { !withoutDecimals.contains(code[...]) }
 
+    /// How many of the smallest unit make one of the main unit.
+    static func minorUnits(in code: String) -> Double {
+        ["BHD", "IQD", "JOD", "KWD", "LYD", "OMR", "TND"].contains(code) ? 1_000 : hasDecimals(code) ? 100 : 1
+    }
+
     private static let withoutDecimals: Set<Substring> = Set(
         "BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX UYI VND VUV XAF XOF XPF".split(separator: " ")
     )

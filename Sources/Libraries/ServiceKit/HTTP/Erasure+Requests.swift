@@ -20,10 +20,12 @@ extension Erasure {
     /// Matches the address in `LOWER(column)`. SQLite changes the case of ASCII letters only.
     package var emailPattern: String? { email.map { "%\(Self.pattern($0, keepsNonASCII: false))%" } }
 
-    /// These match `customer_id` and `user_id` in JSON without spaces.
+    /// These match `customer_id`, `customerId` and `customer.id`, and the same for `user`, in JSON without spaces.
     package var customerPatterns: [String] {
         guard let id = customerID.map({ Self.pattern($0, keepsNonASCII: true) }) else { return [] }
-        return [#"%r_id":"\#(id)"%"#, #"%r_id":\#(id),%"#, #"%r_id":\#(id)}%"#]
+        // PostgreSQL distinguishes letter case, and `_` matches any character.
+        return [#"%r_id":"#, #"%rI_":"#, #"%r":{%"id":"#]
+            .flatMap { ["\($0)\"\(id)\"%", "\($0)\(id),%", "\($0)\(id)}%"] }
     }
 
     /// Has wildcards in place of the characters that JSON escapes.

@@ -17,6 +17,8 @@ public struct OrderServiceClient: Sendable {
         public let payment: OrderPayment?
         /// True if the request named an event that the order service has not stored, so that `payment` lacks it.
         public let lacksEvent: Bool
+        /// True if the amount of a refund is unknown, so that `payment` lacks it until it is posted again.
+        public let hasUnclearRefund: Bool
         /// The latest start of an instance of the order service; nil if `payment` is.
         public let serviceStartedAt: Timestamp?
     }
@@ -66,6 +68,7 @@ public struct OrderServiceClient: Sendable {
                 status: try fields.string("status"),
                 payment: try fields["payment"].map { try OrderPayment(eventBody: $0.bytes) },
                 lacksEvent: fields["has_event"] == .bool(false),
+                hasUnclearRefund: fields["has_unclear_refund"] == .bool(true),
                 serviceStartedAt: fields["service_started_at"]?.string.flatMap { Timestamp($0) }
             )
         } catch {

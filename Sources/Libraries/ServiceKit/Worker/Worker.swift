@@ -23,6 +23,9 @@ internal import Tracing
 /// Start more instances, in this or in other processes, and the broker distributes the queue's messages among them.
 package final class Worker: Service {
     /// The delay between attempts to publish the same copy.
+    /// Returns whether an event from this exchange may be forged. If it throws, the event returns to the queue.
+    package typealias OriginCheck = @Sendable (_ exchange: String) async throws -> Bool
+
     private static let copyBackoff: Backoff = Backoff(base: .milliseconds(200), limit: .seconds(10))
 
     private let service: ServiceTopology
@@ -35,6 +38,7 @@ package final class Worker: Service {
     private let poisonMessages: PoisonMessages
     private let timers: TimerRelay?
     private let record: ServiceRecord?
+    private let origins: OriginCheck?
     private let database: Database
     private let metrics: WorkerMetrics
     private let copyFailures: OutageLog
@@ -50,6 +54,7 @@ package final class Worker: Service {
     ///   - topology: Declared together with the service's own exchanges and queues.
     ///   - hasTimers: Whether the database has their table.
     ///   - databaseID: If the running workers have another one, this worker never consumes.
+    ///   - origins: Checks the exchange of each event.
     package init(
         service: String,
         handlers: [EventHandler],
@@ -62,12 +67,13 @@ package final class Worker: Service {
         repeatingTimers: [RepeatingTimer] = [],
         record: ServiceRecord? = nil,
         databaseID: SharedValue? = nil,
+        origins: OriginCheck? = nil,
         metrics: PrometheusRegistry,
         logger: Logger
     ) {
         self.service = ServiceTopology(service)
         self.settings = settings
-        (self.record, self.database) = (record, database)
+        (self.record, self.database, self.origins) = (record, database, origins)
         self.logger = logger
         self.handlers = Dictionary(uniqueKeysWithValues: handlers.map { ($0.eventType, $0) })
         let topology = self.service.topology(exchange: settings.exchange, retry: settings.retry) + topology
@@ -187,7 +193,8 @@ package final class Worker: Service {
         while !Task.isCancelled, let delivery = await consumer.next() {
             prefetched.append(delivery.restartingRetries())
         }
-        await returnToQueue(prefetched.filter { (try? isAuthentic($0, EventEnvelope($0))) == true })
+        // A copy would hide the exchange of its original.
+        await returnToQueue(prefetched.filter { (try? needsOriginCheck($0, EventEnvelope($0))) == false })
     }
 
     /// Replaces messages with copies while the worker stops. The broker would count a requeued message as returned, like
@@ -238,11 +245,16 @@ package final class Worker: Service {
             await deadLetter(delivery, nil, .undecodable, error.description)
             return
         }
-        guard isAuthentic(delivery, event) else {
-            let error: String =
-                "\(event.type) was not published to \(OrderEvents.exchange), and \(settings.exchange) carries only "
-                + "outcomes; it may be forged, so check its origin before you replay it"
-            return await deadLetter(delivery, event, .permanent, error)
+        if let origins, needsOriginCheck(delivery, event) {
+            guard let isOfWorker = try? await origins(delivery.exchange) else {
+                return consumer.settle(delivery.tag, .requeue)
+            }
+            guard !isOfWorker else {
+                let error: String =
+                    "\(event.type) was not published to \(OrderEvents.exchange), but to \(delivery.exchange), to which a "
+                    + "worker can write; it may be forged, so check its origin before you replay it"
+                return await deadLetter(delivery, event, .permanent, error)
+            }
         }
         guard event.isTimer || settings.filter?.accepts(event) ?? true else {
             consumer.settle(delivery.tag, .acknowledge)
@@ -264,10 +276,9 @@ package final class Worker: Service {
         poisonMessages.endConcurrentRun()
     }
 
-    /// Every worker's login can write to the outcomes exchange, also through an exchange of its own that it binds to it.
-    private func isAuthentic(_ delivery: Delivery, _ event: EventEnvelope) -> Bool {
-        settings.exchange != OrderEvents.outcomesExchange || event.type == OutcomeBatch.eventType
-            || handlers[event.type] == nil || ["", OrderEvents.exchange, service.failures].contains(delivery.exchange)
+    private func needsOriginCheck(_ delivery: Delivery, _ event: EventEnvelope) -> Bool {
+        origins != nil && event.type != OutcomeBatch.eventType && handlers[event.type] != nil
+            && !["", OrderEvents.exchange, service.failures].contains(delivery.exchange)
     }
 
     private enum HandlerRun {

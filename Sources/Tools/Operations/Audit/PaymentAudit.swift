@@ -4,12 +4,20 @@ import ServiceKit
 
 /// Compares the sums of each order with its payments and refunds in the event log.
 struct PaymentAudit {
-    private var events: [String: [PaymentEvent]] = [:]
+    private struct Reading: Hashable {
+        var sums: PaymentEvent.Sums = PaymentEvent.Sums()
+        var refundsRest: Bool = false
+    }
+
+    private static let maxReadings: Int = 1_000
+
+    /// Each as it is counted today and as release 1.2.0 has counted it. The log does not say which release that was.
+    private var events: [String: [[PaymentEvent]]] = [:]
 
     mutating func record(_ event: LoggedEvent) {
-        if let payment = PaymentEvent(type: event.type, data: event.data) {
-            events[event.subject, default: []].append(payment)
-        }
+        let readings: [PaymentEvent] = [false, true]
+            .compactMap { PaymentEvent(type: event.type, data: event.data, isLenient: $0) }
+        if !readings.isEmpty { events[event.subject, default: []].append(readings) }
     }
 
     func check(_ listed: ListedOrder, _ client: ServiceClient, _ report: inout AuditReport) async throws {
@@ -34,17 +42,24 @@ struct PaymentAudit {
 
     private func difference(_ listed: ListedOrder) -> (AuditReport.State, String)? {
         guard let stored = listed.payment else { return nil }
-        let own: [PaymentEvent] = events[listed.order.id] ?? []
-        var sums: PaymentEvent.Sums = PaymentEvent.Sums()
-        for event in own where !event.refundsRest {
-            sums.add(event, total: listed.order.total, currency: listed.order.currency)
+        func adding(_ event: PaymentEvent, to reading: Reading) -> Reading {
+            guard !event.refundsRest else { return Reading(sums: reading.sums, refundsRest: true) }
+            var result: Reading = reading
+            result.sums.add(event, total: listed.order.total, currency: listed.order.currency)
+            return result
         }
-        let logged: OrderPayment = OrderPayment(stored.status, sums)
-        // What a refund without an amount has added depends on the order of arrival, which the log does not keep.
-        let rest: Int64 = own.contains(where: \.refundsRest) ? logged.paid.minorUnits : 0
-        if stored.paid == logged.paid, (0...rest).contains(stored.refunded.minorUnits - logged.refunded.minorUnits) {
-            return nil
+        var (current, possible): (Reading, Set<Reading>) = (Reading(), [Reading()])
+        for event in events[listed.order.id] ?? [] {
+            current = adding(event[0], to: current)
+            possible = Set(possible.flatMap { reading in event.map { adding($0, to: reading) } })
+            guard possible.count <= Self.maxReadings else { return nil }
         }
+        for reading in possible where stored.paid.minorUnits == reading.sums.paid ?? 0 {
+            // What a refund without an amount has added depends on the order of arrival, which the log does not keep.
+            let rest: Int64 = reading.refundsRest ? stored.paid.minorUnits : 0
+            if (0...rest).contains(stored.refunded.minorUnits - (reading.sums.refunded ?? 0)) { return nil }
+        }
+        let logged: OrderPayment = OrderPayment(stored.status, current.sums)
         return (
             stored.paid < logged.paid || stored.refunded < logged.refunded ? .missing : .double,
             "the payment sums are \(stored.paid) paid and \(stored.refunded) refunded, but the events have \(logged.paid) and \(logged.refunded)"

@@ -1,3 +1,4 @@
+import OrderEvents
 package import RabbitMQ
 
 /// The exchanges, queues and bindings of a virtual host.
@@ -55,4 +56,27 @@ package struct BrokerObjects: Sendable {
     var exchanges: [Exchange] = []
     var queues: [Queue] = []
     var bindings: [Binding] = []
+
+    /// The queues that receive from a shared exchange, also through other exchanges.
+    var subscribers: Set<String> {
+        var exchanges: Set<String> = [OrderEvents.exchange, OrderEvents.outcomesExchange]
+        func destinations(_ type: String) -> Set<String> {
+            Set(
+                bindings.filter { $0.destinationType == type && exchanges.contains($0.source) }
+                    .map(\.destination)
+            )
+        }
+        while case let next = destinations("exchange"), !next.isSubset(of: exchanges) { exchanges.formUnion(next) }
+        return destinations("queue")
+    }
+
+    /// The names that can be those of services, unlike the queues of another application in the virtual host.
+    var boundServices: Set<String> {
+        let failures: [Binding] = bindings.filter { $0.source.hasSuffix(".failures") }
+        let owners: [String] = failures.compactMap { binding in
+            let service: String = String(binding.source.dropLast(".failures".count))
+            return binding.destination == "\(service).dead" ? service : nil
+        }
+        return subscribers.union(owners)
+    }
 }

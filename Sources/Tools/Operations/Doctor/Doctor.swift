@@ -31,11 +31,7 @@ package struct Doctor {
     package func findings() async -> [Finding] {
         let known: KnownServices = await KnownServices(client, timeout: .seconds(5))
         let (ofBroker, consumers) = await broker(known)
-        // The check of the queues reports these.
-        let stopped: [String] = known.names.filter { name in
-            !StandardService.names.contains(name) && ofBroker.contains { $0.isMissingWorker(of: name) }
-        }
-        var findings = await services(known.addressed, stopped: stopped)
+        var findings = await services(known.addressed) + ambiguousPayments()
         findings += await AwaitedTypes(at: location)
             .findings(for: known.addressed, records: known.records, consumers: consumers)
         for service in known.addressed {
@@ -46,7 +42,7 @@ package struct Doctor {
         return findings
     }
 
-    private func services(_ services: [String], stopped: [String]) async -> [Finding] {
+    private func services(_ services: [String]) async -> [Finding] {
         let http = HTTPClient(connections: 1)
         var findings: [Finding] = []
         var workers = 0
@@ -57,7 +53,7 @@ package struct Doctor {
                 let request = HTTPRequest("GET", "\(address)/health/ready", timeout: .seconds(5))
                 guard let response = try? await http.send(request) else {
                     let remedy = "orderctl up  # or set \(ServiceClient.setting(of: service))"
-                    if !stopped.contains(service) { findings.problem(check, "no response at \(address)", remedy) }
+                    findings.problem(check, "no response at \(address)", remedy)
                     continue
                 }
                 if response.status != 200 {
@@ -74,6 +70,20 @@ package struct Doctor {
             }
         }
         return findings + (workers > 0 ? [.ok("workers", "\(workers) ready")] : [])
+    }
+
+    /// `services` reports an order service that does not respond or refuses the key.
+    private func ambiguousPayments() async -> [Finding] {
+        let response: HTTPResponse? = try? await client.send("GET", "/payments/ambiguous", timeout: .seconds(5))
+        let references: [JSONValue] = response.flatMap { try? JSONValue($0.body) }?.object?["references"]?.array ?? []
+        return references.compactMap(\.string)
+            .map { reference in
+                .warning(
+                    "payments",
+                    "a payment or refund was refused this week, because several orders have the reference \(reference)",
+                    "orderctl orders --reference \(reference.shellQuoted)  # post it again with an order's id as the subject"
+                )
+            }
     }
 
     private func problemsInMetrics(of service: String, at address: String, check: String) async -> [Finding] {
@@ -141,7 +151,8 @@ package struct Doctor {
     private func depths(of queues: [String], _ services: KnownServices) async -> [Finding] {
         let known = Set(topology.queues.map(\.name))
         // This includes the dead-letter queues of services that are not examined.
-        let names = queues.filter { known.contains($0) || $0.hasSuffix(".dead") }
+        let deadLetters: Set<String> = Set((services.names + [Topology.orderServiceName]).map { "\($0).dead" })
+        let names = queues.filter { known.contains($0) || deadLetters.contains($0) }
         do {
             let (findings, instances) = try await BrokerSession.withAdmin(location.broker) { broker in
                 var findings: [Finding] = []

@@ -14,11 +14,11 @@ struct PolicyChecks {
 
     var findings: [Finding] {
         let exchanges = Set(topology.exchanges.map(\.name))
-        let queues = Set(topology.queues.map(\.name))
+        // This includes the dead-letter queues of services that are not examined.
+        let queues = Set(topology.queues.map(\.name) + (facts.objects?.boundServices ?? []).map { "\($0).dead" })
         let findings =
             (facts.objects?.exchanges ?? []).filter { exchanges.contains($0.name) }.flatMap(check)
-            // This includes the dead-letter queues of services that are not examined.
-            + (facts.objects?.queues ?? []).filter { queues.contains($0.name) || $0.name.hasSuffix(".dead") }
+            + (facts.objects?.queues ?? []).filter { queues.contains($0.name) }
             .flatMap { checkLimit(of: $0) + check($0) }
         return findings.isEmpty
             ? [.ok("policies", "none of them drops or redirects messages")]

@@ -70,8 +70,6 @@ extension Finding {
         )
     }
 
-    func isMissingWorker(of service: String) -> Bool { check == "queue \(service)" && detail.hasSuffix("no consumer") }
-
     /// Names the largest event that an instance cannot publish because of its size.
     static func oversizedEvents(in metrics: MetricSamples, of instance: String, check: String) -> [Finding] {
         let count = Int(metrics.sum("outbox_oversized"))

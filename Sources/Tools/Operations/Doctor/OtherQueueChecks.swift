@@ -13,7 +13,7 @@ struct OtherQueueChecks {
         let known: Set<String> = Set(topology.queues.map(\.name))
         let others: [BrokerObjects.Queue] = objects.queues.filter { !known.contains($0.name) && $0.type != "stream" }
         guard !others.isEmpty else { return [] }
-        let (subscribers, names): (Set<String>, Set<String>) = (subscribers, Set(objects.queues.map(\.name)))
+        let (subscribers, names): (Set<String>, Set<String>) = (objects.subscribers, Set(objects.queues.map(\.name)))
         return try await BrokerSession.withAdmin(location.broker) { broker in
             var findings: [Finding] = []
             for queue in others {
@@ -32,19 +32,6 @@ struct OtherQueueChecks {
             }
             return findings
         }
-    }
-
-    /// The queues that receive from a shared exchange, also through other exchanges.
-    private var subscribers: Set<String> {
-        var exchanges: Set<String> = [OrderEvents.exchange, OrderEvents.outcomesExchange]
-        func destinations(_ type: String) -> Set<String> {
-            Set(
-                objects.bindings.filter { $0.destinationType == type && exchanges.contains($0.source) }
-                    .map(\.destination)
-            )
-        }
-        while case let next = destinations("exchange"), !next.isSubset(of: exchanges) { exchanges.formUnion(next) }
-        return destinations("queue")
     }
 
     /// If one queue refuses a message, the broker does not confirm it, although the other queues have stored it.

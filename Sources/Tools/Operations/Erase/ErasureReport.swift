@@ -5,6 +5,8 @@ package struct ErasureReport: Encodable {
     package var orders: [String] = []
     /// The number of other orders whose data contained the address or the customer's events.
     package var mentions: Int = 0
+    /// The number of these orders that are paid but not shipped, and lose their address.
+    package var paidUnshipped: Int = 0
     package var events: Int = 0
     package var timers: Int = 0
     package var deadLetters: Int = 0

@@ -44,6 +44,7 @@ struct MessageEraser: Sendable {
     /// Returns whether the message is the person's own.
     private func eraseBody(of message: inout OutgoingMessage, isOwn: Bool) -> Bool {
         if let body = try? JSONValue(message.body) {
+            let isOwn: Bool = isOwn || Erasure.orderID(in: body).map(orders.contains) == true
             let erased = erasure.applied(to: body, isOwn: isOwn)
             if erased != body { message.body = erased.bytes }
             return isOwn || erasure.owns(body)
@@ -60,7 +61,7 @@ struct MessageEraser: Sendable {
         let text = String(decoding: body.filter { $0 != 0 }, as: UTF8.self)
         if addresses.contains(where: { $0.redacted(text) != text }) { return true }
         guard let id = erasure.customerID else { return false }
-        return text.matches(of: /"(?:customer|user)_id"\s*:\s*(?:"([^"]*)"|([0-9]+))/)
+        return text.matches(of: /"(?:customer|user)_?[iI][dD]"\s*:\s*(?:"([^"]*)"|([0-9]+))/)
             .contains { ($0.1 ?? $0.2 ?? "") == id }
     }
 

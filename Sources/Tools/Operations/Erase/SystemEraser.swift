@@ -8,7 +8,8 @@ import ServiceKit
 ///
 ///     search the order service ▶ count queued events ▶ dead letters ▶ the dashboard's data ▶ workers ▶ order service
 ///
-/// The orders are changed last, so that the search finds them again after an interruption or a failure.
+/// The orders are changed last, so that the search finds them again after an interruption. After a failure, the order
+/// service keeps what the search needs.
 package struct SystemEraser {
     private struct Found: Decodable {
         var orders: [String] = []
@@ -17,6 +18,7 @@ package struct SystemEraser {
         var customerIds: [String] = []
         /// Missing in earlier releases.
         var allCustomerIds: [String]?
+        var paidUnshipped: Int?
         var next: String?
     }
 
@@ -36,6 +38,7 @@ package struct SystemEraser {
         let found = try await search()
         let mentions = Set(found.mentions).subtracting(found.orders).sorted()
         (report.orders, report.mentions) = (found.orders, mentions.count)
+        report.paidUnshipped = found.paidUnshipped ?? 0
         let messages = MessageEraser(erasure, orders: found.orders, emails: found.emails)
         // Before the dead letters, because a queued event can become one.
         let waiting = try await countWaitingEvents(of: found.orders + mentions.filter { UUIDv7($0) != nil })
@@ -52,19 +55,21 @@ package struct SystemEraser {
         }
         await attempt("The dashboard's database") { try await $0.eraseRepairs(messages, waiting: waiting) }
         guard !report.dryRun else { return report }
+        var needsEmails: Bool = !report.failures.isEmpty
         for service in services where StandardService(rawValue: service) == nil {
+            let failures: Int = report.failures.count
             await attempt("The timers and rows of \(service)") {
                 try await $0.erase(found, in: service, known.records[service])
             }
+            if report.failures.count > failures, known.records[service]?.hasErasure != false { needsEmails = true }
         }
-        let areMessagesErased = report.failures.isEmpty
+        let kept: String? = report.failures.isEmpty ? nil : needsEmails ? "email" : "key"
         await purgeWorkers(of: services, known, customerIDs: found.customerIds)
-        guard areMessagesErased else {
-            report.failures.append("The orders are unchanged, because the next run needs them to find the messages.")
-            return report
+        if kept != nil {
+            report.notReached.append("The email address or customer id by which the next run finds these orders.")
         }
         await attempt(Topology.orderServiceName) { eraser in
-            try await eraser.eraseOrders(mentions + found.orders)
+            try await eraser.eraseOrders(mentions + found.orders, keeping: kept)
             try await eraser.purge(Topology.orderServiceName, customerIDs: [])
         }
         return report
@@ -88,8 +93,10 @@ package struct SystemEraser {
             all.emails += part.emails
             all.customerIds += part.customerIds
             all.allCustomerIds = (all.allCustomerIds ?? []) + (part.allCustomerIds ?? part.customerIds)
+            all.paidUnshipped = (all.paidUnshipped ?? 0) + (part.paidUnshipped ?? 0)
             all.next = part.next
         } while all.next != nil
+        all.orders = Set(all.orders).sorted()
         return all
     }
 
@@ -149,11 +156,14 @@ package struct SystemEraser {
         if try await !store.database.purge() { reportLargeFile(of: "the dashboard") }
     }
 
-    private mutating func eraseOrders(_ subjects: [String]) async throws {
+    private mutating func eraseOrders(_ subjects: [String], keeping kept: String?) async throws {
         struct Changes: Decodable { var events: Int }
         for start in stride(from: 0, to: subjects.count, by: 100) {
             let part = JSONValue.array(subjects[start...].prefix(100).map { .string($0) })
-            let changes = try await post(Changes.self, "/erasures") { $0.member("subjects", part) }
+            let changes = try await post(Changes.self, "/erasures") {
+                $0.member("subjects", part)
+                if let kept { $0.member("keep", kept) }
+            }
             report.events += changes.events
         }
     }

@@ -7,7 +7,8 @@ package import ServiceKit
 /// The one list of the workers' services, for all tools. It merges three sources:
 ///
 /// * The records that workers announce to the order service, which outlive them.
-/// * The queues `<service>.dead`, for workers of earlier releases and in other languages.
+/// * The queues `<service>.dead`, for workers of earlier releases and in other languages, if they have a binding to
+///   our exchanges.
 /// * The settings and the folder of `orderctl up`, which are the only source of addresses.
 package struct KnownServices: Sendable {
     /// Sorted, and without the order service.
@@ -44,16 +45,23 @@ package struct KnownServices: Sendable {
         struct Queue: Decodable { var name: String }
         self.client = client
         do { try await readRecords(timeout: timeout) } catch { errors.records = error }
+        var declared: Set<String> = []
         do throws(CommandError) {
             let api: ManagementAPI = ManagementAPI(client.location)
             let list: [Queue] = try await api.list("queues/\(api.virtualHost)?columns=name&disable_stats=true")
             queues = Set(list.map(\.name))
+            declared = Set(queues.filter { $0.hasSuffix(".dead") }.map { String($0.dropLast(".dead".count)) })
+            let unknown: Set<String> = declared.subtracting(records.keys)
+                .subtracting(StandardService.names + client.location.servicesWithWorkers + [Topology.orderServiceName])
+            if !unknown.isEmpty {
+                let objects: BrokerObjects = BrokerObjects(bindings: try await api.list("bindings/\(api.virtualHost)"))
+                declared.subtract(unknown.subtracting(objects.boundServices))
+            }
         } catch {
             errors.queues = error
         }
-        let declared: [String] = queues.filter { $0.hasSuffix(".dead") }.map { String($0.dropLast(".dead".count)) }
         retired.subtract(declared)
-        names = Set(declared + records.keys + client.location.servicesWithWorkers).subtracting(retired)
+        names = declared.union(records.keys + client.location.servicesWithWorkers).subtracting(retired)
             .subtracting([Topology.orderServiceName]).sorted()
     }
 

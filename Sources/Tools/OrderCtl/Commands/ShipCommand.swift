@@ -36,6 +36,9 @@ struct ShipCommand: AsyncParsableCommand {
                 let shipped = try await client.shipOrder(id, body: body)
                 let ignored: String? = shipped.object?["ignored"]?.array?.compactMap(\.string).joined(separator: ", ")
                 let text: String = ignored.map { "was already shipped; ignored: \($0)" } ?? "is shipped"
+                if let payment = (try? ListedOrder(shipped))?.payment, [.unpaid, .refunded].contains(payment.status) {
+                    Console.error("Warning: order \(id) is \(payment.status.rawValue).")
+                }
                 Console.line(location.json ? LogText.escapedJSON(shipped.bytes) : "Order \(id) \(text).")
             } catch {
                 failures.append("\(order): \(error.message)")

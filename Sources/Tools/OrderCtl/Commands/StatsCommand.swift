@@ -12,7 +12,7 @@ struct StatsCommand: AsyncParsableCommand {
         discussion: """
             The statistics come from the analytics service. An order counts as `first` if it is the earliest known \
             order of its customer, as `guest` if it has no customer, otherwise as `repeat`. Rejected and canceled \
-            orders are not part of the orders, the units and the revenue.
+            orders are not part of the orders, the units and the revenue. Revenue is before refunds.
 
             A date is a day in the local time zone: --since 2026-01-01 --until 2026-01-31 is the whole of January. \
             Times are rounded down to the minute, and printed in UTC.

@@ -7,6 +7,11 @@ extension ErasureReport {
             [counted(orders.count, "order")] + (dryRun ? [] : [counted(events, "event")])
             + [counted(deadLetters, "dead letter"), counted(discardedEvents, "discarded event")]
         var lines = ["\(dryRun ? "Would erase" : "Erased") personal data in \(changes.joined(separator: ", "))."]
+        if paidUnshipped > 0 {
+            lines.append(
+                "Paid orders that are not shipped yet and \(dryRun ? "would lose" : "have lost") their address: \(paidUnshipped)."
+            )
+        }
         if timers > 0 { lines.append("Timers with erased data: \(timers).") }
         if mentions > 0 { lines.append("Mentions in the data of other orders: \(mentions).") }
         lines += orders.prefix(20).map { "  \($0)" }

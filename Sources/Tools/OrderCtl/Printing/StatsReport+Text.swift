@@ -17,7 +17,8 @@ extension StatsReport {
         for row in products { byProduct.add([row.sku ?? ""] + row.cells) }
         let parts = [
             (period.isEmpty ? "All orders" : "Orders\(period)") + (hasEnd ? "" : ", read at \(until)"),
-            byCurrency.text, byCohort.text, byProduct.text, chart(to: end, width: width, usesColor: usesColor),
+            byCurrency.text, byCohort.text, byProduct.text, "Revenue is before refunds.",
+            chart(to: end, width: width, usesColor: usesColor),
         ]
         return parts.filter { !$0.isEmpty }.joined(separator: "\n\n")
     }
