@@ -36,6 +36,16 @@ struct UpgradeTests {
         try await release.check("payments_and_services", on: .current())
     }
 
+    @Test("the sums of odd amounts stay after an upgrade and a restore, and the audit accepts them")
+    func oddAmounts() async throws {
+        try await Release(name: "a2ebc72").check("odd_amounts", on: .current())
+    }
+
+    @Test("unusual inputs that worked in 1.1.0 work, and none is guessed", arguments: ["events", "operations"])
+    func unusualInputs(kind: String) async throws {
+        try await Release(name: "a2ebc72").check("unusual_\(kind)", on: .current())
+    }
+
     @Test("the databases of the first release, which had only SQLite, are migrated", .sqliteOnly)
     func firstFormat() async throws {
         try await Release(name: "753b093").check("first_format", on: .current())

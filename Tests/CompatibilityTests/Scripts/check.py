@@ -4,9 +4,11 @@ import email.utils
 import json
 import os
 import sys
+import unittest
 from collections import Counter
 from pathlib import Path
 
+import amounts
 import baskets
 import behavior
 import interfaces
@@ -75,6 +77,26 @@ def payments_and_services(release):
         system.broker("POST", "definitions/{}", load(release / "payments/topology.json"))
         restore_backup(system, release / "payments" / system.engine)
         payments.assert_continued(system, state)
+
+
+def odd_amounts(release):
+    with System.current(release) as system:
+        system.settings |= payments.SETTINGS
+        state = system.restore(release / "amounts")
+        amounts.assert_continued(system, state)
+    with System.current(release) as system:
+        system.settings |= payments.SETTINGS
+        system.broker("POST", "definitions/{}", load(release / "amounts/topology.json"))
+        restore_backup(system, release / "amounts" / system.engine)
+        amounts.assert_continued(system, state)
+
+
+def unusual_events(_):
+    unittest.main("unusual_events", argv=["check"], verbosity=2)
+
+
+def unusual_operations(_):
+    unittest.main("unusual_operations", argv=["check"], verbosity=2)
 
 
 def data(release):

@@ -15,6 +15,7 @@ import tarfile
 import tempfile
 from pathlib import Path
 
+import amounts
 import baskets
 import behavior
 import interfaces
@@ -51,6 +52,9 @@ def record(checkout, folder):
                     record_timers(system, folder / "timers")
                 with System(*arguments, postgres) as system:
                     record_payments(system, folder / "payments")
+                if folder.name == "a2ebc72":
+                    with System(*arguments, postgres) as system:
+                        record_amounts(system, folder / "amounts")
 
 
 def migrations(checkout):
@@ -156,6 +160,15 @@ def record_payments(system, release):
         state = payments.leave_paid(system)
         system.orderctl("backup", system.directory / "backup")
     save_data(system, release, ["order-service"], {}, state)
+    save_backup(system, release / system.engine)
+
+
+def record_amounts(system, release):
+    system.settings |= payments.SETTINGS
+    with system.up():
+        state = amounts.leave_odd(system)
+        system.orderctl("backup", system.directory / "backup")
+    save_data(system, release, ["order-service", *WORKERS], {}, state)
     save_backup(system, release / system.engine)
 
 
