@@ -78,6 +78,15 @@ struct PolicyTests {
                 var queue = BrokerObjects.Queue(name: "shipping.dead", arguments: ["x-queue-type": "quorum"])
                 (queue.policy, queue.effectivePolicyDefinition) = ("dead-letters", policy)
                 $0.objects?.queues = [queue]
+                $0.objects?.bindings = [
+                    .init(
+                        source: "orders.events",
+                        destination: "shipping",
+                        destinationType: "queue",
+                        routingKey: "",
+                        arguments: [:]
+                    )
+                ]
             }
         }
         #expect(found("4.3.6").map(\.check) == ["queue shipping.dead"])

@@ -32,6 +32,8 @@ struct StatsTests {
                 PRODUCT  CURRENCY  ORDERS  UNITS  REVENUE  AVERAGE BASKET
                       7  USD            5      9  1999.90          399.98
 
+                Revenue is before refunds.
+
                 Orders per minute, UTC
                 4 ┤                ████
                   ┤                ████

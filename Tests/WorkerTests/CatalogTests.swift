@@ -43,7 +43,7 @@ struct CatalogTests {
         let text = """
             product_id,name,stock
             0,Laptop,50
-            2,A\tB,5
+            2,A\u{1B}B,5
             3,Mouse,1000000001
             4,Mouse
             ,Mouse,1
@@ -55,10 +55,10 @@ struct CatalogTests {
             problems(text) == [
                 "c.csv line 2: product_id must be a positive integer",
                 "c.csv line 3: name must be one line of 1 to 200 bytes",
-                "c.csv line 4: stock must be an integer from 0 to 1000000000, or unlimited",
+                "c.csv line 4: stock must be an integer from 0 to 1000000000, or unlimited, but is \"1000000001\"",
                 "c.csv line 5: must have 3 fields, has 2",
                 "c.csv line 8: product_id 5 is already on line 7",
-                "c.csv line 9: stock must be an integer from 0 to 1000000000, or unlimited",
+                "c.csv line 9: stock must be an integer from 0 to 1000000000, or unlimited, but is \"1.5\"",
             ]
         )
     }

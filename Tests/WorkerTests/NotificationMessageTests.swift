@@ -182,7 +182,7 @@ struct CustomerDirectoryTests {
         "an invalid line is reported with its number and the rule, without personal data",
         arguments: [
             (",A,,,email,en", "user_id must be"), ("0,A,,,email,en", "user_id must be"),
-            ("1,A,,,email", "must have 6 fields, has 5"), ("1,\"A\nB\",,,email,en", "name must be one line"),
+            ("1,A,,,email", "must have 6 fields, has 5"), ("1,\"A\u{1B}B\",,,email,en", "name must be one line"),
             ("1,A,private@x@y,,email,en", "email must be"), ("1,A,\"a@b, c@d\",,email,en", "email must be"),
             ("1,A,,private,sms,en", "phone must be"), ("1,A,,,fax,en", "channel must be email or sms"),
             ("1,A,,,email,en\n1,B,,,sms,de", "user_id 1 is already on line 2"),

@@ -197,7 +197,7 @@ extension Money {
             return
         }
         guard let cents = Double(text).map({ $0 * 100 }), let whole = Int64(exactly: cents.rounded()),
-            abs(cents - cents.rounded()) <= max(1e-8, 8 * cents.ulp)
+            abs(cents - cents.rounded()) <= max(1e-9, 8 * cents.ulp)
         else { return nil }
         self.init(minorUnits: whole)
     }

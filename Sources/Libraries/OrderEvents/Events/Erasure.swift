@@ -60,7 +60,7 @@ package struct Erasure: Sendable {
     }
 
     private func erased(_ value: JSONValue, parent: String = "") -> JSONValue {
-        personalData.replacing(in: value, isErasure: true, parent: parent, member: Self.placeholder(for:)) {
+        personalData.replacing(in: value, for: .erasing, parent: parent, member: Self.placeholder(for:)) {
             redacted($0, isOwn: true)
         }
     }

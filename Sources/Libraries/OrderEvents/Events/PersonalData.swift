@@ -35,6 +35,10 @@ public struct PersonalData: Sendable {
         "count", "ean", "gtin", "barcode",
     ]
 
+    package enum Use: Sendable {
+        case sending, showing, erasing
+    }
+
     package let addedNames: [String]
     private let added: Set<String>
 
@@ -46,7 +50,12 @@ public struct PersonalData: Sendable {
 
     /// The value without its personal members, and with `[erased]` in place of other email addresses.
     public func removed(from value: JSONValue) -> JSONValue {
-        replacing(in: value, member: { _ in nil }, text: { Self.replacingEmails(in: $0, with: Erasure.placeholder) })
+        replacing(
+            in: value,
+            for: .sending,
+            member: { _ in nil },
+            text: { Self.replacingEmails(in: $0, with: Erasure.placeholder) }
+        )
     }
 
     /// Like ``removed(from:)``, but keeps the members whose path ends with one of these, such as `warehouse.city`.
@@ -92,7 +101,7 @@ public struct PersonalData: Sendable {
     ///   - text: Receives all other strings and names, except SKUs.
     package func replacing(
         in value: JSONValue,
-        isErasure: Bool = false,
+        for use: Use = .showing,
         parent: String = "",
         member: (JSONValue) -> JSONValue?,
         text: (String) -> String
@@ -102,21 +111,21 @@ public struct PersonalData: Sendable {
         case .string(let string): return parent == "sku" ? value : .string(text(string))
         case .array(let elements):
             return .array(
-                elements.map { replacing(in: $0, isErasure: isErasure, parent: parent, member: member, text: text) }
+                elements.map { replacing(in: $0, for: use, parent: parent, member: member, text: text) }
             )
         case .object(let object):
             let keys: [String] = object.members.map { Self.key($0.name) }
-            let isProduct: Bool = Self.isProduct(keys, parent: parent, isErasure: isErasure)
+            let isProduct: Bool = Self.isProduct(keys, parent: parent, for: use)
             var result: JSONObject = JSONObject()
             for (key, (name, value)) in zip(keys, object.members) {
-                let isListed: Bool = contains(key: key) || (isErasure && Self.erasedOnlyKeys.contains(key))
+                let isListed: Bool = contains(key: key) || (use == .erasing && Self.erasedOnlyKeys.contains(key))
                 // An order's `shipping` is an amount, even if a setting adds this name for an address.
                 let isAmount: Bool =
                     if case .number = value { ["shipping", "tax", "discount"].contains(key) } else { false }
                 let new: JSONValue? =
                     isListed && !isAmount && !(isProduct && key == "name")
                     ? member(value)
-                    : replacing(in: value, isErasure: isErasure, parent: key, member: member, text: text)
+                    : replacing(in: value, for: use, parent: key, member: member, text: text)
                 if let new { result.members.append((text(name), new)) }
             }
             return .object(result)
@@ -125,11 +134,11 @@ public struct PersonalData: Sendable {
 
     /// `items` can be a list of anything. In doubt, its names are not sent, but they are not erased either, because that
     /// cannot be undone.
-    private static func isProduct(_ keys: [String], parent: String, isErasure: Bool) -> Bool {
+    private static func isProduct(_ keys: [String], parent: String, for use: Use) -> Bool {
         guard !keys.contains(where: ofPersons.contains) else { return false }
         if keys.contains("sku") { return !prefixes.contains(parent) }
         guard productLists.contains(parent) else { return false }
-        return parent != "items" || isErasure || keys.contains(where: ofProducts.contains)
+        return parent != "items" || use != .sending || keys.contains(where: ofProducts.contains)
     }
 
     package static func replacingEmails(in text: String, with replacement: String) -> String {
