@@ -31,8 +31,11 @@ struct DoctorTests {
         )
     }
 
-    private func problems(_ environment: [String: String] = [:]) async throws -> [Finding] {
-        let finished = try await orderctl("doctor", "inventory", "--json", environment: environment)
+    private func problems(
+        _ environment: [String: String] = [:],
+        of service: String = "inventory"
+    ) async throws -> [Finding] {
+        let finished = try await orderctl("doctor", service, "--json", environment: environment)
         #expect(finished.exit == .code(1))
         return try decode([Finding].self, finished.output).filter { $0.state == "problem" }
     }
@@ -166,7 +169,7 @@ struct DoctorTests {
             )
         }
         func consumerProblems() async throws -> [Finding] {
-            try await problems().filter { $0.check == "queue analytics" }
+            try await problems(of: "analytics").filter { $0.check == "queue analytics" }
         }
         let workers = [try await worker("a.db"), try await worker("a.db")]
         for worker in workers { _ = try await worker.line(containing: "Broker connection established") }

@@ -18,12 +18,19 @@ struct OutboxLimitTests {
         let inventory = try await system.start("inventory-worker", ["RETRY_DELAYS": "1s"])
         let service = try await system.start("order-service", ["OUTBOX_LIMIT": "5", "RETRY_DELAYS": "1s"])
         let address = try await service.address()
-        try await eventually(within: .seconds(60), "inventory is bound") {
-            let bindings = try await system.management("GET", "queues/{vhost}/inventory/bindings")
-            return bindings.text.contains("\"source\":\"orders.events\"")
+        for queue in ["inventory", "notification"] {
+            try await eventually(within: .seconds(60), "\(queue) is bound") {
+                let bindings = try await system.management("GET", "queues/{vhost}/\(queue)/bindings")
+                return bindings.text.contains("\"source\":\"orders.events\"")
+            }
         }
+        _ = try await system.management(
+            "PUT",
+            "queues/{vhost}/newest",
+            #"{"durable":true,"arguments":{"x-queue-type":"quorum"}}"#
+        )
         // If the broker is killed before a new quorum queue is registered, the queue never gets a leader (3.10).
-        for queue in ["inventory.retry.1s", "order-service.retry.1s", "notification.dead"] {
+        for queue in ["inventory.retry.1s", "order-service.retry.1s", "newest"] {
             try await system.broker.waitUntilRegistered(queue)
         }
         await system.broker.node.kill()
