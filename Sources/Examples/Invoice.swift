@@ -3,7 +3,7 @@ import OrderEvents
 import ServiceKit
 
 /// A job that runs another program, here `sleep` in place of one that renders an invoice.
-let invoices: WorkerProgram<Void> = WorkerProgram(service: "invoices", summary: "renders invoices") { worker in
+let invoices: WorkerProgram<Void> = WorkerProgram(service: "renderer", summary: "renders invoices") { worker in
     worker.limitPrefetch(to: 2)
     worker.onExternal(Order.Created.self, timeout: .seconds(330)) { order, _ in
         let command: [String] = ["--kill-after=10", "300", "sleep", "1"]

@@ -42,7 +42,8 @@ struct ExampleTests {
                 [
                     "payment done 2", "parcels dead-lettered 1", "coupons done 1: Coupon: 10%",
                     "profiles done 1: Order counted", "profiles done 1: Coupon counted",
-                    "insurance done 1: Insured for 1500.00", "spending done 1: Order added", "invoices done 1",
+                    "insurance done 1: Insured for 1500.00", "spending done 1: Order added",
+                    "renderer done 1: Rendered",
                 ],
                 for: #"{"user_id":1,"product_id":1,"quantity":600,"price":2.50}"#,
                 system

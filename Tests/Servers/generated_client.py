@@ -109,6 +109,7 @@ def use_events(order: str) -> None:
     call("delete_replay", "loyalty", expecting=204)
     call("retire_service", "loyalty", expecting=204)
     assert {"inventory", "loyalty"} <= {service.name for service in call("list_services").services}
+    assert call("list_ambiguous_payments").references == []
 
 
 def use_administration(order: str) -> None:

@@ -251,8 +251,8 @@ package final class Worker: Service {
             }
             guard !isOfWorker else {
                 let error: String =
-                    "\(event.type) was not published to \(OrderEvents.exchange), but to \(delivery.exchange), to which a "
-                    + "worker can write; it may be forged, so check its origin before you replay it"
+                    "\(event.type) was not published to \(OrderEvents.exchange), but to \(delivery.exchange), which belongs "
+                    + "to workers and carries only outcomes; it may be forged, so check its origin before you replay it"
                 return await deadLetter(delivery, event, .permanent, error)
             }
         }
