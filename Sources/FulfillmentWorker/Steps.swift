@@ -145,7 +145,7 @@ struct Steps {
         }
     }
 
-    /// Whether the order was paid in full, and less than half of its total is missing after refunds.
+    /// Whether the order was paid in full, and over half of its total is still held after refunds.
     private func isGoodwill(_ state: State) -> Bool {
         guard let payment = state.payment, payment.paid >= state.order.total else { return false }
         return payment.paid.minorUnits - payment.refunded.minorUnits > state.order.total.minorUnits / 2

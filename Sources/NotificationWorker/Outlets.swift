@@ -24,7 +24,7 @@ struct Outlets: Sendable {
             ? .ok : .failing("messages are waiting for unavailable transports: \(unavailable.joined(separator: "; "))")
     }
 
-    /// Nil if nothing makes a message wait: no transport has a server, and there is no rate limit.
+    /// Nil if no transport has a server and no rate limit is set.
     var limits: CallLimits? {
         let outlets: [Outlet] = email.breaker === sms.breaker ? [email] : [email, sms]
         let connections: Int = outlets.compactMap(\.connections).reduce(0, +)

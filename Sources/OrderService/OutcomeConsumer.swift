@@ -37,18 +37,21 @@ struct OutcomeConsumer: Sendable {
     }
 
     /// Every worker's login can write to the outcomes exchange, also through an exchange of its own that it binds to it.
-    /// Waits while the database is unavailable.
+    /// Tries 30 times while the database is unavailable, because each error costs the event one of its redeliveries.
     @Sendable private func belongsToWorker(_ exchange: String) async throws -> Bool {
         let service: String = String(exchange.prefix { $0 != "." })
         let shipped: [String] = StandardService.names + ["fulfillment", "webhooks", "loyalty"]
         if exchange == OrderEvents.outcomesExchange || shipped.contains(service) { return true }
-        while true {
-            let isAnnounced: Bool? = try? await database.read(timeout: .seconds(10)) {
+        func isAnnounced() async throws -> Bool {
+            try await database.read(timeout: .seconds(10)) {
                 try $0.queryOne(sql: "SELECT 1 FROM services WHERE name = \(service)") != nil
             }
-            if let isAnnounced { return isAnnounced }
-            try await Task.sleep(for: .seconds(1))
         }
+        for _ in 1..<30 {
+            if let result = try? await isAnnounced() { return result }
+            try await Task.sleep(for: .seconds(2))
+        }
+        return try await isAnnounced()
     }
 
     func handlers(_ types: EventTypes, _ databaseGuard: DatabaseGuard) -> [EventHandler] {

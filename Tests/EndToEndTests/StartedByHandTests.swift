@@ -107,7 +107,7 @@ struct StartedByHandTests {
     }
 
     @Test(
-        "there is no key with http.keys, on another address than loopback, or in a read-only folder",
+        "no key is created with http.keys, on an address other than loopback, or in a read-only folder",
         arguments: [["HTTP_KEYS": "open"], ["ADMIN_HOST": "0.0.0.0"], ["UP_DIRECTORY": "/proc/self"]]
     )
     func noKey(settings: [String: String]) async throws {

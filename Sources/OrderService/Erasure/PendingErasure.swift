@@ -6,7 +6,7 @@ struct PendingErasure {
     enum Kept: String {
         /// Only what the same command searches for.
         case key
-        /// Also the email address, by which a service or a dead letter may know the person.
+        /// Also the email address, which identifies the person in a service's tables or in a dead letter.
         case email
     }
 

@@ -38,6 +38,7 @@ struct EventRequest: Sendable {
         let data = reader.value("data", Self.dataRule) { Self.isValidData($0) ? $0 : nil }
         let isCloudEvent: Bool = isBinary || request.isStructuredCloudEvent
         requiresOrder = !isCloudEvent || PaymentEvent.types.contains(type ?? "")
+        // The copy discards the error about an invalid reference that is not required.
         var checked: FieldReader = reader
         reference = subject == nil ? checked.identifier("reference", limit: String.maxIdentifierLength) : nil
         if requiresOrder { reader = checked }

@@ -22,10 +22,10 @@ internal import Tracing
 ///
 /// Start more instances, in this or in other processes, and the broker distributes the queue's messages among them.
 package final class Worker: Service {
-    /// The delay between attempts to publish the same copy.
     /// Returns whether an event from this exchange may be forged. If it throws, the event returns to the queue.
     package typealias OriginCheck = @Sendable (_ exchange: String) async throws -> Bool
 
+    /// The delay between attempts to publish the same copy.
     private static let copyBackoff: Backoff = Backoff(base: .milliseconds(200), limit: .seconds(10))
 
     private let service: ServiceTopology

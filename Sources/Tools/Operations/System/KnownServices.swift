@@ -25,7 +25,7 @@ package struct KnownServices: Sendable {
     /// The services with the address of a worker.
     package var addressed: [String] { names.filter { !client.addresses(of: $0).isEmpty } }
 
-    /// The standard services that are not configured, and of which there is no trace of a worker. The order service of a
+    /// The standard services that are not configured, and whose workers have never run. The order service of a
     /// new system declares their queues, but no retry queues.
     package var neverStarted: Set<String> {
         // Without the records, that is unknown; but an order service that is down is the problem to report first.
