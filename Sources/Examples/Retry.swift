@@ -11,13 +11,14 @@ struct PaymentCharged: EventPayload, Codable {
     var subject: String { orderID }
 }
 
-/// A handler whose first attempt fails: the bank has not authorized the card yet.
+/// A handler whose first attempt fails: the bank has not authorized the card yet. It never authorizes 100,000 or more.
 ///
 /// The event returns to this service after 1 s, 5 s, 30 s, 2 min and 10 min (`retry.delays`), and then becomes a dead
 /// letter. Other services do not receive it again. For a server that fails, see `Billing.swift`.
 let retry = WorkerProgram(service: "payment", summary: "charges credit cards") { worker in
     worker.onExternal(Order.Created.self, timeout: .seconds(10)) { order, context in
-        guard context.attempt > 1 else { return .retry("the card is not authorized yet") }
+        let isAuthorized: Bool = context.attempt > 1 && order.total.minorUnits < 10_000_000
+        guard isAuthorized else { return .retry("the card is not authorized yet") }
         // After a crash, the event is delivered again. The bank must recognize the payment by the event's id.
         context.publish(PaymentCharged(orderID: order.id, amount: order.total, currency: order.currency))
         let amount = order.total.decimalText(in: order.currency)

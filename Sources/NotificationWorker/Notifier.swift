@@ -91,7 +91,7 @@ final class Notifier: Sendable {
     ) async throws -> Ending {
         var (sent, ending): (NotificationClaims.Claim?, Ending?) = (nil, nil)
         let result = try await outlet.breaker.call(for: context, limits: outlet.rates) {
-            if Task.isShuttingDownGracefully { return .decided(.inconclusive(.release)) }
+            if Task.isShuttingDownGracefully { return .inconclusive(.release) }
             switch try await claim(message.eventID, for: event) {
             case .refused(let refusal): ending = refusal
             case .granted(let claim) where Task.isShuttingDownGracefully:
@@ -108,7 +108,7 @@ final class Notifier: Sendable {
                 // After the drain timeout, the failure says nothing about the server.
                 if !Task.isCancelled { return .failed(failure) }
             }
-            return .decided(.inconclusive(.release))
+            return .inconclusive(.release)
         }
         guard let sent else { return ending ?? .result(result) }
         return .result(await finish(message, sent, through: outlet))

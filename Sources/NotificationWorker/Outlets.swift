@@ -30,8 +30,10 @@ struct Outlets: Sendable {
         let connections: Int = outlets.compactMap(\.connections).reduce(0, +)
         // A server's timeout is minutes, so this is the time of a slow one that still works.
         if connections > 0 {
+            // Each server needs spare events; `CallLimits` adds those of the first.
+            let spare: Int = (outlets.count(where: { $0.connections != nil }) - 1) * CallLimits.spareEvents
             return CallLimits(
-                connections: email.connections == nil ? nil : connections,
+                connections: email.connections == nil ? nil : connections + spare,
                 rates: email.rates,
                 duration: .seconds(5)
             )
@@ -81,5 +83,7 @@ extension Outlets {
         case (.webhook, _), (.sms, _): self.init(email: sms, sms: sms)
         case (.log, _), (.smtp, nil): self.init(email: log, sms: sms)
         }
+        guard sms.connections != nil, email.breaker !== sms.breaker else { return }
+        for outlet in [email, sms] { outlet.breaker.shareHandlersDuringOutages() }
     }
 }

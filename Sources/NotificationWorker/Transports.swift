@@ -71,7 +71,7 @@ struct WebhookTransport: Transport {
             throw CallFailure(.final, "the recipient's telephone number cannot be used")
         }
         let body = template.json(message, to: phone)
-        let request = HTTPClient.Request(
+        var request = HTTPClient.Request(
             "POST",
             url,
             headers: [
@@ -80,9 +80,9 @@ struct WebhookTransport: Transport {
             ],
             body: body,
             timeout: timeout,
-            // Only the status matters.
             responseLimit: .truncate(at: 64 << 10)
         )
+        request.needsBody = false
         do throws(CallFailure) {
             // The response may repeat the telephone number.
             try await client.call(request, to: "the webhook", urlSetting: "webhook.url", quotesBody: false)

@@ -35,14 +35,15 @@ struct Endpoint: Sendable {
             ("webhook-timestamp", "\(time.seconds)"), ("webhook-signature", signatures.joined(separator: " ")),
         ]
         if let subject = webhook.subject { headers.append(("X-Subject", subject)) }
-        return HTTPClient.Request(
+        var request: HTTPClient.Request = HTTPClient.Request(
             "POST",
             settings.url,
             headers: headers,
             body: webhook.body,
             timeout: settings.timeout,
-            // Only the status matters.
             responseLimit: .truncate(at: 64 << 10)
         )
+        request.needsBody = false
+        return request
     }
 }

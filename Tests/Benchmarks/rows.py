@@ -52,6 +52,12 @@ ROWS = [
         Row(f"join.{milliseconds}", f"jobs of {milliseconds} ms, three workers join one", "/s", "one worker", 3.6)
         for milliseconds in (50, 1000, 10000)
     ),
+    *(
+        Row(f"flaky.{service}.{workers}.{share}", f"{service} x {workers}, {share}% fail", "/s", "none fail", goal)
+        for service in ("webhooks", "notification")
+        for workers in (1, 3)
+        for share, goal in ((10, 0.8), (30, 0.6))
+    ),
     Row("reserved", "orders until all effects, with order.reserved", "/s", "without it", 0.75),
     Row("http", "POST /orders, durable, 32 connections", "/s", FASTAPI, None),
     Row("http.tuned", "the same", "/s", FASTAPI + ", tuned", None),

@@ -112,7 +112,7 @@ libraries_on_postgresql() {
   local no_database='^ServiceKitTests.(AdminServer|EventFilter|HTTPServer|LineWriter|Logging|Settings|SpanExport)Tests'
   no_database+='|^WorkerTests.(BasketMessage|Mail|MessageComposer|SavedFile|ShopExport|ShopMessage|SlowMailServer)Tests'
   no_database+='|^WorkerTests.(Template|TemplateWarning|WebhookTransport|Catalog|CatalogRule)Tests'
-  no_database+='|^ServiceKitTests.(CallSimulation|OrderFilter|TextFile|TransportSecurity)Tests'
+  no_database+='|^ServiceKitTests.(CallSimulation|CallSpeed|OrderFilter|TextFile|TransportSecurity)Tests'
   local filter='^(ServiceKit|Worker|OrderService|OrderCtl)Tests'
   SERVERS=Config/postgresql tests --no-parallel --filter "$filter" --skip "$no_database"
 }

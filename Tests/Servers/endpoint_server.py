@@ -6,13 +6,16 @@ A request with an invalid signature gets 401. Below /api, requests need none, an
 DIRECTORY/control.json is read for each other request:
 {"status": 503, "headers": {"Retry-After": "1"}, "body": "text", "delay": 2, "only": "text"}. Status 0 closes the connection
 without a response; `only` limits all this to the ids that contain the text. With {"concurrent": 2}, a third request at a
-time gets 429. DIRECTORY/log.jsonl has a line for each request.
+time gets 429; with {"serial": true}, it waits for its turn. {"cut": true} closes the connection in the middle of the body.
+{"share": 0.1} limits the status to this share of the requests, at random. DIRECTORY/log.jsonl has a line for each request.
 
 For bookings of invented orders, /orders reports each one as reserved and paid, and accepts its shipment without a log line.
 """
 
 import argparse
+import contextlib
 import json
+import random
 import threading
 import time
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -25,7 +28,8 @@ parser.add_argument("directory", type=Path)
 parser.add_argument("secret", type=Webhook)
 parser.add_argument("--port", type=int, default=0)
 options = parser.parse_args()
-lock = threading.Lock()
+lock, turn = threading.Lock(), threading.Lock()
+chance = random.Random(1)
 in_progress = set()
 
 
@@ -66,7 +70,7 @@ class Handler(BaseHTTPRequestHandler):
                 answer = {"status": 429}
             else:
                 in_progress.add(self)
-        status = answer.get("status", 200)
+        status = answer.get("status", 200) if chance.random() < answer.get("share", 1) else 200
         line = {
             "id": event_id,
             "type": payload and payload["type"],
@@ -79,7 +83,8 @@ class Handler(BaseHTTPRequestHandler):
         }
         with lock, (options.directory / "log.jsonl").open("a") as log:
             log.write(json.dumps(line) + "\n")
-        time.sleep(answer.get("delay", 0))
+        with turn if answer.get("serial") else contextlib.nullcontext():
+            time.sleep(answer.get("delay", 0))
         with lock:
             in_progress.discard(self)
         if status == 0:
@@ -89,7 +94,8 @@ class Handler(BaseHTTPRequestHandler):
         for name, value in answer.get("headers", {}).items():
             self.send_header(name, value)
         text = answer.get("body", "").encode()
-        self.send_header("Content-Length", str(len(text)))
+        self.close_connection = answer.get("cut", False)
+        self.send_header("Content-Length", str(len(text) + self.close_connection))
         self.end_headers()
         self.wfile.write(text)
 

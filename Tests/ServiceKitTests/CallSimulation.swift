@@ -11,6 +11,9 @@ final class CallSimulation {
         var outage: (time: Range<Duration>, kind: CallFailure.Kind)?
         /// The share of calls that fail at random.
         var flakiness = 0.0
+        var flakyKind = CallFailure.Kind.server
+        /// It takes one request at a time, and also processes those whose caller has reached this timeout.
+        var serialTimeout: Duration?
         var concurrency: (limit: Int, kind: CallFailure.Kind)?
         /// The first instance gets this response to everything.
         var blocksInstance: CallFailure.Kind?
@@ -24,6 +27,8 @@ final class CallSimulation {
         var calls: [Duration] = []
         var acceptedAt: [Duration] = []
         var isDead = false
+
+        var delay: Duration { (acceptedAt.first ?? .seconds(100_000)) - arrival }
     }
 
     private final class Worker {
@@ -39,15 +44,18 @@ final class CallSimulation {
 
     private(set) var events: [Event]
     private(set) var now = Duration.zero
+    private(set) var deliveries = 0
+    private let retryDelays: [Duration]
     private let server: Server
     private let workers: [Worker]
     private let spacing: Duration
     private var random: SeededGenerator
     private var record = ServerRecord()
-    private var queue: [Int] = []
+    private var queue: ArraySlice<Int> = []
     private var turn = 0
     private var nextCall = Duration.zero
     private var running = 0
+    private var serverIsFreeAt = Duration.zero
     /// The latest is first.
     private var agenda: [(time: Duration, action: () -> Void)] = []
 
@@ -56,6 +64,8 @@ final class CallSimulation {
         arrivals: [Duration],
         instances: Int = 1,
         handlers: Int = 8,
+        connections: Int = .max,
+        retryDelays: [Duration] = CallSimulation.retryDelays,
         spacing: Duration = .zero,
         policy: BreakerPolicy = BreakerPolicy(),
         seed: UInt64 = 1
@@ -63,12 +73,14 @@ final class CallSimulation {
         (self.server, self.spacing, random) = (server, spacing, SeededGenerator(seed: seed))
         events = arrivals.map { Event(arrival: $0) }
         workers = (0..<instances).map { _ in Worker(policy) }
-        for worker in workers { worker.scheduler.limits.handlers = handlers }
+        self.retryDelays = retryDelays
+        for worker in workers { worker.scheduler.limits = .init(connections: connections, handlers: handlers) }
     }
 
     /// Runs until nothing is left to do, or the time is over.
     func run(until end: Duration) {
-        for index in events.indices { at(events[index].arrival) { self.queue.append(index) } }
+        let arrivals = events.indices.sorted { (events[$0].arrival, $0) > (events[$1].arrival, $1) }
+        agenda = arrivals.map { index in (events[index].arrival, { self.queue.append(index) }) }
         while let (time, action) = agenda.popLast(), time <= end {
             now = time
             action()
@@ -92,6 +104,8 @@ final class CallSimulation {
             guard full == 0 else { continue }
             let event = queue.removeFirst()
             worker.occupied += 1
+            deliveries += 1
+            if events[event].history.refusedAt != nil { share(with: worker) { _ in } }
             let ticket = worker.scheduler.enter(events[event].history, spacing: spacing, at: now)
             take(.wait, event, ticket, in: worker)
         }
@@ -133,11 +147,10 @@ final class CallSimulation {
                 share(with: worker) { _ in }
             }
             if let id = worker.scheduler.candidate(at: now) { ask(id, in: worker) }
-            for (id, entry) in worker.waiting.sorted(by: { $0.key < $1.key }) where entry.ticket.history.failures > 0 {
-                ask(id, in: worker)
-            }
+            for id in worker.waiting.keys.sorted() { ask(id, in: worker) }
             if worker.waiting.values.contains(where: \.ticket.isComparing) { poll(worker, after: .seconds(1)) }
-            if !queue.isEmpty, !worker.waiting.isEmpty, worker.polls.isEmpty { poll(worker, after: .seconds(1)) }
+            guard !queue.isEmpty || server.blocksInstance != nil else { return }
+            if !worker.waiting.isEmpty { poll(worker, after: .seconds(1)) }
         }
     }
 
@@ -145,11 +158,17 @@ final class CallSimulation {
         var ticket = ticket
         guard worker.scheduler.start(&ticket, at: now) == .call else { return take(.wait, event, ticket, in: worker) }
         events[event].calls.append(now)
-        let kind = (worker === workers[0] ? server.blocksInstance : nil) ?? response(to: event)
+        var kind = (worker === workers[0] ? server.blocksInstance : nil) ?? response(to: event)
+        var latency = server.latency * Int.random(in: 5...15, using: &random) / 10
+        if kind != nil { latency = server.timeout ?? latency / 2 }
+        if let timeout = server.serialTimeout {
+            serverIsFreeAt = max(now, serverIsFreeAt) + latency
+            latency = min(serverIsFreeAt - now, timeout)
+            if latency == timeout { kind = .server }
+        }
         let failure = kind.map { CallFailure($0, "\($0)") }
         if failure == nil { running += 1 }
-        let latency = server.latency * Int.random(in: 5...15, using: &random) / 10
-        at(now + (failure == nil ? latency : server.timeout ?? latency / 2)) { [self] in
+        at(now + latency) { [self] in
             var step = CallScheduler.Step.leave(.done)
             if let failure {
                 share(with: worker) { $0.add(failure, of: Int64(event), ticket.history) }
@@ -160,7 +179,7 @@ final class CallSimulation {
                     share(with: worker) { $0.accept(begun: now - start) }
                     for other in workers where other.scheduler.isOpen { poll(other, after: .milliseconds(250)) }
                 }
-                worker.scheduler.accepted(ticket, at: now)
+                worker.scheduler.accepted(ticket)
             }
             for notice in worker.scheduler.notices {
                 if case .opened(let pause) = notice { poll(worker, after: pause) }
@@ -175,7 +194,8 @@ final class CallSimulation {
     private func response(to event: Int) -> CallFailure.Kind? {
         if let (time, kind) = server.outage, time.contains(now) { return kind }
         if let (limit, kind) = server.concurrency, running >= limit { return kind }
-        return server.refuses[event] ?? (Double.random(in: 0..<1, using: &random) < server.flakiness ? .server : nil)
+        if let kind = server.refuses[event] { return kind }
+        return Double.random(in: 0..<1, using: &random) < server.flakiness ? server.flakyKind : nil
     }
 
     private func share(with worker: Worker, _ change: (inout ServerRecord) -> Void) {
@@ -188,9 +208,10 @@ final class CallSimulation {
         var delay: Duration?
         switch result {
         case .done: return events[event].acceptedAt.append(now)
-        case .postpone(_, let requested): delay = Self.retryDelays.first { $0 >= requested } ?? .seconds(30)
+        case .release: delay = .milliseconds(10)
+        case .postpone(_, let requested): delay = retryDelays.first { $0 >= requested } ?? retryDelays.last
         case .retry:
-            delay = Self.retryDelays.dropFirst(events[event].attempts).first
+            delay = retryDelays.dropFirst(events[event].attempts).first
             events[event].attempts += 1
         default: break
         }

@@ -127,7 +127,7 @@ struct BreakerStateTests {
     private mutating func call(at seconds: Double) -> CallScheduler.Ticket? {
         var ticket = scheduler.enter(CallHistory(), at: .seconds(seconds))
         guard scheduler.next(&ticket, at: .seconds(seconds)) == .call else {
-            scheduler.leave(ticket)
+            scheduler.remove(ticket)
             return nil
         }
         _ = scheduler.start(&ticket, at: .seconds(seconds))
@@ -148,9 +148,10 @@ struct BreakerStateTests {
     ) -> [CallScheduler.Notice] {
         var (ticket, now) = (ticket, Duration.seconds(seconds))
         if fails {
-            _ = scheduler.unavailable(&ticket, "down", retryAfter: retryAfter, result: .done, mayWait: false, at: now)
+            let failure = CallFailure(.declaredOutage(.done, mayWait: false), "down", retryAfter: retryAfter)
+            _ = scheduler.failed(&ticket, failure, at: now)
         } else {
-            scheduler.accepted(ticket, at: now)
+            scheduler.accepted(ticket, isCertain: false)
         }
         defer { scheduler.notices = [] }
         return scheduler.notices
@@ -195,7 +196,7 @@ struct BreakerStateTests {
     @Test("if the probe says nothing about the server, the next event probes")
     mutating func abandonedProbe() throws {
         try open()
-        scheduler.abandon(try begin(at: 5))
+        scheduler.remove(try begin(at: 5))
         #expect(end(try begin(at: 6), at: 6, fails: false) == [.closed])
     }
 }

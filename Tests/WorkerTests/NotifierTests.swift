@@ -183,7 +183,7 @@ struct NotifierTests {
         let transport = RecordingTransport(failures: [kind])
         let notifier = try notifier(transport)
         #expect(await notifier.notify(about: .short(order()), eventID: "e1") == expected)
-        #expect(screen.shown.isEmpty)
+        #expect(!screen.shown.joined().contains("NOTIFICATION"))
         // The next attempt does not wait for the end of the claim.
         #expect(await notifier.notify(about: .short(order()), eventID: "e1") == .done("Recorded"))
         let repeats = kind == .unknownOutcome ? 1 : 0

@@ -27,6 +27,8 @@ extension HTTPClient {
         public var timeout: Duration
         /// What happens if the response is large.
         public var responseLimit: ResponseLimit
+        /// If false, a response counts once its status has arrived, even if the rest is cut off or times out.
+        public var needsBody: Bool = true
 
         /// Describes a request; nothing is sent yet.
         public init(

@@ -144,7 +144,8 @@ private actor HTTPConnection {
             return !exchange.isTooLarge
         }
         // An interim response (1xx) does not contain the result of the request.
-        let isComplete = code == CURLE_OK || exchange.isTooLarge && isTruncated && exchange.response.status >= 200
+        let isEnough: Bool = exchange.isTooLarge && isTruncated || !request.needsBody
+        let isComplete = code == CURLE_OK || isEnough && exchange.hasFinalStatus
         guard isComplete else { throw exchange.error(code) }
         exchange.response.retryAfter = handle.retryAfter
         return exchange.response
@@ -195,6 +196,8 @@ private final class HTTPExchange {
     private var sendCount = 0
     private var headerBytes = 0
 
+    var hasFinalStatus: Bool { sendCount > 0 && response.status >= 200 }
+
     init(_ request: HTTPRequest) throws(HTTPClientError) {
         self.request = request
         for (name, value) in request.headers
@@ -230,6 +233,8 @@ private final class HTTPExchange {
                     // libcurl sends every request again if an open connection is closed before the response begins
                     // (Curl_retry_request in lib/transfer.c). Only this callback can prevent it.
                     sendCount += 1
+                    // An earlier status is the reply of a proxy to CONNECT.
+                    response.status = 0
                     return sendCount == 1 || !["POST", "PATCH"].contains(request.method)
                 },
                 receiveHeader: { [self] in receiveHeader($0) },

@@ -2,7 +2,7 @@
 package struct CallLimits: Sendable {
     /// Events in addition to those that call. The next one is then ready when a call ends, and a refused event can be
     /// compared with others.
-    private static let spareEvents: Int = 4
+    package static let spareEvents: Int = 4
 
     /// Equal for handlers that share their breaker and their rate limits.
     let group: [ObjectIdentifier?]

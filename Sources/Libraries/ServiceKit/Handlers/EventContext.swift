@@ -16,10 +16,9 @@ public struct EventContext: Hashable, Sendable {
     /// Whether an operator replayed the event to this service only.
     public var isReplayed: Bool { envelope.isReplayed }
 
-    /// Set if a call has failed during this delivery. The worker adds it to the copy of the message.
-    var callHistory: CallHistory? {
-        get { notes.callHistory.withLock { $0 } }
-        nonmutating set { notes.callHistory.withLock { $0 = newValue } }
+    var callNote: CallNote? {
+        get { notes.call.withLock { $0 } }
+        nonmutating set { notes.call.withLock { $0 = newValue } }
     }
 
     private let notes: Notes = Notes()
@@ -31,7 +30,7 @@ public struct EventContext: Hashable, Sendable {
 
 /// What a handler returns besides its result. It does not affect the equality of contexts.
 private final class Notes: Hashable, Sendable {
-    let callHistory: Mutex<CallHistory?> = Mutex(nil)
+    let call: Mutex<CallNote?> = Mutex(nil)
 
     static func == (first: Notes, second: Notes) -> Bool { true }
 

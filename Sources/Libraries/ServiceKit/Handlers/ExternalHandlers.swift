@@ -29,10 +29,10 @@ struct ExternalHandlers: Sendable {
             }
             var external = ExternalContext(context)
             let result = await server.breaker.call(for: context, limits: limit.map { [$0] } ?? []) {
-                if Task.isShuttingDownGracefully { return .decided(.inconclusive(.release)) }
+                if Task.isShuttingDownGracefully { return .inconclusive(.release) }
                 // A timer may have been canceled during the wait.
                 if context.envelope.isTimer, let result = await resultWithoutRunning(event, context) {
-                    return .decided(.inconclusive(result))
+                    return .inconclusive(result)
                 }
                 // An earlier attempt that exceeded its timeout may still add writes.
                 external = ExternalContext(context)

@@ -29,7 +29,7 @@ final class ExternalServer: Sendable {
         for event: EventContext,
         within timeout: Duration,
         _ handle: @escaping @Sendable () async throws -> HandlerResult
-    ) async -> CircuitBreaker.Outcome {
+    ) async -> CallOutcome {
         let calls = HandlerCalls(eventID: event.eventID, deadline: .now + timeout)
         let ending: Result<HandlerResult, any Error>? = await withTimeout(timeout) {
             do {
@@ -48,9 +48,9 @@ final class ExternalServer: Sendable {
                 ? .retry(error.reason, after: error.retryAfter)
                 : .postpone(error.reason, after: error.retryAfter ?? .seconds(1))
             return unavailable(error.reason, result, retryAfter: error.retryAfter, mayWait: true)
-        case .failure(let error): return .decided(.inconclusive(.failure(error)))
+        case .failure(let error): return .inconclusive(.failure(error))
         case nil:
-            if Task.isCancelled { return .decided(.inconclusive(.release)) }
+            if Task.isCancelled { return .inconclusive(.release) }
             let reason = "the handler did not finish within \(timeout.text)"
             if case .running(let kind) = calls.latest { return failed(CallFailure(kind, reason), source: .client) }
             // The effect may have happened, so it is not repeated with each probe.
@@ -58,18 +58,18 @@ final class ExternalServer: Sendable {
         }
     }
 
-    private func outcome(of result: HandlerResult, after call: HandlerCalls.Call?) -> CircuitBreaker.Outcome {
+    private func outcome(of result: HandlerResult, after call: HandlerCalls.Call?) -> CallOutcome {
         switch (call, source.withLock { $0 }) {
         case (.accepted, _): .accepted(result)
         // The handler has caught the failure, and taken the response as a valid one.
         case (.failed, _) where result.keepsEffect: .accepted(result)
         case (nil, .handler) where result.keepsEffect: .accepted(result)
-        case (nil, .serverUnavailable): .decided(.serverWorks(result))
-        default: .decided(.inconclusive(result))
+        case (nil, .serverUnavailable): .accepted(result, isCertain: false)
+        default: .inconclusive(result)
         }
     }
 
-    private func failed(_ failure: CallFailure, source: Source) -> CircuitBreaker.Outcome {
+    private func failed(_ failure: CallFailure, source: Source) -> CallOutcome {
         self.source.withLock { $0 = source }
         return .failed(failure)
     }
@@ -79,9 +79,13 @@ final class ExternalServer: Sendable {
         _ result: HandlerResult,
         retryAfter: Duration?,
         mayWait: Bool
-    ) -> CircuitBreaker.Outcome {
-        guard hasOwnBreaker else { return .decided(.inconclusive(result)) }
-        source.withLock { $0 = .serverUnavailable }
-        return .decided(.serverFailed(result, reason: reason, retryAfter: retryAfter, mayWait: mayWait))
+    ) -> CallOutcome {
+        guard hasOwnBreaker else { return .inconclusive(result) }
+        let failure: CallFailure = CallFailure(
+            .declaredOutage(result, mayWait: mayWait),
+            reason,
+            retryAfter: retryAfter
+        )
+        return failed(failure, source: .serverUnavailable)
     }
 }

@@ -15,6 +15,9 @@ package struct Outcome: Hashable, Sendable {
         package var isFinal: Bool { self == .done || self == .rejected }
     }
 
+    /// Begins the detail of `retrying` if the failure has not counted. There is then no `nextAt`.
+    package static let waitsForServer: String = "Waits for the server, no attempt used"
+
     package var eventID: String
     package var eventType: String
     package var subject: String?

@@ -14,7 +14,7 @@ public struct CallFailure: Error, Hashable, Sendable, CustomStringConvertible {
         case busy
     }
 
-    /// The hints, and those that only our own clients give; see `CallScheduler`.
+    /// The hints, and those that only our own clients give; see `CallVerdict`.
     package enum Kind: Hashable, Sendable {
         case server, content, busy
         /// Like `content`, but a later attempt would be refused, too.
@@ -25,6 +25,8 @@ public struct CallFailure: Error, Hashable, Sendable, CustomStringConvertible {
         case final
         /// No response, from a server that does not recognize a repeated call.
         case unknownOutcome
+        /// The handler has concluded that the server is unavailable, and chosen the result for a closed breaker.
+        case declaredOutage(HandlerResult, mayWait: Bool)
     }
 
     /// One line for the log, the journey and the dead letter.
@@ -38,6 +40,10 @@ public struct CallFailure: Error, Hashable, Sendable, CustomStringConvertible {
     package var kind: Kind
     /// Whether the server may have processed the call.
     package var mayHaveTakenEffect: Bool
+
+    var isDeclaredOutage: Bool { if case .declaredOutage = kind { true } else { false } }
+    var mayConcernEvent: Bool { kind != .busy && !isDeclaredOutage }
+    var mayBeOverload: Bool { kind == .busy || kind == .server || kind == .unknownOutcome }
 
     /// The reason.
     public var description: String { reason }

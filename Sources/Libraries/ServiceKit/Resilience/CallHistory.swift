@@ -7,6 +7,15 @@ struct CallHistory: Equatable, Sendable {
     var refusedAt: Duration?
     /// Calls that may have had an effect, which the server does not recognize as a repeat.
     var unknownOutcomes: Int = 0
+
+    /// - Parameter isCounted: Whether it has counted against the event, so that the next one needs a new acceptance.
+    mutating func add(_ failure: CallFailure, isCounted: Bool, at time: Duration) {
+        failures += 1
+        if failure.kind == .unknownOutcome { unknownOutcomes += 1 }
+        guard failure.mayConcernEvent else { return }
+        // A server that names the recipient, and has accepted another one, needs no further comparison.
+        refusedAt = isCounted && failure.kind != .recipientDeferred ? time : min(refusedAt ?? time, time)
+    }
 }
 
 extension CallHistory {
@@ -18,8 +27,17 @@ extension CallHistory {
     }
 
     func write(to headers: inout FieldTable) {
+        guard failures > 0 else { return }
         headers[RetryHeaders.callFailures] = .int64(Int64(min(failures, RetryHeaders.maxCount)))
         headers[RetryHeaders.callRefusedAt] = refusedAt.map { .int64($0.milliseconds) }
         headers[RetryHeaders.callsUnknown] = unknownOutcomes > 0 ? .int64(Int64(unknownOutcomes)) : nil
     }
+}
+
+/// Marks a result that comes from a circuit breaker, and not from the handler.
+struct CallNote: Sendable {
+    /// For the headers of the message's copy.
+    let history: CallHistory
+    /// Nil if the event leaves without a failed call.
+    let failure: CallFailure?
 }

@@ -21,22 +21,13 @@ public final class CircuitBreaker: Sendable {
         case inconclusive(HandlerResult)
     }
 
-    /// How one call has ended.
-    package enum Outcome: Sendable {
-        /// The server has accepted the event, which shows that it is not the cause of other events' failures.
-        case accepted(HandlerResult)
-        case failed(CallFailure)
-        /// The handler has drawn the conclusion itself.
-        case decided(Attempt)
-    }
-
     private struct State {
         var scheduler: CallScheduler
         /// By the id of the waiting ticket, which wakes up if its task is cancelled.
         var pauses: [Int: Task<Void, Never>] = [:]
         var recordReadAt: Duration = .zero
-        var connectionsSetting: String = "worker.concurrency"
-        var hasWarned: Bool = false
+        /// Nil after the warning that names it.
+        var connectionsSetting: String? = "worker.concurrency"
     }
 
     /// How often waiting events check whether they may continue, or whether the program is stopping.
@@ -83,10 +74,14 @@ public final class CircuitBreaker: Sendable {
     public var outage: String? {
         state.withLock { state in
             guard state.scheduler.isOpen else { return nil }
-            guard let since = state.scheduler.failingSince else { return state.scheduler.lastFailure }
-            let seconds: Int64 = (origin.duration(to: .now) - since).components.seconds
-            let unit: Int64 = seconds < 120 ? 1 : seconds < 7_200 ? 60 : 3_600
-            return "\(state.scheduler.lastFailure) (failing for \(Duration.seconds(seconds / unit * unit).text))"
+            var (text, since): (String, Duration?) = state.scheduler.lastFailure
+            if let since {
+                let seconds: Int64 = (origin.duration(to: .now) - since).components.seconds
+                let unit: Int64 = seconds < 120 ? 1 : seconds < 7_200 ? 60 : 3_600
+                text += " (failing for \(Duration.seconds(seconds / unit * unit).text))"
+            }
+            guard state.scheduler.needsNewEvent else { return text }
+            return "\(text); the waiting messages may have arrived, and are repeated only after a new one is accepted"
         }
     }
 
@@ -108,7 +103,7 @@ public final class CircuitBreaker: Sendable {
         _ attempt: (ContinuousClock.Instant) async throws -> Attempt
     ) async rethrows -> HandlerResult {
         try await run(CallHistory(failures: probesLast ? 1 : 0), of: nil, limits: []) {
-            .decided(try await attempt($0))
+            CallOutcome(try await attempt($0))
         }
     }
 
@@ -116,10 +111,10 @@ public final class CircuitBreaker: Sendable {
     package func call(
         for event: EventContext,
         limits: [RateLimit],
-        _ call: () async throws -> Outcome
+        _ call: () async throws -> CallOutcome
     ) async rethrows -> HandlerResult {
-        let history: CallHistory = event.callHistory ?? CallHistory(event.envelope.properties.headers)
-        return try await run(history, of: event, limits: limits) { _ in try await call() }
+        try await run(CallHistory(event.envelope.properties.headers), of: event, limits: limits) { _ in try await call()
+        }
     }
 
     // MARK: - The path of a call
@@ -128,25 +123,47 @@ public final class CircuitBreaker: Sendable {
         _ history: CallHistory,
         of event: EventContext?,
         limits: [RateLimit],
-        _ call: (ContinuousClock.Instant) async throws -> Outcome
+        _ call: (ContinuousClock.Instant) async throws -> CallOutcome
     ) async rethrows -> HandlerResult {
         let deadline: ContinuousClock.Instant = .now + maxHold
         let spacing: Duration = limits.reduce(.zero) { max($0, $1.interval) }
+        if history.refusedAt != nil { await readRecord() }
         var (ticket, step): (CallScheduler.Ticket, CallScheduler.Step) = update { state, now in
-            var ticket = state.scheduler.enter(history, spacing: spacing, at: now)
+            var ticket = state.scheduler.enter(history, spacing: spacing, mayMakeRoom: event != nil, at: now)
             let step = state.scheduler.next(&ticket, at: now)
             return (ticket, step)
         }
         while true {
             while step == .wait { step = await wait(&ticket, until: deadline) }
-            if case .leave(let result) = step { return result }
+            if case .leave(let result) = step {
+                event?.callNote = CallNote(history: ticket.history, failure: ticket.failure)
+                return result
+            }
             step = await start(&ticket, limits: limits, until: deadline)
             guard step == .call else { continue }
+            let outcome: CallOutcome
             do {
-                step = await finish(&ticket, of: event, with: try await call(deadline))
+                outcome = try await call(deadline)
             } catch {
-                update { state, _ in state.scheduler.abandon(ticket) }
+                update { state, _ in state.scheduler.remove(ticket) }
                 throw error
+            }
+            switch outcome {
+            case .accepted(let result, let isCertain):
+                if isCertain, let start = state.withLock({ $0.scheduler.acceptanceToShare(ticket) }) {
+                    await changeRecord { [origin] in $0.accept(begun: origin.duration(to: .now) - start) }
+                }
+                update { state, _ in state.scheduler.accepted(ticket, isCertain: isCertain) }
+                return result
+            case .inconclusive(let result):
+                update { state, _ in state.scheduler.remove(ticket) }
+                return result
+            case .failed(let failure):
+                if let id = event?.eventID, !failure.isDeclaredOutage {
+                    let hash: Int64 = Digest.sha256(Array(id.utf8)).prefix(7).reduce(0) { $0 << 8 | Int64($1) }
+                    await changeRecord { [history = ticket.history] in $0.add(failure, of: hash, history) }
+                }
+                step = update { state, now in state.scheduler.failed(&ticket, failure, at: now) }
             }
         }
     }
@@ -157,11 +174,14 @@ public final class CircuitBreaker: Sendable {
     ) async -> CallScheduler.Step {
         let isStopping: Bool = Task.isShuttingDownGracefully || Task.isCancelled
         if isStopping || .now >= deadline {
-            update { state, _ in state.scheduler.leave(ticket) }
+            update { state, _ in state.scheduler.remove(ticket) }
             let reason: String = outage.map { "\(name) is unavailable: \($0)" } ?? "waiting behind other calls"
             return .leave(isStopping ? .release : .postpone(reason, after: .seconds(60)))
         }
-        await readRecordIfNeeded(by: ticket)
+        let needsRecord: Bool = update { state, now in
+            (ticket.isComparing || state.scheduler.isOpen) && now >= state.recordReadAt + Self.pollInterval
+        }
+        if needsRecord { await readRecord() }
         let (step, pause): (CallScheduler.Step, Task<Void, Never>?) = update { state, now in
             let step = state.scheduler.next(&ticket, at: now)
             // Unstructured because another event cancels it, to end the wait early.
@@ -180,7 +200,7 @@ public final class CircuitBreaker: Sendable {
     ) async -> CallScheduler.Step {
         for limit in limits {
             guard let result = await limit.wait(until: deadline) else { continue }
-            update { state, _ in state.scheduler.cancel(ticket) }
+            update { state, _ in state.scheduler.remove(ticket) }
             return .leave(result)
         }
         let (step, isOpen) = update { state, now in (state.scheduler.start(&ticket, at: now), state.scheduler.isOpen) }
@@ -188,43 +208,6 @@ public final class CircuitBreaker: Sendable {
             logger?.info("Circuit breaker half-open: trying one event", metadata: ["transport": "\(name)"])
         }
         return step
-    }
-
-    private func finish(
-        _ ticket: inout CallScheduler.Ticket,
-        of event: EventContext?,
-        with outcome: Outcome
-    ) async -> CallScheduler.Step {
-        switch outcome {
-        case .accepted(let result):
-            if let start = state.withLock({ $0.scheduler.acceptanceToShare(ticket) }) {
-                await changeRecord { [origin] in $0.accept(begun: origin.duration(to: .now) - start) }
-            }
-            fallthrough
-        case .decided(.serverWorks(let result)):
-            update { state, now in state.scheduler.accepted(ticket, at: now) }
-            return .leave(result)
-        case .decided(.inconclusive(let result)):
-            update { state, _ in state.scheduler.abandon(ticket) }
-            return .leave(result)
-        case .decided(.serverFailed(let result, let reason, let delay, let mayWait)):
-            return update { state, now in
-                state.scheduler.unavailable(
-                    &ticket,
-                    reason,
-                    retryAfter: delay,
-                    result: result,
-                    mayWait: mayWait,
-                    at: now
-                )
-            }
-        case .failed(let failure):
-            let hash: Int64 = Digest.sha256(Array((event?.eventID ?? "").utf8)).prefix(7)
-                .reduce(0) { $0 << 8 | Int64($1) }
-            await changeRecord { [history = ticket.history] in $0.add(failure, of: hash, history) }
-            defer { event?.callHistory = ticket.history }
-            return update { state, now in state.scheduler.failed(&ticket, failure, at: now) }
-        }
     }
 
     /// Changes the state, wakes the event whose turn has come, and logs what has happened.
@@ -244,8 +227,12 @@ public final class CircuitBreaker: Sendable {
     }
 
     private func log(_ notice: CallScheduler.Notice) {
-        var metadata: Logger.Metadata = ["transport": "\(name)", "error": "\(state.withLock(\.scheduler.lastFailure))"]
+        var metadata: Logger.Metadata = [
+            "transport": "\(name)", "error": "\(state.withLock(\.scheduler.lastFailure.summary))",
+        ]
         switch notice {
+        case .firstFailure:
+            logger?.warning("Call failed: the event waits for the server, and has used no attempt", metadata: metadata)
         case .opened(let pause):
             metadata["probe_in"] = "\(pause.text)"
             logger?.error("Circuit breaker opened: events wait in the queue", metadata: metadata)
@@ -254,11 +241,7 @@ public final class CircuitBreaker: Sendable {
             logger?.warning("Circuit breaker stays open: the probe failed", metadata: metadata)
         case .closed: logger?.info("Circuit breaker closed: processing resumed", metadata: ["transport": "\(name)"])
         case .overloaded:
-            let setting: String? = state.withLock { state in
-                defer { state.hasWarned = true }
-                return state.hasWarned ? nil : state.connectionsSetting
-            }
-            guard let setting else { return }
+            guard let setting = state.withLock({ $0.connectionsSetting.take() }) else { return }
             metadata["remedy"] = "lower \(setting) or the number of workers"
             logger?.warning("The server refuses some concurrent messages: sending fewer at a time", metadata: metadata)
         }
@@ -281,17 +264,14 @@ public final class CircuitBreaker: Sendable {
         }
     }
 
-    private func readRecordIfNeeded(by ticket: CallScheduler.Ticket) async {
-        let known: Duration? = update { state, now in
-            let isNeeded: Bool = ticket.isComparing || state.scheduler.isOpen && state.scheduler.failingSince != nil
-            guard isNeeded, now >= state.recordReadAt + Self.pollInterval else { return nil }
+    private func readRecord() async {
+        let known: Duration = update { state, now in
             state.recordReadAt = now
             return state.scheduler.record.time
         }
-        guard let known,
-            let record = try? await database?
-                .read(timeout: .seconds(5), { [name] in try ServerRecord(of: name, in: $0) })
-        else { return }
+        let record: ServerRecord? = try? await database?
+            .read(timeout: .seconds(5)) { [name] in try ServerRecord(of: name, in: $0) }
+        guard let record else { return }
         // A write in the meantime has returned a later state.
         state.withLock { if $0.scheduler.record.time == known { $0.scheduler.record = record } }
     }
@@ -312,6 +292,11 @@ public final class CircuitBreaker: Sendable {
         state.withLock { ($0.scheduler.limits.connections, $0.connectionsSetting) = (count, setting) }
     }
 
+    /// Lets the events of another server pass while this one is unavailable, although the same handlers send both.
+    package func shareHandlersDuringOutages() {
+        changeLimits { $0.sharesOutages = true }
+    }
+
     /// Nil if they are not limited.
     var connections: Int? {
         let count: Int = state.withLock(\.scheduler.limits.connections)
@@ -324,21 +309,4 @@ public final class CircuitBreaker: Sendable {
 
     /// How many further events it can take, and a number that changes whenever a call ends.
     var capacity: (room: Int, finishedCalls: Int) { state.withLock { ($0.scheduler.room, $0.scheduler.finishedCalls) } }
-}
-
-/// When a circuit breaker opens, and for how long.
-public struct BreakerPolicy: Sendable {
-    /// Failures in a row that open it.
-    public var failures: Int
-    /// The first pause, which doubles after each failed probe, up to ``maxPause``.
-    public var pause: Duration
-    /// The longest pause.
-    public var maxPause: Duration
-
-    /// Describes a policy.
-    public init(failures: Int = 5, pause: Duration = .seconds(5), maxPause: Duration = .seconds(120)) {
-        self.failures = failures
-        self.pause = pause
-        self.maxPause = max(pause, maxPause)
-    }
 }

@@ -19,7 +19,7 @@ struct ServerRecord: Equatable, Sendable {
     }
 
     mutating func add(_ failure: CallFailure, of event: Int64, _ history: CallHistory) {
-        guard failure.kind != .final, failure.kind != .recipientDeferred, !hasAcceptance(since: history) else { return }
+        guard failure.kind != .final, failure.kind == .unknownOutcome || !hasAcceptance(since: history) else { return }
         failingSince = failingSince ?? time
         if failure.kind != .busy, !isOutage, !refused.contains(event) { refused.append(event) }
     }

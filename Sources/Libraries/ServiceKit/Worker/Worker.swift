@@ -282,7 +282,7 @@ package final class Worker: Service {
     }
 
     private enum HandlerRun {
-        case returned(HandlerResult, CallHistory? = nil)
+        case returned(HandlerResult, CallNote? = nil)
         case undecodable(String)
         case unknownType
         /// The connection was lost while the event waited. The broker delivers it again.
@@ -302,7 +302,7 @@ package final class Worker: Service {
             let result = try await call(handler, context)
             metrics.recordDuration(start.duration(to: .now))
             CrashPoint.reached(.outcomeDecided)
-            return .returned(result, context.callHistory)
+            return .returned(result, context.callNote)
         } catch {
             return .undecodable(error.description)
         }
@@ -311,14 +311,22 @@ package final class Worker: Service {
     /// Acks the message, or publishes a copy of it first.
     private func settle(_ delivery: Delivery, _ event: EventEnvelope, after run: HandlerRun) async {
         var delivery = delivery
-        if case .returned(_, let history?) = run { history.write(to: &delivery.properties.headers) }
+        if case .returned(_, let note?) = run { note.history.write(to: &delivery.properties.headers) }
         switch run {
         case .returned(.done(let detail), _): acknowledge(delivery, event, .done, detail)
         case .returned(.rejected(let detail), _): acknowledge(delivery, event, .rejected, detail)
-        case .returned(.retry(let error, let delay), _): await retry(delivery, event, error, after: delay)
-        case .returned(.postpone(let reason, let delay), _): await postpone(delivery, event, reason, after: delay)
+        case .returned(.retry(let error, var delay), let note):
+            // A server's `Retry-After` only extends the delay, whereas a handler may shorten it.
+            if note?.failure?.isDeclaredOutage == false, let requested = delay {
+                delay = max(requested, settings.retry.delay(afterAttempts: event.attempts + 1) ?? .zero)
+            }
+            await retry(delivery, event, error, after: delay)
+        case .returned(.postpone(let reason, let delay), let note):
+            await postpone(delivery, event, reason, after: delay, note)
         case .returned(.deadLetter(let error), _): await deadLetter(delivery, event, .permanent, error)
         case .returned(.release, _) where Task.isShuttingDownGracefully: await returnToQueue([delivery])
+        case .returned(.release, .some) where !Task.isCancelled:
+            if await replace(delivery, event, with: freshCopy(of: delivery)) { metrics.count(.requeued) }
         case .returned(.release, _):
             consumer.settle(delivery.tag, .requeue)
             metrics.count(.requeued)
@@ -346,7 +354,7 @@ package final class Worker: Service {
                 let result = try await handler.handle(context)
                 var error: String? = result.error
                 // A failed call is an error even if it does not count as an attempt.
-                if case .postpone(let reason, _) = result, context.callHistory != nil { error = reason }
+                if case .postpone(let reason, _) = result, context.callNote?.failure != nil { error = reason }
                 if let error { span?.setStatus(SpanStatus(code: .error, message: error)) }
                 return .success(result)
             } catch {
@@ -410,18 +418,27 @@ package final class Worker: Service {
         _ delivery: Delivery,
         _ event: EventEnvelope,
         _ reason: String,
-        after requested: Duration
+        after requested: Duration,
+        _ note: CallNote?
     ) async {
         let delay = settings.retry.delay(roundingUp: requested)
         // Without a retry queue that is long enough, the event would circulate as fast as the broker delivers it.
         let minimum = min(max(requested, .milliseconds(10)), delay == nil ? .seconds(5) : .seconds(1))
-        if case let pause = minimum - (delay ?? .zero), pause > .zero {
+        // After a single failure, the pause would only occupy a handler.
+        let isFirst: Bool =
+            note?.history.failures == 1 && note?.failure?.kind == .server && note?.failure?.retryAfter == nil
+        if case let pause = minimum - (delay ?? .zero), pause > .zero, !isFirst {
             try? await cancelWhenGracefulShutdown { try await Task.sleep(for: pause) }
         }
         let copy = delivery.copy(exchange: service.failures, routingKey: ServiceTopology.retryKey(delay))
         guard await replace(delivery, event, with: copy) else { return }
         metrics.count(.postponed)
-        report(event, .retrying, after: delay ?? .zero, detail: reason)
+        if note == nil {
+            report(event, .retrying, after: delay ?? .zero, detail: reason)
+        } else {
+            // The time of the next call depends on the server.
+            report(event, .retrying, detail: "\(Outcome.waitsForServer): \(reason)")
+        }
         // At debug level, because an outage postpones every event and is logged once.
         logger.debug("Event postponed", metadata: metadata(event.id, event.attempts, reason))
     }

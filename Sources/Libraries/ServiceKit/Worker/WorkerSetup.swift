@@ -252,10 +252,8 @@ public final class WorkerSetup {
     func shareHandlers(_ concurrency: Int) {
         for breaker in breakers {
             let count: Int = handlers.count { $0.server?.breaker === breaker }
-            breaker.changeLimits { limits in
-                limits.sharesWorker = count > 0 && count < handlers.count
-                limits.handlers = limits.sharesWorker ? concurrency / (servers.count + 1) : concurrency
-            }
+            let sharesWorker: Bool = count > 0 && count < handlers.count
+            breaker.changeLimits { $0.handlers = sharesWorker ? concurrency / (servers.count + 1) : concurrency }
         }
     }
 

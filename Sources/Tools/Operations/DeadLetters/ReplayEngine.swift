@@ -162,6 +162,7 @@ package struct ReplayEngine: Sendable {
         let deadline = ContinuousClock.now + Self.resultTimeout
         var waiting = messages
         var failures: [String] = []
+        var retrying: Int = 0
         var (hasReadOrder, reportsOutcomes) = (false, false)
         while !waiting.isEmpty, .now < deadline {
             for message in waiting {
@@ -174,6 +175,7 @@ package struct ReplayEngine: Sendable {
                 guard let result = own.last(where: { $0.at > message.failedAt }) else { continue }
                 waiting.removeAll { $0 == message }
                 if result.isFailure { failures.append(result.detail ?? "no reason") }
+                if result.outcome == .retrying { retrying += 1 }
             }
             try await Task.sleep(for: .milliseconds(200))
         }
@@ -193,7 +195,12 @@ package struct ReplayEngine: Sendable {
             if isIdle { waiting.removeAll(where: unreported.contains) }
         }
         if failures.count * 5 > messages.count, let reason = failures.last {
-            return "\(failures.count) of \(messages.count) failed again (\(reason))"
+            let places: [(count: Int, name: String)] = [
+                (retrying, "waiting in the queues of \(service) for a retry or for a server"),
+                (failures.count - retrying, "back in \(ServiceTopology(service).deadLetters)"),
+            ]
+            let list: String = places.filter { $0.count > 0 }.map { "\($0.count) \($0.name)" }.joined(separator: ", ")
+            return "\(failures.count) of \(messages.count) failed again (\(reason)): \(list)"
         }
         guard needsResults, !waiting.isEmpty else { return nil }
         return "no result from \(service) within \(Self.resultTimeout.text); check that a worker is running"

@@ -114,7 +114,10 @@ struct DeadLettersCommand: AsyncParsableCommand {
 
         func run() async throws {
             if let rate, !dryRun { return try await replayInSteps(rate) }
-            try await options.settle(as: "replayed", dryRun: dryRun) { letters, queue, location in
+            let note: String =
+                "One that fails again waits in the queues of \(options.service) for its retries or for its server, "
+                + "which `orderctl doctor` shows. It is a dead letter again only after its last attempt."
+            try await options.settle(as: "replayed", dryRun: dryRun, note: note) { letters, queue, location in
                 try await BrokerSession.withPublisher(location.broker) { publisher in
                     var progress = Progress("dead letters replayed", total: letters.count)
                     return await queue.replay(letters, through: publisher) { progress.advance(to: $0) }

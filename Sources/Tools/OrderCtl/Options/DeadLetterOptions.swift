@@ -70,6 +70,7 @@ struct DeadLetterOptions: ParsableArguments {
     func settle(
         as verb: String,
         dryRun: Bool,
+        note: String? = nil,
         _ work: ([DeadLetter], DeadLetterQueue, SystemLocation) async throws -> DeadLetterQueue.Result
     ) async throws {
         let (letters, result) = try await withQueue { queue, location in
@@ -90,6 +91,7 @@ struct DeadLetterOptions: ParsableArguments {
             Console.line("\(letters.count) would be \(verb).")
         } else {
             Console.line("\(done) \(verb).")
+            if let note, done > 0 { Console.error(note) }
         }
         guard failed == 0 else {
             throw CommandError.negativeResult(

@@ -1,0 +1,59 @@
+/// What a failed call means for its event.
+///
+/// A response rarely shows the cause: `400` is the reply to a bad event and to a wrong secret. So **a failure uses up an
+/// attempt only if the server has accepted another event since an earlier failure of this one**, at any instance.
+enum CallVerdict: Equatable {
+    case deadLetter
+    case attempt
+    /// The server is the cause. The event waits in a retry queue, and uses up no attempt.
+    case postpone
+    /// The server has not looked at the event, which keeps its place in the worker.
+    case keep
+    /// The event waits in the worker for the responses to other events.
+    case compare
+
+    struct Evidence {
+        /// Whether a call was accepted between an earlier failure of the event and this call.
+        var othersPassed: Bool
+        /// Whether the window is narrowed, and this call was one of several.
+        var mayBeOverload: Bool
+        /// Whether other calls are running, so that the window limits its repeats.
+        var hasOtherCalls: Bool
+        var isBreakerOpen: Bool
+        /// Including this one.
+        var unknownOutcomes: Int
+        /// The event's refusals, including this one, if all of them and an acceptance were at this instance. Otherwise,
+        /// the server may refuse only this instance, or have had two outages.
+        var refusalsHere: Int?
+    }
+
+    init(_ failure: CallFailure, _ evidence: Evidence) {
+        self =
+            switch failure.kind {
+            case .final: .deadLetter
+            case .unknownOutcome: evidence.unknownOutcomes > 1 ? .deadLetter : .postpone
+            case .declaredOutage(_, let mayWait): mayWait && evidence.isBreakerOpen ? .keep : .postpone
+            case .busy:
+                evidence.isBreakerOpen || evidence.hasOtherCalls && failure.retryAfter == nil ? .keep : .postpone
+            case .server: evidence.othersPassed && !evidence.mayBeOverload ? .attempt : .postpone
+            case .content, .recipientDeferred: evidence.othersPassed ? .attempt : .compare
+            case .permanent where !evidence.othersPassed: .compare
+            case .permanent: evidence.refusalsHere.map { $0 > 3 ? .deadLetter : .compare } ?? .attempt
+            }
+    }
+}
+
+extension CallFailure {
+    /// The handler's result; nil if the event stays in the worker.
+    func result(_ verdict: CallVerdict) -> HandlerResult? {
+        switch (verdict, kind) {
+        case (.keep, _), (.compare, _): nil
+        case (_, .declaredOutage(let result, _)): result
+        case (.deadLetter, .unknownOutcome):
+            .deadLetter("not sent a third time, because it may have arrived twice: \(reason)")
+        case (.deadLetter, _): .deadLetter(reason)
+        case (.attempt, _): .retry(reason, after: retryAfter)
+        case (.postpone, _): .postpone(reason, after: retryAfter ?? .seconds(1))
+        }
+    }
+}
