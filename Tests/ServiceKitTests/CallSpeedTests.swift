@@ -94,7 +94,11 @@ struct CallSpeedTests {
         #expect(events[3...].count { $0.delay > .seconds(1) } == 0)
     }
 
-    @Test("the events of an instance that cannot connect go to the others", arguments: Client.allCases, [0, 1, 7, 200])
+    @Test(
+        "the events of an instance that cannot connect go to the others",
+        arguments: Client.allCases,
+        [0, 1, 7, 20, 200]
+    )
     func unreachable(client: Client, gap: Int) {
         let arrivals = (0..<60).map { Duration.seconds($0 * gap) }
         let events = run(.init(blocksInstance: .busy), arrivals, of: client, instances: 3, for: 60 * gap + 60).events

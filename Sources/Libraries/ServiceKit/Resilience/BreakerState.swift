@@ -18,6 +18,8 @@ struct BreakerState: Sendable {
         var length: Duration
         /// For events that have failed, and for new ones.
         var end: (failed: Duration, new: Duration)
+        /// Whether the server has accepted a call of another instance since the breaker opened.
+        var workedElsewhere: Bool = false
     }
 
     /// Longer `Retry-After` delays extend a pause only to this value.
@@ -71,9 +73,9 @@ struct BreakerState: Sendable {
     }
 
     /// Permits a probe at once, after which the pauses are short again.
-    mutating func endPause() {
+    mutating func noteAcceptanceElsewhere() {
         guard var pause else { return }
-        (pause.length, pause.end) = (policy.pause / 2, (.zero, .zero))
+        (pause.length, pause.end, pause.workedElsewhere) = (policy.pause / 2, (.zero, .zero), true)
         state = if case .halfOpen(_, let id) = state { .halfOpen(pause, probe: id) } else { .open(pause) }
     }
 

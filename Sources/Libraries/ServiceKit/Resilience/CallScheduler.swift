@@ -65,10 +65,7 @@ struct CallScheduler: Sendable {
     /// The latest known state of the row that all instances share.
     var record: ServerRecord = ServerRecord() {
         didSet {
-            guard record.acceptedAt > oldValue.acceptedAt else { return }
-            // With an open breaker, that was at another instance. Unless the next probe passes, the events go there.
-            breaker.endPause()
-            lastIDToRelease = lastID
+            if isOpen, record.acceptedAt > oldValue.acceptedAt { breaker.noteAcceptanceElsewhere() }
         }
     }
     /// The caller removes and logs them.
@@ -83,7 +80,6 @@ struct CallScheduler: Sendable {
     /// The tickets that have the permission to call.
     private var admitted: [Int: Ticket] = [:]
     private var lastID: Int = 0
-    private var lastIDToRelease: Int = 0
     private var newInARow: Int = 0
     /// When the latest accepted call began, when the latest one in the record began, and when the latest failure ended.
     private var latest: (accepted: Duration, shared: Duration, failed: Duration) = (.zero, .seconds(-1), .seconds(-1))
@@ -203,9 +199,12 @@ struct CallScheduler: Sendable {
     private func reasonToLeave(_ ticket: Ticket, at now: Duration) -> HandlerResult? {
         guard ticket.mayMakeRoom, limits.handlers < .max else { return nil }
         let (occupied, waited): (Int, Duration) = (admitted.count + waiting.count, now - ticket.since)
-        // With free handlers, the queue is empty, so other instances have no events with which to try the server.
-        let isUntried: Bool = occupied < handlers && now >= ticket.arrival + .seconds(15)
-        if isOpen, isUntried || ticket.id <= lastIDToRelease { return .release }
+        if let pause = breaker.pause {
+            let worksElsewhere: Bool = pause.workedElsewhere && record.time < record.acceptedAt + .seconds(10)
+            // With free handlers, the queue is empty, so other instances may have had no event with which to try.
+            let maxStay: Duration? = worksElsewhere ? .seconds(1) : occupied < handlers ? .seconds(15) : nil
+            if let maxStay, now >= ticket.arrival + maxStay { return .release }
+        }
         guard occupied >= handlers else { return nil }
         if ticket.isRefused {
             // A new event may be behind it. If that would have to wait, too, it is enough to move slowly.

@@ -13,8 +13,8 @@ struct CallWindow: Sendable {
     private var interval: Int = Self.intervals.first
     private var remaining: Int = 0
 
-    /// Whether widening it has failed repeatedly.
-    var hasFoundLimit: Bool { interval == Self.intervals.last }
+    /// Whether widening it has failed.
+    var hasFoundLimit: Bool { interval > Self.intervals.first }
 
     /// Returns whether it has narrowed.
     mutating func fail(isBusy: Bool, running: Int) -> Bool {
