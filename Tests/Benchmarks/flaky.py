@@ -80,7 +80,7 @@ async def main() -> None:
         request = urllib.request.Request(f"{orders}/orders", order, {"Content-Type": "application/json"})
         connections = 8 if "webhooks" in program else 4
         for _ in range(int(workers * connections / LATENCY * (SECONDS + 3))):
-            urllib.request.urlopen(request, timeout=30).close()
+            (await asyncio.to_thread(urllib.request.urlopen, request, timeout=30)).close()
         started = log.read_text().count("-worker consume")
         for _ in range(workers):
             running.enter_context(worker(program, settings, log))

@@ -163,9 +163,9 @@ struct HalfWorkingServerTests {
         }
     }
 
-    @Test("while the provider of text messages is down, emails pass")
-    func textMessagesDown() async throws {
-        try await withTextMessages(#"{"status": 429}"#) { _, rig in
+    @Test("while the provider of text messages is down, emails pass", arguments: [429, 503])
+    func textMessagesDown(status: Int) async throws {
+        try await withTextMessages(#"{"status": \#(status)}"#) { _, rig in
             try await rig.worker { worker in
                 try await publishTextMessages(0..<50, to: rig)
                 try await rig.publishOrders(100..<110)

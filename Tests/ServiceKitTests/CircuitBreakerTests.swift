@@ -193,6 +193,26 @@ struct BreakerStateTests {
         #expect(end(old[3], at: 61) + end(old[4], at: 61) == [])
     }
 
+    @Test("without events, it closes when the server works for another instance, unless a call here has failed since")
+    mutating func recoveryElsewhere() throws {
+        try open()
+        scheduler.record.acceptedAt = .seconds(1)
+        var blocked = self
+        _ = blocked.end(try blocked.begin(at: 2), at: 2)
+        blocked.scheduler.closeIfRecoveredElsewhere()
+        scheduler.closeIfRecoveredElsewhere()
+        #expect(blocked.scheduler.isOpen && !scheduler.isOpen)
+    }
+
+    @Test("events that need no call do not hide slow failures, and a policy may never open")
+    mutating func skippedEvents() throws {
+        let slow = try (0..<2).map { _ in try begin(at: 0) }
+        _ = end(try begin(at: 1), at: 1, fails: false)
+        #expect(end(slow[0], at: 9) + end(slow[1], at: 9) == [.opened(pause: .seconds(5))])
+        scheduler = CallScheduler(BreakerPolicy(failures: .max))
+        #expect(end(try begin(at: 0), at: 0) == [])
+    }
+
     @Test("if the probe says nothing about the server, the next event probes")
     mutating func abandonedProbe() throws {
         try open()

@@ -18,8 +18,14 @@ struct BreakerState: Sendable {
         var length: Duration
         /// For events that have failed, and for new ones.
         var end: (failed: Duration, new: Duration)
-        /// Whether the server has accepted a call of another instance since the breaker opened.
-        var workedElsewhere: Bool = false
+        /// Set if the server has accepted a call of another instance since the breaker opened.
+        var elsewhere: Elsewhere?
+    }
+
+    enum Elsewhere {
+        case works
+        /// A later call of this instance has failed.
+        case worksOnlyThere
     }
 
     /// Longer `Retry-After` delays extend a pause only to this value.
@@ -42,7 +48,7 @@ struct BreakerState: Sendable {
         }
     }
 
-    var holdsNewEvents: Bool { failures.new >= 2 * policy.failures }
+    var holdsNewEvents: Bool { failures.new / 2 >= policy.failures }
 
     func needsProbe(isNew: Bool) -> Bool { pause != nil && (!isNew || holdsNewEvents) }
 
@@ -75,7 +81,7 @@ struct BreakerState: Sendable {
     /// Permits a probe at once, after which the pauses are short again.
     mutating func noteAcceptanceElsewhere() {
         guard var pause else { return }
-        (pause.length, pause.end, pause.workedElsewhere) = (policy.pause / 2, (.zero, .zero), true)
+        (pause.length, pause.end, pause.elsewhere) = (policy.pause / 2, (.zero, .zero), pause.elsewhere ?? .works)
         state = if case .halfOpen(_, let id) = state { .halfOpen(pause, probe: id) } else { .open(pause) }
     }
 
@@ -83,13 +89,16 @@ struct BreakerState: Sendable {
     mutating func fail(_ failure: CallFailure, isNew: Bool, isProbe: Bool, mayOpen: Bool, at now: Duration) -> Duration?
     {
         let heldNewEvents: Bool = holdsNewEvents
-        // A handler that reports an outage has ruled out the event as its cause.
-        failures = (failures.all + 1, failures.new + (failure.isDeclaredOutage ? 2 : isNew ? 1 : 0))
+        // A handler that reports an outage, or a server that asks for a pause, has ruled out the event as the cause.
+        let isExplicit: Bool = failure.isDeclaredOutage || isNew && failure.retryAfter != nil
+        failures = (failures.all + 1, failures.new + (isExplicit ? 2 : isNew ? 1 : 0))
         let begins: Bool = pause == nil ? mayOpen && failures.all >= policy.failures : holdsNewEvents != heldNewEvents
         guard begins || isProbe else { return nil }
 
         let requested: Duration = min(failure.retryAfter ?? .zero, Self.maxRetryAfter)
         var next: Pause = pause ?? Pause(openedAt: now, length: policy.pause, end: (now, now))
+        next.elsewhere = next.elsewhere.map { _ in .worksOnlyThere }
+        next.end = (max(next.end.failed, now + requested), max(next.end.new, now + requested))
         defer { state = .open(next) }
         if pause != nil, isNew, failure.mayConcernEvent {
             // With a doubling pause, 20 bad events in a row would delay the next good one for minutes.

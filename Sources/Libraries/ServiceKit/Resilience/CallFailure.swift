@@ -43,7 +43,7 @@ public struct CallFailure: Error, Hashable, Sendable, CustomStringConvertible {
 
     var isDeclaredOutage: Bool { if case .declaredOutage = kind { true } else { false } }
     var mayConcernEvent: Bool { kind != .busy && !isDeclaredOutage }
-    var mayBeOverload: Bool { kind == .busy || kind == .server || kind == .unknownOutcome }
+    var mayBeOverload: Bool { kind != .final && kind != .recipientDeferred && !isDeclaredOutage }
 
     /// The reason.
     public var description: String { reason }

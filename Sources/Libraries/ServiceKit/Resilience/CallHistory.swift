@@ -40,4 +40,6 @@ struct CallNote: Sendable {
     let history: CallHistory
     /// Nil if the event leaves without a failed call.
     let failure: CallFailure?
+    /// Nil if the breaker is closed.
+    let outage: String?
 }

@@ -200,16 +200,18 @@ struct CallScheduler: Sendable {
         guard ticket.mayMakeRoom, limits.handlers < .max else { return nil }
         let (occupied, waited): (Int, Duration) = (admitted.count + waiting.count, now - ticket.since)
         if let pause = breaker.pause {
-            let worksElsewhere: Bool = pause.workedElsewhere && record.time < record.acceptedAt + .seconds(10)
+            let worksElsewhere: Bool = pause.elsewhere != nil && record.time < record.acceptedAt + .seconds(10)
             // With free handlers, the queue is empty, so other instances may have had no event with which to try.
             let maxStay: Duration? = worksElsewhere ? .seconds(1) : occupied < handlers ? .seconds(15) : nil
             if let maxStay, now >= ticket.arrival + maxStay { return .release }
         }
         guard occupied >= handlers else { return nil }
+        // A new event may be behind a refused one. If that would have to wait, too, it is enough to move slowly.
+        let movesSlowly: Bool = ticket.isRefused && breaker.holdsNewEvents && occupied == handlers
         if ticket.isRefused {
-            // A new event may be behind it. If that would have to wait, too, it is enough to move slowly.
-            let hold: Duration = breaker.holdsNewEvents ? max(breaker.policy.pause, .seconds(1)) : .milliseconds(250)
-            guard waited >= hold else { return nil }
+            guard waited >= (movesSlowly ? max(breaker.policy.pause, .seconds(1)) : .milliseconds(250)) else {
+                return nil
+            }
         } else {
             let ahead: Int = admitted.count + waiting.prefix { $0.id != ticket.id }.count { !$0.isRefused }
             guard ahead >= handlers, isOpen || waited >= .milliseconds(250) else { return nil }
@@ -219,7 +221,7 @@ struct CallScheduler: Sendable {
             let isSlow: Bool = ticket.spacing * handlers >= .seconds(5)
             return .postpone("waiting behind other calls", after: .seconds(isSlow ? 5 : 1))
         }
-        let delay: Duration = ticket.isRefused ? .zero : min((now - pause.openedAt) / 10, breaker.policy.maxPause)
+        let delay: Duration = movesSlowly ? .zero : min((now - pause.openedAt) / 10, breaker.policy.maxPause)
         return .postpone(lastFailure.summary, after: max(delay, .seconds(1)))
     }
 
@@ -246,13 +248,23 @@ struct CallScheduler: Sendable {
 
     /// - Parameter isCertain: False if the handler may not have called the server.
     mutating func accepted(_ ticket: Ticket, isCertain: Bool = true) {
-        let closes: Bool = isCertain || !isOpen || breaker.isProbe(ticket.id)
+        let isProof: Bool = isCertain || breaker.isProbe(ticket.id)
         remove(ticket)
-        guard closes else { return }
+        if isProof { latest.accepted = max(latest.accepted, ticket.since) }
+        guard isProof || !isOpen else { return }
+        window.accept(limit: min(limits.connections, limits.handlers))
+        close()
+    }
+
+    /// Without events, only the other instances can show that the outage is over.
+    mutating func closeIfRecoveredElsewhere() {
+        if breaker.pause?.elsewhere == .works, waiting.isEmpty, admitted.isEmpty { close() }
+    }
+
+    private mutating func close() {
         if isOpen { notices.append(.closed) }
         breaker.close()
-        window.accept(limit: min(limits.connections, limits.handlers))
-        (latest.accepted, lastFailure.since) = (max(latest.accepted, ticket.since), nil)
+        lastFailure.since = nil
     }
 
     /// Decides about a failure that is part of `record` already.
@@ -262,12 +274,12 @@ struct CallScheduler: Sendable {
         // If a later call was accepted while this one ran, the server works, and has room.
         let isOvertaken: Bool = latest.accepted > ticket.since
         remove(ticket)
-        // A call that fails after a pause shows that the load was not the cause.
-        if isProbe { window = CallWindow() }
         let hasNarrowed: Bool =
             failure.mayBeOverload && !isOvertaken && !isOpen
             && window.fail(isBusy: failure.kind == .busy, running: admitted.count)
-        if hasNarrowed, window.hasFoundLimit { notices.append(.overloaded) }
+        if hasNarrowed, window.hasFoundLimit, failure.kind != .content, failure.kind != .permanent {
+            notices.append(.overloaded)
+        }
 
         ticket.failure = failure
         if failure.mayConcernEvent { ticket.refusals += 1 }
@@ -294,6 +306,8 @@ struct CallScheduler: Sendable {
             if verdict != .compare || record.isOutage,
                 let pause = breaker.fail(failure, isNew: isNew, isProbe: isProbe, mayOpen: !hasNarrowed, at: now)
             {
+                // If even a single call fails, the load is not the cause. Timeouts can be the result of earlier load.
+                if isProbe || failure.kind == .busy || failure.status != nil { window = CallWindow() }
                 notices.append(wasOpen ? .probeFailed(pause: pause) : .opened(pause: pause))
             }
         }

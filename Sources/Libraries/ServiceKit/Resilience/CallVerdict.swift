@@ -36,8 +36,9 @@ enum CallVerdict: Equatable {
             case .busy:
                 evidence.isBreakerOpen || evidence.hasOtherCalls && failure.retryAfter == nil ? .keep : .postpone
             case .server: evidence.othersPassed && !evidence.mayBeOverload ? .attempt : .postpone
-            case .content, .recipientDeferred: evidence.othersPassed ? .attempt : .compare
-            case .permanent where !evidence.othersPassed: .compare
+            case .recipientDeferred: evidence.othersPassed ? .attempt : .compare
+            case .content: evidence.othersPassed && !evidence.mayBeOverload ? .attempt : .compare
+            case .permanent where !evidence.othersPassed || evidence.mayBeOverload: .compare
             case .permanent: evidence.refusalsHere.map { $0 > 3 ? .deadLetter : .compare } ?? .attempt
             }
     }

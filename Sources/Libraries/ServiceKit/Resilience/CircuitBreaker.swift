@@ -136,7 +136,7 @@ public final class CircuitBreaker: Sendable {
         while true {
             while step == .wait { step = await wait(&ticket, until: deadline) }
             if case .leave(let result) = step {
-                event?.callNote = CallNote(history: ticket.history, failure: ticket.failure)
+                event?.callNote = CallNote(history: ticket.history, failure: ticket.failure, outage: outage)
                 return result
             }
             step = await start(&ticket, limits: limits, until: deadline)
@@ -248,6 +248,13 @@ public final class CircuitBreaker: Sendable {
     }
 
     // MARK: - The other instances
+
+    /// Closes the breaker of an instance without events if the server works again for another one.
+    func checkRecovery() async {
+        guard state.withLock(\.scheduler.isOpen) else { return }
+        await readRecord()
+        update { state, _ in state.scheduler.closeIfRecoveredElsewhere() }
+    }
 
     private func changeRecord(_ change: @escaping @Sendable (inout ServerRecord) -> Void) async {
         let stored: ServerRecord? = try? await database?

@@ -325,8 +325,10 @@ package final class Worker: Service {
             await postpone(delivery, event, reason, after: delay, note)
         case .returned(.deadLetter(let error), _): await deadLetter(delivery, event, .permanent, error)
         case .returned(.release, _) where Task.isShuttingDownGracefully: await returnToQueue([delivery])
-        case .returned(.release, .some) where !Task.isCancelled:
-            if await replace(delivery, event, with: freshCopy(of: delivery)) { metrics.count(.requeued) }
+        case .returned(.release, let note?) where !Task.isCancelled:
+            guard await replace(delivery, event, with: freshCopy(of: delivery)) else { return }
+            metrics.count(.requeued)
+            if let outage = note.outage { report(event, .retrying, detail: "\(Outcome.waitsForServer): \(outage)") }
         case .returned(.release, _):
             consumer.settle(delivery.tag, .requeue)
             metrics.count(.requeued)

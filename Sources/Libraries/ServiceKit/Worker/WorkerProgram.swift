@@ -204,8 +204,9 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
             worker: worker,
             logger: logger
         )
+        let recovery: RecoveryService = RecoveryService(breakers: setup.breakers)
         // They stop in the reverse order.
-        return [DatabaseService(database: database), retention, admin, outbox, deadline, worker]
+        return [DatabaseService(database: database), retention, recovery, admin, outbox, deadline, worker]
     }
 
     private func addHealthChecks(_ worker: Worker, _ outbox: Outbox, _ setup: WorkerSetup) {

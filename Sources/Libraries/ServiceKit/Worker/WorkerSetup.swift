@@ -23,7 +23,7 @@ public final class WorkerSetup {
     /// Calls that prevent the start.
     var mistakes: [String] = []
     private var optionalTypes: Set<String> = []
-    private var breakers: [CircuitBreaker] = []
+    private(set) var breakers: [CircuitBreaker] = []
     /// By the breaker, or else the rate limit, that their handlers share.
     private var servers: [ObjectIdentifier: ExternalServer] = [:]
     /// Set by ``mailer(_:)``.
