@@ -51,6 +51,14 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations: { summary: 'RabbitMQ has a memory or disk alarm and accepts no messages' }
+      - alert: BrokerNodeDown
+        # With DNS discovery, a node that is down also disappears from the targets.
+        expr: |
+          count(up{job="rabbitmq"} == 0) > 0
+          or max_over_time(count(up{job="rabbitmq"})[1d:1m]) - (count(up{job="rabbitmq"}) or vector(0)) > 0
+        for: 2m
+        labels: { severity: critical }
+        annotations: { summary: 'RabbitMQ nodes that do not respond: {{ $value }}' }
       - alert: DeadLetters
         expr: rabbitmq_detailed_queue_messages_ready{queue=~".+[.]dead"} > 0
         for: 15m

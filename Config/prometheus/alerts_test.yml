@@ -158,3 +158,18 @@ tests:
           - exp_labels: { severity: warning, instance: a }
             exp_annotations: { summary: 'RabbitMQ will reach its free disk space limit within a day' }
       - { eval_time: 20h, alertname: BrokerDiskFillsUp, exp_alerts: [] }
+  - interval: 1m
+    input_series:
+      # One node fails from minute 10 to 19, and another one is not a target from minute 30 to 49.
+      - { series: 'up{job="rabbitmq",instance="a"}', values: '1x9 0x9 1x50' }
+      - { series: 'up{job="rabbitmq",instance="b"}', values: '1x29 stale _x19 1x20' }
+    alert_rule_test:
+      - { eval_time: 5m, alertname: BrokerNodeDown, exp_alerts: [] }
+      - eval_time: 15m
+        alertname: BrokerNodeDown
+        exp_alerts: &one-node
+          - exp_labels: { severity: critical }
+            exp_annotations: { summary: 'RabbitMQ nodes that do not respond: 1' }
+      - { eval_time: 25m, alertname: BrokerNodeDown, exp_alerts: [] }
+      - { eval_time: 40m, alertname: BrokerNodeDown, exp_alerts: *one-node }
+      - { eval_time: 55m, alertname: BrokerNodeDown, exp_alerts: [] }

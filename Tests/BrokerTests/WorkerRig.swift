@@ -132,7 +132,7 @@ struct WorkerRig: Sendable {
     }
 
     func deadLetters() async throws -> [DeadLetter] {
-        let queue = DeadLetterQueue(service: service, broker: inspector)
+        let queue = DeadLetterQueue(service: service, reader: QueueReader(inspector))
         let letters = try await queue.take()
         queue.putBack(letters)
         return letters

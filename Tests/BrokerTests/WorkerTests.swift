@@ -197,7 +197,7 @@ struct WorkerTests {
                 try await eventually("all are acknowledged") { log.lines(containing: "dead-lettered").count == 3 }
                 try await eventually("three dead letters") { try await rig.count("replay.dead") == 3 }
             }
-            let queue = DeadLetterQueue(service: "replay", broker: rig.inspector)
+            let queue = DeadLetterQueue(service: "replay", reader: QueueReader(rig.inspector))
             let chosen = try await queue.take(where: { $0.id == "b" })
             #expect(await queue.replay(chosen, through: rig.publisher).done == 1)
             try await eventually("one is back") { try await rig.count("replay") == 1 }

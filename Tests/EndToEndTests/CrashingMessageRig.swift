@@ -138,7 +138,7 @@ struct CrashingMessageRig {
     }
 
     func deadLetters() async throws -> [Operations.DeadLetter] {
-        let queue = DeadLetterQueue(service: "inventory", broker: inspector)
+        let queue = DeadLetterQueue(service: "inventory", reader: QueueReader(inspector))
         let letters = try await queue.take()
         queue.putBack(letters)
         return letters

@@ -103,7 +103,7 @@ final class FloodRig: Sendable {
         try await eventually("\(expected) dead letters") { [inspector, service] in
             try await inspector.queue("\(service).dead", within: .seconds(20))?.messages == expected
         }
-        return try await DeadLetterQueue(service: service, broker: inspector).take()
+        return try await DeadLetterQueue(service: service, reader: QueueReader(inspector)).take()
     }
 
     /// The ids of the events that the service has applied.

@@ -23,7 +23,7 @@ struct PolicyTests {
         (["message-ttl": 5_000], "inventory.retry.5s", nil),
         (["expires": 60_000], "inventory.retry.5s", .problem),
         (["max-length": 10], "inventory.dead", .problem),
-        (["max-length-bytes": 10_000], "inventory", .problem),
+        (["max-length-bytes": 10_000], "inventory.dead", .problem),
         (["overflow": "drop-head"], "inventory", .problem),
         (["overflow": "reject-publish"], "inventory", nil),
         (["overflow": "drop-head"], "inventory.dead", nil),

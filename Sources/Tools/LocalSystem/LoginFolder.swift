@@ -7,7 +7,7 @@ package import SystemPackage
 /// folder, so that each container gets its own login only.
 package struct LoginFolder {
     let path: FilePath
-    /// Host and port at which programs reach the broker.
+    /// Host and port at which programs reach the broker; for a cluster, several, separated by commas.
     let address: String
     /// Host, port and name of the PostgreSQL database of all services.
     let database: String?
@@ -27,7 +27,8 @@ package struct LoginFolder {
         let users = definitions.users.sorted()
         for user in users {
             guard let password = logins.password(of: user) else { continue }
-            try put("amqp://\(user):\(password)@\(address)\n", "url", in: path.appending(user))
+            let urls: [String] = address.split(separator: /\s*,\s*/).map { "amqp://\(user):\(password)@\($0)" }
+            try put(urls.joined(separator: ",") + "\n", "url", in: path.appending(user))
             try put(logins.operatorKeyEntry, "keys", in: path.appending(user))
         }
         try put(logins.operatorKey, "key", in: own)

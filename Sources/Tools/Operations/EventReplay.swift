@@ -90,11 +90,9 @@ package struct EventReplay {
         let isResumed = position.position != nil
         var report = Report(service: to, dryRun: dryRun, again: again, resumed: isResumed, replayed: position.replayed)
         report.skipped = position.skipped ?? Skipped()
-        let queue = try await BrokerSession.withAdmin(client.location.broker) { broker in
-            try await broker.queue(to, within: .seconds(10))
-        }
+        let queue = try await QueueReader.with(client.location) { try await $0.counts(of: to) }
         guard let queue else { throw noQueue }
-        if queue.consumers == 0 { Progress.note("\(to) has no running worker, so replayed events wait in its queue.") }
+        if queue.workers == 0 { Progress.note("\(to) has no running worker, so replayed events wait in its queue.") }
         if let type = position.filter.type, let types = await KnownServices(client).records[to]?.types,
             HandledTypes(types).start(of: type) == nil
         {

@@ -67,6 +67,9 @@ package struct LostTimers: Sendable {
         }
     }
 
+    /// The due timers that the service has given to the broker, and not handled yet; zero if it does not say.
+    func queuedCount() async -> Int { (try? await queued().count) ?? 0 }
+
     private typealias Filter = @Sendable (Timer) -> Bool
 
     /// Nil if a queue has a message.

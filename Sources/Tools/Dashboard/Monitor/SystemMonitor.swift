@@ -11,6 +11,12 @@ actor SystemMonitor {
         let name: String
         /// Whether the broker has responded that there is no such queue.
         var isQueueMissing = false
+        /// If one of its queues is unavailable, the numbers of all are unknown.
+        var outage: QueueReader.Unavailable?
+        var isCounted: Bool = false
+        /// The types of events that it handles, if it has announced them.
+        var types: [String]?
+        var unacknowledged: Int?
         /// Messages in its queue that no worker holds.
         var waiting = 0
         var workers = 0
@@ -33,6 +39,9 @@ actor SystemMonitor {
         var location: SystemLocation?
         var problem: String?
         var brokerProblem: String?
+        var offlineNodes: [String] = []
+        /// Whether the management API has responded before, and now times out.
+        var isManagementSilent: Bool = false
         var orderServiceProblem: String?
         var orders = MetricSamples()
         var orderRate = 0.0
@@ -55,6 +64,8 @@ actor SystemMonitor {
     private var services: (names: [String], at: ContinuousClock.Instant) = ([], .now - .seconds(60))
     /// All queues, if the management API is available. Asking for a missing queue would close the channel.
     private var queues: Set<String> = []
+    private var hasReadManagement: Bool = false
+    private var records: [String: ServiceRecord] = [:]
     private var failures: [String: (groups: [FailureGroup], count: Int, at: ContinuousClock.Instant)] = [:]
     private var readingFailures: [String: Task<[FailureGroup], any Error>] = [:]
 
@@ -115,10 +126,15 @@ actor SystemMonitor {
         if broker == nil, case .waiting(let error) = self.broker?.status { new.brokerProblem = "\(error)" }
         let client = ServiceClient(location, http: http)
         async let orders = metrics(of: Topology.orderServiceName, client)
-        let names = await serviceNames(location)
+        let api: ManagementAPI = ManagementAPI(location, isOptional: true)
+        let reader: QueueReader? = if let broker { await QueueReader(broker, api, withStatistics: true) } else { nil }
+        (new.offlineNodes, new.isManagementSilent) = (reader?.offlineNodes ?? [], api.isSilent && hasReadManagement)
+        if reader != nil, reader?.error == nil { hasReadManagement = true }
+        // While a node is frozen, the list would delay the page by a minute.
+        let names: [String] = new.isManagementSilent ? services.names : await serviceNames(location)
         new.services = await withTaskGroup(of: Service.self) { group in
             for name in names {
-                group.addTask { await self.service(name, client, broker) }
+                group.addTask { await self.service(name, client, reader) }
             }
             var services: [Service] = []
             for await service in group { services.append(service) }
@@ -134,7 +150,7 @@ actor SystemMonitor {
     private func serviceNames(_ location: SystemLocation) async -> [String] {
         if services.at.duration(to: .now) > .seconds(5) {
             let known: KnownServices = await KnownServices(ServiceClient(location, http: http), timeout: .seconds(2))
-            queues = known.queues
+            (queues, records) = (known.queues, known.records)
             services = (known.names + [Topology.orderServiceName].filter { queues.contains("\($0).dead") }, .now)
         }
         return services.names
@@ -174,20 +190,22 @@ actor SystemMonitor {
         return nil
     }
 
-    private func service(_ name: String, _ client: ServiceClient, _ broker: BrokerAdmin?) async -> Service {
-        var service = Service(name: name)
-        if let broker {
-            let topology = ServiceTopology(name)
-            if !queues.isEmpty, !queues.contains(topology.queue) {
-                service.isQueueMissing = true
-            } else if let status = try? await broker.queue(topology.queue, within: .seconds(2)) {
-                service.waiting = status.messages
-                service.workers = status.consumers
+    private func service(_ name: String, _ client: ServiceClient, _ reader: QueueReader?) async -> Service {
+        var service = Service(name: name, types: records[name]?.types)
+        service.isQueueMissing = reader != nil && !queues.isEmpty && !queues.contains(name)
+        do {
+            if let reader, !service.isQueueMissing, let counts = try await reader.counts(of: name, within: .seconds(4))
+            {
+                (service.waiting, service.workers) = (counts.ready, counts.workers)
+                service.unacknowledged = counts.unacknowledged
                 for queue in queues where queue.hasPrefix("\(name).retry.") {
-                    service.retrying += (try? await broker.queue(queue, within: .seconds(2)))?.messages ?? 0
+                    service.retrying += try await reader.counts(of: queue, within: .seconds(4))?.ready ?? 0
                 }
-                service.dead = await deadLetterCount(of: name)
+                service.dead = try await deadLetterCount(of: name, reader)
             }
+            service.isCounted = reader != nil
+        } catch {
+            service.outage = error as? QueueReader.Unavailable
         }
         for samples in await metrics(of: name, client) {
             service.metrics.add(samples)
@@ -209,21 +227,21 @@ actor SystemMonitor {
 
     // MARK: - Dead letters
 
-    private func deadLetterCount(of service: String) async -> Int {
+    private func deadLetterCount(of service: String, _ reader: QueueReader) async throws -> Int {
         // While the messages are being read, the queue is empty.
         if readingFailures[service] != nil, let known = failures[service] { return known.count }
-        guard let broker else { return 0 }
-        return (try? await DeadLetterQueue(service: service, broker: broker).count()) ?? 0
+        return try await reader.counts(of: "\(service).dead", within: .seconds(4))?.ready ?? 0
     }
 
     /// The dead letters of a service by cause. They are read again if their number has changed, or after 30 s.
     /// While another client uses the queue, this returns the previous result, so that a page can show a running replay.
     func failures(of service: String) async throws -> [FailureGroup] {
         if let reading = readingFailures[service] { return try await reading.value }
-        guard let location = await current().location, await connectedBroker() != nil else {
+        guard let location = await current().location, let broker = await connectedBroker() else {
             throw CommandError.unavailable("No connection to the broker.")
         }
-        let count = await deadLetterCount(of: service)
+        // The count only shows whether the messages must be read again.
+        let count: Int? = try? await deadLetterCount(of: service, QueueReader(broker))
         if let known = failures[service], known.count == count, known.at.duration(to: .now) < .seconds(30) {
             return known.groups
         }

@@ -35,7 +35,11 @@ extension DashboardPages {
                 )
             )
         }
-        return FailureList(services: services, isEmpty: services.isEmpty, root: root)
+        return FailureList(
+            services: services,
+            isEmpty: services.isEmpty && state.services.allSatisfy(\.isCounted),
+            root: root
+        )
     }
 }
 

@@ -24,7 +24,9 @@ struct Flow {
         /// Addresses in the management UI.
         let queuePage: String?
         let deadLetterPage: String?
-        let waiting: Int
+        let waiting: String
+        /// Nil if there are none, or the number is unknown.
+        let unacknowledged: String?
         let workers: String
         let retrying: Int
         let dead: Int
@@ -52,8 +54,9 @@ struct Flow {
                     name: service.name,
                     queuePage: state.location?.page(ofQueue: service.name),
                     deadLetterPage: state.location?.page(ofQueue: ServiceTopology(service.name).deadLetters),
-                    waiting: service.waiting,
-                    workers: counted(service.workers, "worker"),
+                    waiting: service.isCounted ? "\(service.waiting)" : "?",
+                    unacknowledged: service.unacknowledged.flatMap { $0 > 0 ? "\($0)" : nil },
+                    workers: service.isCounted ? counted(service.workers, "worker") : "? workers",
                     retrying: service.retrying,
                     dead: service.dead,
                     isRetrying: service.retrying > 0,

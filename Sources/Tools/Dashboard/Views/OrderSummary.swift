@@ -101,7 +101,10 @@ struct OrderSummary {
         results = state.services.filter { $0.name != Topology.orderServiceName }
             .map { service in
                 let last = Self.result(in: entries.filter { $0.service == service.name })
-                let isUnreported = last == nil && isPublished && !Self.mayBeQueued(at: service, age: age, state)
+                let events: [String] = ["*", Order.Created.eventType, Self.eventType(of: listed.status)]
+                let hasHandler: Bool = service.types?.contains(where: events.contains) ?? true
+                let isUnreported: Bool =
+                    last == nil && (!hasHandler || isPublished && !Self.mayBeQueued(at: service, age: age, state))
                 let (symbol, word) = isUnreported ? ("·", "no report") : Self.description(of: last?.outcome)
                 let delay = last.flatMap { Timestamp($0.at) }.map { Duration.milliseconds($0.milliseconds - accepted) }
                 return Result(
@@ -129,6 +132,10 @@ struct OrderSummary {
         }
     }
 
+    private static func eventType(of status: OrderStatus) -> String {
+        status == .rejected ? Order.Rejected.eventType : "order.\(status.rawValue)"
+    }
+
     private static func problem(
         of status: OrderStatus,
         age: Duration,
@@ -144,7 +151,7 @@ struct OrderSummary {
             let detail = failure.detail.map { ": \($0.shortened(to: 100))" } ?? ""
             return "\(failure.service) \(verb) \(failure.eventType ?? "an event")\(detail)"
         }
-        let hasNoWorker = state.services.contains { $0.name == "inventory" && $0.workers == 0 }
+        let hasNoWorker = state.services.contains { $0.name == "inventory" && $0.workers == 0 && $0.outage == nil }
         return status == .accepted && (isLate || hasNoWorker) ? "inventory has neither reserved nor rejected it" : nil
     }
 
@@ -157,7 +164,7 @@ struct OrderSummary {
     ) -> Bool {
         // Outcomes, metrics and the broker's statistics lag.
         let lag = Duration.seconds(10)
-        if age < lag || state.brokerProblem != nil { return true }
+        if age < lag || state.brokerProblem != nil || service.outage != nil { return true }
         if let oldest = service.oldest { return age < oldest + lag }
         let unacknowledged = service.measuredWorkers > 0 ? 0 : state.load.latest(of: service.name)?.backlog ?? 0
         guard service.waiting + unacknowledged > 0 else { return false }

@@ -40,10 +40,19 @@ struct Problems {
                     "No connection to RabbitMQ (\(problem)). Orders are still accepted. Events in the outbox: \(state.outbox)"
                 )
             )
+        } else if let age = state.orders.max("outbox_oldest_event_seconds"), age > 10 {
+            let text: String =
+                "The oldest event in the outbox has waited \(Duration.seconds(age).shortText) for RabbitMQ"
+            problems.append(Problem("\(text). Events in the outbox: \(state.outbox)"))
         } else if state.outbox > 1_000 {
             problems.append(Problem("\(state.outbox) events in the outbox are waiting for RabbitMQ", isError: false))
         }
+        if state.isManagementSilent {
+            problems.append(Problem("RabbitMQ's management API does not respond; a node may be frozen"))
+        }
+        for node in state.offlineNodes { problems.append(Problem("RabbitMQ's node \(node) is down", isError: false)) }
         for service in state.services {
+            if let outage = service.outage { problems.append(Problem(outage.explanation)) }
             if service.dead > 0 {
                 problems.append(
                     Problem(
@@ -56,7 +65,7 @@ struct Problems {
                 problems.append(
                     Problem("\(service.name): its queue does not exist; `orderctl topology apply` creates it")
                 )
-            } else if service.workers == 0, state.brokerProblem == nil, state.location != nil {
+            } else if service.workers == 0, service.isCounted {
                 let waiting = service.waiting
                 let consequence =
                     waiting > 0 ? "; \(counted(waiting, "event")) waiting" : ""

@@ -1,3 +1,4 @@
+import BrokerNode
 import OrderEvents
 import RabbitMQ
 import ServiceKit
@@ -31,8 +32,10 @@ package struct Audit {
     private var lastEvent: String?
     /// The number of rejections from the time before analytics handled them.
     private var oldRejections: Int = 0
-    /// The services that were left out although they have an address.
+    /// The services that were left out although they have an address, and the queues that are unavailable.
     package private(set) var unresponsive: [String] = []
+    /// What the result does not cover.
+    package private(set) var unchecked: [String] = []
 
     /// Whether retention has deleted data. The sums of the remaining events are then too small.
     private var isPruned: Bool { period.start != nil }
@@ -51,7 +54,18 @@ package struct Audit {
         try await period.update(client, services)
         try await compareEvents()
         try await dropDeleted()
-        for service in services { try await searchOpenEvents(of: service) }
+        for service in services {
+            do {
+                try await searchOpenEvents(of: service)
+            } catch let error as QueueReader.Unavailable {
+                report.notJudged.append("\(service). \(error)")
+                unresponsive.append("the queue \(error.queue)")
+                unchecked.append("the unhandled events of \(service)")
+            }
+            if case let count = await LostTimers(of: service, at: client.location).queuedCount(), count > 0 {
+                unchecked.append("\(counted(count, "due timer")) of \(service) (`orderctl doctor` finds lost ones)")
+            }
+        }
         for order in accepted.sorted() where !period.hasDeleted(order: order) {
             if isPruned, try await client.json("/orders/\(order)") != nil { continue }
             report.add(.missing, Topology.orderServiceName, order, "accepted, but has no event")
@@ -72,13 +86,18 @@ package struct Audit {
     /// A standard service that does not respond at its address still ends the audit with an error.
     private mutating func selectServices() async {
         let known: KnownServices = await KnownServices(client)
-        if let warning = known.warning, known.errors.records != nil { report.leftOut.append(warning) }
+        if let warning = known.warning, known.errors.records != nil {
+            report.leftOut.append(warning)
+            unchecked.append("services without an address")
+        }
         for service in known.names {
             let isLive: Bool = (try? await client.checkLiveness(of: service)) != nil
             if isLive || (StandardService.names.contains(service) && known.addressed.contains(service)) {
                 services.append(service)
             } else {
-                report.leftOut.append("\(service), because \(KnownServices.unreachable(service))")
+                let retire: String = "or run: orderctl services retire \(service.shellQuoted)"
+                report.leftOut.append("\(service), because \(KnownServices.unreachable(service)), \(retire)")
+                unchecked.append(service)
                 if known.addressed.contains(service) { unresponsive.append(service) }
             }
         }

@@ -33,26 +33,22 @@ struct ServiceQueues {
     /// Counts the waiting messages, without reading the dead letters.
     static func count(of service: String, _ location: SystemLocation) async throws -> ServiceQueues {
         var result = ServiceQueues(waiting: 0, dead: [:])
-        let queues: [BrokerObjects.Queue]
         do {
-            queues = try await ManagementAPI(location).objects()?.queues ?? []
-        } catch {
-            guard error.isRefusedLogin else { throw error }
-            queues = ServiceTopology(service).topology(retry: location.retry).queues.map { .init(name: $0.name) }
-            result.skipped.append("the messages that its workers hold (no tag management)")
-        }
-        let own: [BrokerObjects.Queue] = queues.filter { $0.name == service || $0.name.hasPrefix("\(service).retry.") }
-        result.hasStatistics = own.allSatisfy { $0.messages != nil }
-        do {
-            try await BrokerSession.withAdmin(location.broker) { broker in
-                for queue in own {
-                    let status: BrokerAdmin.QueueStatus? = try await broker.queue(queue.name, within: .seconds(10))
-                    let ready: Int = status?.messages ?? 0
+            try await QueueReader.with(location, withStatistics: true) { reader in
+                var names: [String] = Array(reader.entries.keys)
+                if let error = reader.error {
+                    guard error.isRefusedLogin else { throw error }
+                    names = ServiceTopology(service).topology(retry: location.retry).queues.map(\.name)
+                    result.skipped.append("the messages that its workers hold (no tag management)")
+                }
+                for name in names.sorted() where name == service || name.hasPrefix("\(service).retry.") {
+                    guard let counts = try await reader.counts(of: name) else { continue }
+                    if counts.total == nil { result.hasStatistics = false }
                     // The API includes unacknowledged messages, but its numbers are up to 5 s old.
-                    let isExact: Bool = queue.name == service && status?.consumers == 0
-                    let all: Int = isExact ? ready : max(ready, queue.messages ?? 0)
+                    let isExact: Bool = name == service && counts.consumers == 0
+                    let all: Int = isExact ? counts.ready : max(counts.ready, counts.total ?? 0)
                     result.waiting += all
-                    if queue.name == service { result.ready = ready } else { result.retrying += all }
+                    if name == service { result.ready = counts.ready } else { result.retrying += all }
                 }
             }
         } catch let error as RabbitMQError where error.kind == .refused(.accessRefused) {

@@ -40,7 +40,8 @@ package enum Backup {
         let name: String
         let database: DatabaseSnapshot?
         let hasQueues: Bool
-        let queued: Int
+        /// Nil if its queue is unavailable.
+        let queued: Int?
     }
 
     /// Everything that has a database or queues, in the order of the snapshots.
@@ -48,14 +49,19 @@ package enum Backup {
         let known: KnownServices = await KnownServices(ServiceClient(system.location))
         let workers = try system.possibleServices(known).subtracting([StandardService.inventory.name]).sorted()
         let built = ProgramFolder.own.builtServices()
-        return try await BrokerSession.withAdmin(system.location.broker) { broker in
+        return try await QueueReader.with(system.location) { reader in
             var parts: [Part] = []
             for name in workers + [StandardService.inventory.name, SystemData.dashboard, Topology.orderServiceName] {
                 let database = try system.snapshot(of: name)
                 let hasData = try database.hasData()
-                let hasQueues = try await DeadLetterQueue(service: name, broker: broker).count() != nil
-                let status = try await broker.queue(name, within: .seconds(10))
-                let (consumers, queued) = (status?.consumers ?? 0, status?.messages ?? 0)
+                var (hasQueues, consumers, queued): (Bool, Int, Int?) = (true, 0, nil)
+                do {
+                    let counts: QueueReader.Counts? = try await reader.counts(of: name)
+                    (consumers, queued) = (counts?.workers ?? 0, counts?.ready ?? 0)
+                    hasQueues = try await reader.counts(of: ServiceTopology(name).deadLetters) != nil
+                } catch is QueueReader.Unavailable {
+                    // The databases are still saved, and the manifest shows what is missing.
+                }
                 let isRequired =
                     name == Topology.orderServiceName || system.location.services.contains(name)
                     || (consumers > 0 && built.contains(name))
@@ -69,7 +75,7 @@ package enum Backup {
                         "\(name) is running, but does not use \(path); set \(SystemData.variable(of: name))."
                     )
                 }
-                if known.names.contains(name), consumers == 0 {
+                if known.names.contains(name), consumers == 0, queued != nil {
                     Progress.note(
                         "\(name) has no running worker; its database is \(hasData ? "included" : "left out")."
                     )
@@ -119,6 +125,9 @@ package enum Backup {
                     throw error
                 }
                 Progress.note(error.message)
+                (manifest.services[index].deadLetters, manifest.services[index].deadLettersUnread) = (0, true)
+            } catch let error as QueueReader.Unavailable {
+                Progress.note(error.explanation)
                 (manifest.services[index].deadLetters, manifest.services[index].deadLettersUnread) = (0, true)
             }
         }

@@ -17,10 +17,11 @@ package struct BackupFolder: Sendable {
             package var file: String?
             /// Nil if it has no queues.
             package var deadLetters: Int?
-            /// True if it had dead letters that a delivery limit would have deleted if they had been read.
+            /// True if its dead-letter queue was unavailable, or has a delivery limit with which reading deletes.
             package var deadLettersUnread: Bool?
-            /// The number of messages that were ready in its queue before the snapshots; nil in backups of release 1.0.0.
-            var queued: Int?
+            /// The number of messages that were ready in its queue before the snapshots; nil if that was unavailable, and
+            /// in backups of release 1.0.0.
+            package var queued: Int?
         }
 
         var format: Int = currentFormat

@@ -45,7 +45,7 @@ package enum Restore {
                     if let directory, !system.hasBrokerSetting {
                         try await directory.store(catchUp, for: manifest.services)
                     } else {
-                        try await queues.replace(with: catchUp, at: system.location.broker)
+                        try await queues.replace(with: catchUp, at: system.location)
                     }
                 try directory?.finish()
                 return summary
@@ -106,7 +106,7 @@ package enum Restore {
     ) async throws {
         var existing = try databases.filter { try $0.hasData() }.map { "\($0.location)" }
         if system.hasBrokerSetting {
-            existing += try await queues.withMessages(at: system.location.broker).map { "queue \($0)" }
+            existing += try await queues.withMessages(at: system.location).map { "queue \($0)" }
         } else if case let broker = RestoredDirectory(system.directory).broker, broker.exists {
             existing.append("the broker in \(broker)")
         }

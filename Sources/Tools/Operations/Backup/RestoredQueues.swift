@@ -20,27 +20,27 @@ struct RestoredQueues: Sendable {
     /// The names of the queues that are not empty.
     ///
     /// - Throws: ``CommandError`` if a queue has a consumer.
-    func withMessages(at settings: BrokerSettings) async throws -> [String] {
-        try await BrokerSession.withAdmin(settings) { broker in
+    func withMessages(at location: SystemLocation) async throws -> [String] {
+        try await QueueReader.with(location) { reader in
             var names: [String] = []
             for name in topology.queues.map(\.name) {
-                guard let status = try await broker.queue(name, within: Self.timeout) else { continue }
+                guard let status = try await reader.counts(of: name, within: Self.timeout) else { continue }
                 guard status.consumers == 0 else {
                     throw CommandError.negativeResult("Queue \(name) has a consumer; stop all programs first.")
                 }
-                if status.messages > 0 { names.append(name) }
+                if status.ready > 0 { names.append(name) }
             }
             return names
         }
     }
 
     /// Deletes all messages first, because they may concern orders that the backup does not contain.
-    func replace(with catchUp: CatchUp, at settings: BrokerSettings) async throws -> CatchUp.Summary {
-        let names = try await withMessages(at: settings)
-        try await BrokerSession.withAdmin(settings) { broker in
+    func replace(with catchUp: CatchUp, at location: SystemLocation) async throws -> CatchUp.Summary {
+        let names = try await withMessages(at: location)
+        try await BrokerSession.withAdmin(location.broker) { broker in
             for name in names { try await broker.deleteQueue(name, within: Self.timeout) }
         }
-        return try await fill(at: settings) { try await catchUp.run($0) }
+        return try await fill(at: location.broker) { try await catchUp.run($0) }
     }
 
     /// Declares the queues, and passes the body a function that publishes messages and waits for the confirms.

@@ -17,6 +17,7 @@ package struct BrokerObjects: Sendable {
         var arguments: Arguments = [:]
         /// Includes messages that a consumer has not acknowledged yet. The broker updates this number every 5 s.
         var messages: Int?
+        var messageBytes: Int?
         var policy: String?
         var operatorPolicy: String?
         /// Both policies, merged by the broker.

@@ -68,7 +68,11 @@ package enum BrokerSession {
     ///
     /// - Returns: Nil if a connection is open. Otherwise, the first error that a retry cannot fix, or the last error
     ///   after 10 s. A broker that was killed restarts within that time.
-    static func failure(of settings: BrokerSettings, _ status: () -> ConnectionStatus) async -> RabbitMQError? {
+    static func failure(
+        of settings: BrokerSettings,
+        triesOnce: Bool = false,
+        _ status: () -> ConnectionStatus
+    ) async -> RabbitMQError? {
         let deadline = ContinuousClock.now.advanced(by: .seconds(10))
         var reason = RabbitMQError(.deadlineExceeded, during: .connect, "no response")
         while ContinuousClock.now < deadline, !Task.isCancelled {
@@ -77,7 +81,7 @@ package enum BrokerSession {
             case .waiting(let error):
                 reason = error
                 // Another endpoint may accept the login.
-                if error.advice == .giveUp, settings.endpoints.count == 1 { return error }
+                if triesOnce || error.advice == .giveUp && settings.endpoints.count == 1 { return error }
             case .idle, .connecting, .stopped: break
             }
             try? await Task.sleep(for: .milliseconds(20))

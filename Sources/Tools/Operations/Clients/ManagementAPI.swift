@@ -1,17 +1,30 @@
 import Curl
 import RabbitMQ
 import ServiceKit
+import Synchronization
 
-/// RabbitMQ's management API, with the operator's login.
+/// RabbitMQ's management API, with the operator's login. In a cluster, the first host that responds is used.
 package struct ManagementAPI: Sendable {
-    let url: String
+    /// When each URL last timed out, so that a frozen node does not delay every request of this process.
+    private static let timeouts: Mutex<[String: ContinuousClock.Instant]> = Mutex([:])
+
+    private let urls: [String]
     private let endpoint: Endpoint
     private let http: HTTPClient
+    private let isOptional: Bool
 
-    package init(_ location: SystemLocation) {
-        url = location.management
+    /// - Parameter isOptional: If true, a request waits only 2 s, and skips the hosts that have just timed out.
+    package init(_ location: SystemLocation, isOptional: Bool = false) {
+        (urls, self.isOptional) = (location.managementURLs, isOptional)
         endpoint = location.broker.endpoints[0]
         http = HTTPClient(connections: 1, authorities: location.broker.security.authorities)
+    }
+
+    /// Whether every host has timed out in the last 20 s.
+    package var isSilent: Bool { urls.allSatisfy(Self.isSilent) }
+
+    private static func isSilent(_ url: String) -> Bool {
+        timeouts.withLock { $0[url] }.map { .now < $0 + .seconds(20) } ?? false
     }
 
     /// The virtual host as a path segment: `/` is `%2F`.
@@ -20,7 +33,8 @@ package struct ManagementAPI: Sendable {
     /// Everything in the virtual host that `topology check`, `doctor` and `audit` compare; nil if there is no such
     /// virtual host.
     package func objects() async throws(CommandError) -> BrokerObjects? {
-        let queues = "name,type,durable,arguments,messages,policy,operator_policy,effective_policy_definition"
+        let queues =
+            "name,type,durable,arguments,messages,message_bytes,policy,operator_policy,effective_policy_definition"
         guard let exchanges = try await get([BrokerObjects.Exchange].self, "exchanges/\(virtualHost)") else {
             return nil
         }
@@ -49,19 +63,26 @@ package struct ManagementAPI: Sendable {
 
     /// Sends a GET request. The response is a success or 404.
     func response(_ path: String) async throws(CommandError) -> HTTPResponse {
-        let login = (endpoint.user, endpoint.password)
-        let request = HTTPRequest("GET", "\(url)/api/\(path)", login: login, timeout: .seconds(15))
-        let response: HTTPResponse
-        do {
-            response = try await http.send(request)
-        } catch {
-            throw .unavailable("No response from the broker's management API; set MANAGEMENT_URL. (\(error))")
+        var failure: CommandError = .unavailable("No response from the broker's management API; set MANAGEMENT_URL.")
+        let timeout: Duration = .seconds(isOptional ? 2 : 15)
+        for url in urls.filter({ !Self.isSilent($0) }) + urls.filter({ !isOptional && Self.isSilent($0) }) {
+            let login = (endpoint.user, endpoint.password)
+            let start: ContinuousClock.Instant = .now
+            let response: HTTPResponse
+            do {
+                response = try await http.send(HTTPRequest("GET", "\(url)/api/\(path)", login: login, timeout: timeout))
+            } catch {
+                if .now >= start + timeout * 0.9 { Self.timeouts.withLock { $0[url] = .now } }
+                failure = .unavailable("No response from the broker's management API; set MANAGEMENT_URL. (\(error))")
+                continue
+            }
+            switch response.status {
+            case 200, 404: return response
+            case 401, 403: throw .negativeResult("The management API at \(url) refuses the login of \(endpoint.user).")
+            default: failure = .unavailable("The management API at \(url) returned status \(response.status).")
+            }
         }
-        switch response.status {
-        case 200, 404: return response
-        case 401, 403: throw .negativeResult("The management API at \(url) refuses the login of \(endpoint.user).")
-        default: throw .unavailable("The management API at \(url) returned status \(response.status).")
-        }
+        throw failure
     }
 }
 

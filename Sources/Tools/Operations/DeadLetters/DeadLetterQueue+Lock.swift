@@ -1,4 +1,4 @@
-package import RabbitMQ
+import RabbitMQ
 package import ServiceKit
 
 /// Another client is reading the dead letters of a service.
@@ -20,21 +20,27 @@ extension DeadLetterQueue {
     /// `<service>.lock`, which the broker deletes when the connection ends, also after a crash. Messages that the body
     /// takes but does not settle return to the queue at the same time.
     ///
-    /// - Throws: ``DeadLettersInUse`` after the timeout, ``CommandError`` if reading would delete messages, or the error
+    /// - Throws: ``DeadLettersInUse`` after the timeout, `QueueReader.Unavailable`, ``CommandError`` if reading would delete messages, or the error
     ///   of the body.
     package static func withLock<Value: Sendable>(
         of service: String,
         at location: SystemLocation,
         timeout: Duration = .seconds(60),
-        _ body: (DeadLetterQueue, BrokerAdmin) async throws -> Value
+        _ body: (DeadLetterQueue, QueueReader) async throws -> Value
     ) async throws -> Value {
-        let deadline = ContinuousClock.now + timeout
+        let start: ContinuousClock.Instant = .now
+        var deadline: ContinuousClock.Instant = start + timeout
         repeat {
-            let value = try await BrokerSession.withAdmin(location.broker) { broker -> Value? in
+            let value = try await QueueReader.with(location) { reader -> Value? in
                 do {
-                    guard try await lock(service, broker), try await waitForReturns(service, broker, until: deadline)
-                    else { return nil }
-                    return .some(try await body(checked(service, broker, at: location), broker))
+                    // First, because a cluster without a majority does not declare the lock.
+                    _ = try await reader.counts(of: "\(service).dead")
+                    guard try await lock(service, reader), try await waitForReturns(service, reader) else {
+                        // RabbitMQ 4.3 keeps the messages of a reader whose node is down for a minute.
+                        if !reader.offlineNodes.isEmpty { deadline = start + timeout * 1.5 }
+                        return nil
+                    }
+                    return .some(try await body(checked(service, reader, at: location), reader))
                 } catch let error as RabbitMQError
                     where error.kind == .refused(.accessRefused) && error.detail.contains("'\(service).dead'")
                 {
@@ -52,11 +58,22 @@ extension DeadLetterQueue {
 
     private static func checked(
         _ service: String,
-        _ broker: BrokerAdmin,
+        _ reader: QueueReader,
         at location: SystemLocation
     ) async throws -> DeadLetterQueue {
-        var queue: DeadLetterQueue = DeadLetterQueue(service: service, broker: broker)
-        guard try await queue.count() ?? 0 > 0 else { return queue }
+        var queue: DeadLetterQueue = DeadLetterQueue(service: service, reader: reader)
+        guard let count = try await queue.count() else { return queue }
+        guard count > 0 else {
+            // Without the management API, only a `get` distinguishes an empty queue from one without a leader.
+            guard reader.error != nil, location.broker.endpoints.count > 1 else { return queue }
+            do throws(RabbitMQError) {
+                let message: Delivery? = try await reader.broker.get(from: "\(service).dead", within: .seconds(10))
+                if let message { reader.broker.settle(message.tag, .requeue) }
+                return queue
+            } catch {
+                throw QueueReader.Unavailable(queue: "\(service).dead", reason: "\(error)")
+            }
+        }
         switch await DeliveryLimit.of("\(service).dead", at: location) {
         case .harmless: break
         case .unknown: queue.hasUnknownLimit = true
@@ -69,10 +86,13 @@ extension DeadLetterQueue {
     }
 
     /// Returns false if another connection holds the lock.
-    private static func lock(_ service: String, _ broker: BrokerAdmin) async throws -> Bool {
-        let queue = QueueDeclaration("\(service).lock", lifetime: .exclusive, arguments: ["x-queue-type": "classic"])
+    private static func lock(_ service: String, _ reader: QueueReader) async throws -> Bool {
+        // RabbitMQ 4 keeps an exclusive queue until its node returns, so the next name takes its place.
+        var name: String = "\(service).lock"
+        while reader.entries[name]?.outage != nil { name += ".lock" }
+        let queue = QueueDeclaration(name, lifetime: .exclusive, arguments: ["x-queue-type": "classic"])
         do {
-            try await broker.apply(Topology(queues: [queue]), within: .seconds(10))
+            try await reader.broker.apply(Topology(queues: [queue]), within: .seconds(10))
             return true
         } catch {
             guard case .refused(let code) = error.kind else { throw error }
@@ -81,17 +101,14 @@ extension DeadLetterQueue {
         }
     }
 
-    /// Waits until no client holds a message. The broker requeues the messages of the previous reader shortly after
-    /// its connection has ended, and counts it as a consumer until then.
-    private static func waitForReturns(
-        _ service: String,
-        _ broker: BrokerAdmin,
-        until deadline: ContinuousClock.Instant
-    ) async throws -> Bool {
-        while try await broker.queue(ServiceTopology(service).deadLetters, within: .seconds(10))?.consumers ?? 0 > 0 {
-            guard .now < deadline else { return false }
+    /// Waits up to a second until no client holds a message. The broker requeues the messages of the previous reader
+    /// shortly after its connection has ended, and counts it as a consumer until then, or until its node returns.
+    private static func waitForReturns(_ service: String, _ reader: QueueReader) async throws -> Bool {
+        for _ in 0..<20 {
+            guard let counts = try await reader.counts(of: "\(service).dead"), counts.consumers > 0 else { return true }
+            if counts.workers == 0, counts.total ?? .max <= counts.ready { return true }
             try await Task.sleep(for: .milliseconds(50))
         }
-        return true
+        return false
     }
 }

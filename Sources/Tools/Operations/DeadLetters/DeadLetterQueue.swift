@@ -15,16 +15,17 @@ package struct DeadLetterQueue: Sendable {
     /// Whether the check for a delivery limit was not possible.
     package var hasUnknownLimit: Bool = false
     private let topology: ServiceTopology
-    private let broker: BrokerAdmin
+    private let reader: QueueReader
+    private var broker: BrokerAdmin { reader.broker }
 
-    package init(service: String, broker: BrokerAdmin) {
+    package init(service: String, reader: QueueReader) {
         topology = ServiceTopology(service)
-        self.broker = broker
+        self.reader = reader
     }
 
     /// The number of messages in the queue; nil if it does not exist.
-    package func count() async throws(RabbitMQError) -> Int? {
-        try await broker.queue(topology.deadLetters, within: .seconds(10))?.messages
+    package func count() async throws -> Int? {
+        try await reader.counts(of: topology.deadLetters)?.ready
     }
 
     /// Reads messages without changing the queue.
@@ -33,7 +34,7 @@ package struct DeadLetterQueue: Sendable {
     /// delivers at most 2,000 messages to a consumer that does not ack, so there are several consumers.
     ///
     /// - Throws: `deadlineExceeded` if some messages did not arrive, so that a partial result is never returned.
-    package func read(limit: Int = 20_000, with settings: BrokerSettings) async throws(RabbitMQError) -> [DeadLetter] {
+    package func read(limit: Int = 20_000, with settings: BrokerSettings) async throws -> [DeadLetter] {
         guard let count = try await count() else {
             throw RabbitMQError(.refused(.notFound), during: .get, "queue \(topology.deadLetters) does not exist")
         }
@@ -106,13 +107,13 @@ package struct DeadLetterQueue: Sendable {
         where isSelected: (DeadLetter) -> Bool = { _ in true },
         limit: Int = .max,
         progress: (Int) -> Void = { _ in }
-    ) async throws(RabbitMQError) -> [DeadLetter] {
-        guard let status = try await broker.queue(topology.deadLetters, within: .seconds(10)) else {
+    ) async throws -> [DeadLetter] {
+        guard let count = try await count() else {
             throw RabbitMQError(.refused(.notFound), during: .get, "queue \(topology.deadLetters) does not exist")
         }
         var selected: [DeadLetter] = []
         var others: [DeadLetter] = []
-        while selected.count + others.count < status.messages, selected.count < limit,
+        while selected.count + others.count < count, selected.count < limit,
             let delivery = try await broker.get(from: topology.deadLetters, within: .seconds(10))
         {
             // After a reconnection, the queue contains the earlier messages again.

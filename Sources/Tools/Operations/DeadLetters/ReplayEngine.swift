@@ -112,8 +112,8 @@ package struct ReplayEngine: Sendable {
         _ location: SystemLocation,
         step: Int
     ) async throws -> [Int] {
-        try await DeadLetterQueue.withLock(of: replay.service, at: location) { queue, broker in
-            guard try await broker.queue(replay.service, within: .seconds(10)) != nil else {
+        try await DeadLetterQueue.withLock(of: replay.service, at: location) { queue, reader in
+            guard try await reader.counts(of: replay.service) != nil else {
                 throw RabbitMQError(.refused(.notFound), during: .publish, "queue \(replay.service) does not exist")
             }
             let pending = range.filter { !messages[$0].isDone }
@@ -183,9 +183,9 @@ package struct ReplayEngine: Sendable {
         if !unreported.isEmpty {
             let (letters, isIdle) = try await DeadLetterQueue.withLock(of: service, at: location) {
                 queue,
-                broker in
+                reader in
                 let letters = try await queue.read(with: location.broker)
-                return (letters, try await broker.queue(service, within: .seconds(10))?.messages == 0)
+                return (letters, try await reader.counts(of: service)?.ready == 0)
             }
             failures +=
                 letters.filter { letter in

@@ -8,6 +8,17 @@ package struct BrokerFacts: Sendable {
 
     struct Overview: Decodable, Sendable {
         var rabbitmqVersion: String
+        var listeners: [Values]?
+
+        /// The node that listens at this address, if only one can be meant.
+        func node(at endpoint: Endpoint) -> String? {
+            let all: [Values] = (listeners ?? []).filter { $0["port"]?.integer == Int64(endpoint.port) }
+            let named: [Values] = all.filter {
+                let host: Substring = $0["node"]?.text?.split(separator: "@").last ?? ""
+                return $0["ip_address"]?.text == endpoint.host || "\(endpoint.host).".hasPrefix("\(host).")
+            }
+            return [named, all].map { Set($0.compactMap { $0["node"]?.text }) }.first { $0.count == 1 }?.first
+        }
 
         /// Zero if the version cannot be parsed.
         var version: (major: Int, minor: Int) {
@@ -19,6 +30,7 @@ package struct BrokerFacts: Sendable {
     struct Node: Decodable, Sendable {
         var name: String
         var running: Bool
+        var beingDrained: Bool?
         var memAlarm: Bool?
         var diskFreeAlarm: Bool?
         var partitions: [String]?

@@ -31,7 +31,7 @@ package struct Doctor {
     package func findings() async -> [Finding] {
         let known: KnownServices = await KnownServices(client, timeout: .seconds(5))
         let (ofBroker, consumers) = await broker(known)
-        var findings = await services(known.addressed) + ambiguousPayments()
+        var findings = await services(known.addressed) + ambiguousPayments() + undecidedOrders(known)
         findings += await AwaitedTypes(at: location)
             .findings(for: known.addressed, records: known.records, consumers: consumers)
         for service in known.addressed {
@@ -86,6 +86,14 @@ package struct Doctor {
             }
     }
 
+    private func undecidedOrders(_ known: KnownServices) async -> [Finding] {
+        guard known.retired.contains(StandardService.inventory.name),
+            (try? await client.orders("limit=1&status=accepted"))?.orders.isEmpty == false
+        else { return [] }
+        let remedy: String = "orderctl events replay --to inventory  # after you have started a worker of inventory"
+        return [.warning("inventory", "is retired, so orders stay accepted, and none is reserved", remedy)]
+    }
+
     private func problemsInMetrics(of service: String, at address: String, check: String) async -> [Finding] {
         let instance = location.instance(of: service, at: address)
         guard let metrics = await client.metrics(at: address, timeout: .seconds(5)) else {
@@ -100,39 +108,32 @@ package struct Doctor {
         let endpoint = location.broker.endpoints[0]
         let refusal = await LoginChecks.refusal(of: location.broker)
         var findings: [Finding] = []
-        var queues: [String] = []
-        var consumers: [BrokerFacts.Consumer] = []
+        var facts: BrokerFacts?
         do {
-            let facts = try await BrokerFacts.read(location)
-            queues = facts.objects?.queues.map(\.name) ?? []
-            consumers = facts.consumers
-            findings =
-                BrokerChecks(
-                    facts: facts,
-                    topology: topology,
-                    user: endpoint.user,
-                    virtualHost: endpoint.virtualHost,
-                    ownServices: Set(
-                        ProgramFolder.own.builtServices() + known.records.keys + [Topology.orderServiceName]
-                    )
-                )
-                .findings
-            if refusal == nil, let objects = facts.objects {
-                // `depths` reports a lost connection.
-                let others = OtherQueueChecks(objects: objects, topology: topology, location: location)
-                findings += (try? await others.findings()) ?? []
-            }
-            findings += Finding.clock(of: "the broker", date: facts.date, now: .now)
+            facts = try await BrokerFacts.read(location)
         } catch {
             if !error.isRefusedLogin {
                 let remedy = "rabbitmq-plugins enable rabbitmq_management  # or set MANAGEMENT_URL"
                 findings = [.problem("management API", error.message, remedy)]
             } else if refusal == nil {
                 // The broker accepts the password, so the login has no tag for the management API.
-                queues = topology.queues.map(\.name)
                 findings = [.skipped("everything that needs the management API", user: endpoint.user)]
             }
         }
+        var queues: QueueChecks = QueueChecks(location: location, topology: topology, services: known, facts: facts)
+        if refusal == nil { await queues.run() }
+        if let facts = queues.facts {
+            let own: [String] = ProgramFolder.own.builtServices() + known.records.keys + [Topology.orderServiceName]
+            let checks: BrokerChecks = BrokerChecks(
+                facts: facts,
+                topology: topology,
+                user: endpoint.user,
+                virtualHost: endpoint.virtualHost,
+                ownServices: Set(own)
+            )
+            findings = checks.findings + queues.ofOthers + Finding.clock(of: "the broker", date: facts.date, now: .now)
+        }
+        let consumers: [BrokerFacts.Consumer] = facts?.consumers ?? []
         if let refusal {
             let remedy = LoginChecks.remedy(for: refusal, at: endpoint)
             return ([.problem("broker", "\(endpoint): \(refusal)", remedy)] + findings, consumers)
@@ -144,72 +145,23 @@ package struct Doctor {
                 with: logins
             )
         }
-        return (await depths(of: queues, known) + findings, consumers)
+        let closed: [Finding] = await closedNodes(facts)
+            .filter { node in !findings.contains { $0.check == node.check } }
+        return (queues.findings + closed + findings, consumers)
     }
 
-    /// Counts the messages and consumers of each queue over AMQP, because the management API's numbers are a few seconds old.
-    private func depths(of queues: [String], _ services: KnownServices) async -> [Finding] {
-        let known = Set(topology.queues.map(\.name))
-        // This includes the dead-letter queues of services that are not examined.
-        let deadLetters: Set<String> = Set((services.names + [Topology.orderServiceName]).map { "\($0).dead" })
-        let names = queues.filter { known.contains($0) || deadLetters.contains($0) }
-        do {
-            let (findings, instances) = try await BrokerSession.withAdmin(location.broker) { broker in
-                var findings: [Finding] = []
-                var instances: [String] = []
-                for name in names.sorted() {
-                    let status: BrokerAdmin.QueueStatus?
-                    do throws(RabbitMQError) {
-                        status = try await broker.queue(name, within: .seconds(10))
-                    } catch {
-                        guard error.kind == .refused(.accessRefused) else { throw error }
-                        let remedy = "export RABBITMQ_URL=$(orderctl broker url)"
-                        findings.append(
-                            .warning("queue \(name)", "skipped: the login has no permission for it", remedy)
-                        )
-                        continue
-                    }
-                    guard let status else {
-                        if known.contains(name) {
-                            findings.problem("queue \(name)", "is missing", "orderctl topology apply")
-                        }
-                        continue
-                    }
-                    guard !services.names.contains(name) else { continue }
-                    findings += Finding.depth(of: name, messages: status.messages, consumers: status.consumers)
-                }
-                for name in services.names {
-                    let service: ServiceStatus
-                    do throws(RabbitMQError) {
-                        service = try await ServiceStatus(name, services, broker)
-                    } catch {
-                        // The loop above has reported a missing permission.
-                        guard error.kind == .refused(.accessRefused) else { throw error }
-                        continue
-                    }
-                    instances.append("\(name) \(service.workers)")
-                    guard service.workers == 0 else { continue }
-                    let isScalable: Bool = location.scalableServices.contains(name)
-                    var finding: Finding = .missingWorker(of: name, waiting: service.waiting, isScalable: isScalable)
-                    if !known.contains(name), services.neverStarted.contains(name) { finding.state = .warning }
-                    findings.append(finding)
-                }
-                return (findings, instances)
-            }
-            let address = location.broker.endpoints.map(\.description).joined(separator: ", ")
-            let none = Finding.ok("queues", "no dead letters, and no messages without a consumer")
-            return [.ok("broker", "accepts connections at \(address)")]
-                + (instances.isEmpty ? [] : [.ok("instances", instances.joined(separator: ", "))])
-                + (findings.isEmpty ? [none] : findings)
-        } catch {
-            return [
-                .problem(
-                    "queues",
-                    "cannot count messages: \(error)",
-                    "orderctl doctor  # if it fails again, see the log of the broker"
-                )
-            ]
+    /// Tries each node of the URL, because the API of RabbitMQ 3.10 does not show that one is drained.
+    private func closedNodes(_ facts: BrokerFacts?) async -> [Finding] {
+        var findings: [Finding] = []
+        for endpoint in location.broker.endpoints where location.broker.endpoints.count > 1 {
+            var settings: BrokerSettings = location.broker
+            settings.endpoints = [endpoint]
+            guard let error = await LoginChecks.refusal(of: settings, triesOnce: true) else { continue }
+            let check: String = "node \(facts?.overview.node(at: endpoint) ?? endpoint.host)"
+            let remedy: String = "rabbitmq-upgrade revive  # on that host, if it is drained; otherwise, start it"
+            findings.append(.warning(check, "accepts no connections at \(endpoint) (\(error))", remedy))
         }
+        return findings
     }
 
     /// The passwords of the services, if `up` or the container `logins` of `compose.yaml` created them for this broker.
@@ -243,6 +195,7 @@ package struct Doctor {
         }
         if ProcessInfo.processInfo.isContainer {
             return remedy.replacing("rabbitmqctl ", with: "docker compose exec rabbitmq rabbitmqctl ")
+                .replacing("rabbitmq-queues ", with: "docker compose exec rabbitmq rabbitmq-queues ")
                 .replacing("sudo systemctl start rabbitmq-server", with: "docker compose --profile cluster up --detach")
                 .replacing("orderctl up ", with: "docker compose up --detach ")
                 .replacing("orderctl ", with: "docker compose exec operator orderctl ")

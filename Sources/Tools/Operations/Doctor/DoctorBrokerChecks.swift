@@ -57,6 +57,10 @@ struct BrokerChecks {
                 let remedy =
                     "sudo systemctl start rabbitmq-server  # on that host, or: rabbitmqctl forget_cluster_node"
                 findings.problem(check, "is down", "\(remedy) \(node.name)")
+            } else if node.beingDrained == true {
+                findings.append(
+                    .warning(check, "is drained for maintenance", "rabbitmq-upgrade revive  # on that host")
+                )
             }
             if node.memAlarm == true {
                 let remedy = "rabbitmqctl set_vm_memory_high_watermark 0.7  # or start more workers"

@@ -121,12 +121,12 @@ struct LoginChecks {
 
 extension LoginChecks {
     /// Tries to connect, and returns the error if the broker does not accept the connection.
-    static func refusal(of settings: BrokerSettings) async -> RabbitMQError? {
+    static func refusal(of settings: BrokerSettings, triesOnce: Bool = false) async -> RabbitMQError? {
         let broker = BrokerAdmin(settings: settings, logger: BrokerSession.silent)
         return await withTaskGroup(of: Void.self) { group in
             group.addTask { try? await broker.run() }
             defer { broker.stop() }
-            return await BrokerSession.failure(of: settings) { broker.status }
+            return await BrokerSession.failure(of: settings, triesOnce: triesOnce) { broker.status }
         }
     }
 

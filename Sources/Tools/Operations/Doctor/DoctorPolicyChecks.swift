@@ -16,10 +16,11 @@ struct PolicyChecks {
         let exchanges = Set(topology.exchanges.map(\.name))
         // This includes the dead-letter queues of services that are not examined.
         let queues = Set(topology.queues.map(\.name) + (facts.objects?.boundServices ?? []).map { "\($0).dead" })
-        let findings =
+        var findings =
             (facts.objects?.exchanges ?? []).filter { exchanges.contains($0.name) }.flatMap(check)
             + (facts.objects?.queues ?? []).filter { queues.contains($0.name) }
             .flatMap { checkLimit(of: $0) + check($0) }
+        findings = findings.reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
         return findings.isEmpty
             ? [.ok("policies", "none of them drops or redirects messages")]
             // Findings with the same remedy share it.
@@ -70,12 +71,27 @@ struct PolicyChecks {
                     else { return nil }
                     let detail = "\(kind) \(policy.name) sets \(key) to \(value): \(effect)"
                     let remedy = Self.remedy(command, policy.name)
+                    if effect == Self.refusal, !isFull(queue, key, value) {
+                        let limits: [String] = ["max-length", "max-length-bytes"]
+                            .compactMap { key in policy.definition[key].map { "\(key) to \($0)" } }
+                        return .warning(
+                            "\(kind) \(policy.name)",
+                            "sets \(limits.joined(separator: " and ")): \(effect)",
+                            remedy
+                        )
+                    }
                     // This system does not reject dead letters, so this key alone has no effect.
                     return key == "dead-letter-exchange"
                         ? .warning("queue \(queue.name)", detail, remedy)
                         : .problem("queue \(queue.name)", detail, remedy)
                 }
         }
+    }
+
+    private static let refusal: String = "a full queue refuses messages, and publishers wait until it has room"
+
+    private func isFull(_ queue: BrokerObjects.Queue, _ key: String, _ limit: FieldValue) -> Bool {
+        (key == "max-length" ? queue.messages : queue.messageBytes) ?? 0 >= limit.integer ?? .max
     }
 
     private static func remedy(_ command: String, _ policy: String) -> String {
@@ -103,7 +119,7 @@ struct PolicyChecks {
             guard isLower(value, than: queue, key) else { return nil }
             let overflow = queue.effectivePolicyDefinition?["overflow"] ?? queue.arguments["x-overflow"]
             return overflow == "reject-publish"
-                ? "a full queue refuses messages, and publishers wait until it has room"
+                ? Self.refusal
                 : "the oldest messages \(outcome) when the queue is full"
         case "overflow":
             // A dead-letter queue has no length limit. A policy that sets one is reported separately.

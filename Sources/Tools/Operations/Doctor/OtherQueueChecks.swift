@@ -9,29 +9,26 @@ struct OtherQueueChecks {
     let topology: Topology
     let location: SystemLocation
 
-    func findings() async throws -> [Finding] {
+    func findings(_ reader: QueueReader) async -> [Finding] {
         let known: Set<String> = Set(topology.queues.map(\.name))
         let others: [BrokerObjects.Queue] = objects.queues.filter { !known.contains($0.name) && $0.type != "stream" }
-        guard !others.isEmpty else { return [] }
         let (subscribers, names): (Set<String>, Set<String>) = (objects.subscribers, Set(objects.queues.map(\.name)))
-        return try await BrokerSession.withAdmin(location.broker) { broker in
-            var findings: [Finding] = []
-            for queue in others {
-                let isSubscriber: Bool = subscribers.contains(queue.name)
-                let service: String = queue.name.replacing(/\.(dead|lock|retry\.[0-9a-z]+)$/, with: "")
-                let isUnknown: Bool = !names.contains("\(service).dead")
-                guard isSubscriber || isUnknown else { continue }
-                // This fails for an exclusive queue.
-                let status: BrokerAdmin.QueueStatus? = try? await broker.queue(queue.name, within: .seconds(10))
-                if isSubscriber, let limit = Self.lengthLimit(of: queue, messages: status?.messages ?? queue.messages) {
-                    findings.append(limit)
-                } else if isUnknown, let status, status.messages > 0, status.consumers == 0 {
-                    let hasEvents: Bool? = isSubscriber ? true : await beginsWithEvent(queue.name, broker)
-                    if hasEvents != false { findings.append(Self.stranded(status.messages, in: queue.name, hasEvents)) }
-                }
+        var findings: [Finding] = []
+        for queue in others {
+            let isSubscriber: Bool = subscribers.contains(queue.name)
+            let service: String = queue.name.replacing(/\.(dead|lock(\.lock)*|retry\.[0-9a-z]+)$/, with: "")
+            let isUnknown: Bool = !names.contains("\(service).dead")
+            guard isSubscriber || isUnknown else { continue }
+            // This fails for an exclusive queue.
+            let status: QueueReader.Counts? = try? await reader.counts(of: queue.name)
+            if isSubscriber, let limit = Self.lengthLimit(of: queue, messages: status?.ready ?? queue.messages) {
+                findings.append(limit)
+            } else if isUnknown, let status, status.ready > 0, status.workers == 0 {
+                let hasEvents: Bool? = isSubscriber ? true : await beginsWithEvent(queue.name, reader.broker)
+                if hasEvents != false { findings.append(Self.stranded(status.ready, in: queue.name, hasEvents)) }
             }
-            return findings
         }
+        return findings
     }
 
     /// If one queue refuses a message, the broker does not confirm it, although the other queues have stored it.

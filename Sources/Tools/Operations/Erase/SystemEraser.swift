@@ -49,6 +49,12 @@ package struct SystemEraser {
                 "Dead letters of services that are neither configured nor announced. \(error)"
             )
         }
+        // Notification stores only the ids of events and orders.
+        for service in known.retired.subtracting([StandardService.notification.name]).sorted() {
+            report.notReached.append(
+                "The database of \(service), which is retired. Delete it, or start a worker and erase again."
+            )
+        }
         let services: [String] = Set(known.names + StandardService.names).subtracting(known.retired).sorted()
         for service in services + [Topology.orderServiceName] {
             await attempt("\(service).dead") { try await $0.eraseDeadLetters(of: service, messages) }

@@ -1,4 +1,3 @@
-import BrokerNode
 import Curl
 import OrderEvents
 import RabbitMQ
@@ -90,8 +89,7 @@ package struct KnownServices: Sendable {
 
     /// Why a tool cannot reach a service, and what to do.
     static func unreachable(_ service: String) -> String {
-        "none of its workers responds at a known address. Start one, set \(ServiceClient.setting(of: service)) to its "
-            + "admin address\(StandardService.names.contains(service) ? "" : " and list it in OTHER_SERVICES"), "
-            + "or run: orderctl services retire \(service.shellQuoted)"
+        "none of its workers responds at a known address. Start one, or set \(ServiceClient.setting(of: service)) to its "
+            + "admin address\(StandardService.names.contains(service) ? "" : " and list it in OTHER_SERVICES")"
     }
 }

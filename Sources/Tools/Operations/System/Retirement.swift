@@ -8,9 +8,13 @@ package struct Retirement: Encodable, Sendable {
     package let deletedQueues: [String]
     package let deletedMessages: Int
 
-    package static func run(_ service: String, force: Bool, at location: SystemLocation) async throws -> Retirement {
+    package static func run(
+        _ service: String,
+        force: Bool,
+        _ known: KnownServices,
+        at location: SystemLocation
+    ) async throws -> Retirement {
         let client: ServiceClient = ServiceClient(location)
-        let known: KnownServices = await KnownServices(client)
         if let error = known.errors.records ?? known.errors.queues { throw error }
         guard known.names.contains(service) || known.retired.contains(service) else {
             throw CommandError.negativeResult(
@@ -18,14 +22,18 @@ package struct Retirement: Encodable, Sendable {
             )
         }
         // A reader would hide the dead letters from the count.
-        return try await DeadLetterQueue.withLock(of: service, at: location) { _, broker in
-            let status: ServiceStatus = try await ServiceStatus(service, known, broker)
-            guard status.workers == 0 else {
+        return try await DeadLetterQueue.withLock(of: service, at: location) { _, reader in
+            var (workers, messages): (Int, Int) = (0, 0)
+            for queue in known.queues(of: service) {
+                let counts: QueueReader.Counts? = try await reader.counts(of: queue)
+                if queue == service { workers = counts?.consumers ?? 0 }
+                messages += counts?.ready ?? 0
+            }
+            guard workers == 0 else {
                 throw CommandError.negativeResult(
-                    "\(service) has \(counted(status.workers, "running worker")); stop all of them first."
+                    "\(service) has \(counted(workers, "running worker")); stop all of them first."
                 )
             }
-            let messages: Int = status.waiting + status.deadLetters
             guard messages == 0 || force else {
                 throw CommandError.negativeResult(
                     "The queues of \(service) have \(counted(messages, "message")). "
@@ -35,8 +43,8 @@ package struct Retirement: Encodable, Sendable {
             // First, because it needs a key. The service stays in the list until its last queue is gone.
             let response: HTTPResponse = try await client.send("DELETE", "/services/\(service.percentEncoded)")
             guard response.status == 204 else { throw ServiceClient.error(response, from: Topology.orderServiceName) }
-            for queue in known.queues(of: service) { try await broker.deleteQueue(queue, within: .seconds(30)) }
-            try await broker.deleteExchange(ServiceTopology(service).failures, within: .seconds(30))
+            for queue in known.queues(of: service) { try await reader.broker.deleteQueue(queue, within: .seconds(30)) }
+            try await reader.broker.deleteExchange(ServiceTopology(service).failures, within: .seconds(30))
             return Retirement(service: service, deletedQueues: known.queues(of: service), deletedMessages: messages)
         }
     }

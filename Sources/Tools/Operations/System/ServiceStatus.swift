@@ -10,28 +10,39 @@ package struct ServiceStatus: Encodable, Sendable {
     package let types: [String]?
     package let hasTimers: Bool?
     package let hasErasure: Bool?
-    package var workers: Int = 0
+    /// These are nil if a queue is unavailable.
+    package var workers: Int?
     /// In its queue and its retry queues.
-    package var waiting: Int = 0
-    package var deadLetters: Int = 0
+    package var waiting: Int?
+    package var deadLetters: Int?
+    /// Also nil without the broker's statistics.
+    package var unacknowledged: Int?
 
-    package static func read(_ known: KnownServices, at location: SystemLocation) async throws -> [ServiceStatus] {
-        try await BrokerSession.withAdmin(location.broker) { broker in
-            var all: [ServiceStatus] = []
-            for name in known.names { all.append(try await ServiceStatus(name, known, broker)) }
-            return all
-        }
-    }
-
-    /// Counts over AMQP, because the management API's numbers are a few seconds old.
-    init(_ name: String, _ known: KnownServices, _ broker: BrokerAdmin) async throws(RabbitMQError) {
+    /// - Parameter unavailable: Receives the queues that could not be counted.
+    package init(
+        _ name: String,
+        _ known: KnownServices,
+        _ reader: QueueReader,
+        unavailable: inout [QueueReader.Unavailable]
+    ) async throws {
         let record: ServiceRecord? = known.records[name]
         (self.name, version, types) = (name, record?.version, record?.types)
         (hasTimers, hasErasure) = (record?.hasTimers, record?.hasErasure)
+        (workers, waiting, deadLetters, unacknowledged) = (0, 0, 0, 0)
         for queue in known.errors.queues == nil ? known.queues(of: name) : [name, "\(name).dead"] {
-            guard let status = try await broker.queue(queue, within: .seconds(10)) else { continue }
-            if queue == name { workers = status.consumers }
-            if queue == "\(name).dead" { deadLetters = status.messages } else { waiting += status.messages }
+            var counts: QueueReader.Counts?
+            do {
+                counts = try await reader.counts(of: queue)
+                guard counts != nil else { continue }
+            } catch let error as QueueReader.Unavailable {
+                unavailable.append(error)
+            }
+            if queue == name { (workers, unacknowledged) = (counts?.workers, counts?.unacknowledged) }
+            if queue == "\(name).dead" {
+                deadLetters = counts?.ready
+            } else {
+                waiting = counts.flatMap { counts in waiting.map { $0 + counts.ready } }
+            }
         }
     }
 }

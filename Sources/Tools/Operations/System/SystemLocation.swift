@@ -30,6 +30,14 @@ package struct SystemLocation: Sendable {
     private var processes: [UpFile.Process] = []
     private(set) var startedByHand: [InstanceFolder.Instance] = []
 
+    /// If ``management`` is on one of the broker's hosts, the same address on each of the others follows.
+    var managementURLs: [String] {
+        let hosts: [String] = broker.endpoints.map { $0.host.contains(":") ? "[\($0.host)]" : $0.host }
+        guard let parts = management.wholeMatch(of: /(\w+:\/\/)(\[.*\]|[^:\/]+)(.*)/), hosts.contains(String(parts.2))
+        else { return [management] }
+        return hosts.map { "\(parts.1)\($0)\(parts.3)" }.reduce([management]) { $0.contains($1) ? $0 : $0 + [$1] }
+    }
+
     /// The services whose workers `up` runs or the settings name, sorted.
     package var services: [String] { workers.keys.sorted() }
 

@@ -10,7 +10,7 @@ struct AuditCommand: AsyncParsableCommand {
             effect was applied twice, so the stock, the statistics and the statuses are compared, too. Orders in a \
             queue and dead letters do not count as lost. Events from before a service was added give only a \
             hint. Receipts without an order are reported, unless retention has deleted it. \
-            The last line is CLEAN or NOT CLEAN.
+            The last line begins with CLEAN or NOT CLEAN, and names what was not checked.
             """
     )
 
@@ -41,7 +41,11 @@ struct AuditCommand: AsyncParsableCommand {
         if let mails {
             try await MailAudit(client: ServiceClient(location), path: mails, allowsRepeats: allowRepeats).run(&report)
         }
-        if self.location.json { try Console.json(report) } else { Console.line(report.text) }
+        if self.location.json {
+            try Console.json(report)
+        } else {
+            Console.line(report.text(unchecked: audit.unchecked))
+        }
         guard audit.unresponsive.isEmpty else {
             let names: String = audit.unresponsive.joined(separator: ", ")
             throw CommandError.unavailable("The audit is incomplete: no response from \(names).")

@@ -9,8 +9,8 @@ struct BackupCommand: AsyncParsableCommand {
         discussion: """
             The backup contains personal data, but no settings or passwords. Without a running `orderctl up`, set \
             RABBITMQ_URL, and DATABASE_URL for PostgreSQL. Variables such as INVENTORY_DATABASE and \
-            ORDER_SERVICE_DATABASE name the database of one service. The exit code is 69 if a delivery limit prevents \
-            reading dead letters; all else is saved.
+            ORDER_SERVICE_DATABASE name the database of one service. The exit code is 69 if a queue is unavailable, or a \
+            delivery limit prevents reading dead letters; all else is saved.
             """
     )
 
@@ -25,16 +25,18 @@ struct BackupCommand: AsyncParsableCommand {
             let count: String = service.deadLettersUnread == true ? "not read" : "\(service.deadLetters ?? 0)"
             table.add(service.name, service.file ?? "-", count)
         }
-        let end: [String] = manifest.unread.isEmpty ? ["The backup in \(folder) is complete."] : []
+        let gaps: [String] =
+            manifest.unread.map { "the messages of \($0).dead" }
+            + manifest.services.filter { $0.queued == nil }.map { "the length of the queue \($0.name)" }
+        let end: [String] = gaps.isEmpty ? ["The backup in \(folder) is complete."] : []
         if options.json {
             try Console.json(manifest)
         } else {
             Console.line(([table.text] + manifest.notes + end).joined(separator: "\n"))
         }
-        guard manifest.unread.isEmpty else {
-            let queues: String = manifest.unread.map { "\($0).dead" }.joined(separator: ", ")
+        guard gaps.isEmpty else {
             throw CommandError.unavailable(
-                "The backup in \(folder) can be restored, but lacks the messages of \(queues)."
+                "The backup in \(folder) can be restored, but lacks \(gaps.joined(separator: ", "))."
             )
         }
     }

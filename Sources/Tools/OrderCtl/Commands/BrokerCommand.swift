@@ -55,7 +55,8 @@ struct BrokerCommand: AsyncParsableCommand {
         )
 
         @Option(help: "Directory to write to.") var into: String
-        @Option(help: "Host and port at which programs reach the broker.") var address = "127.0.0.1:5672"
+        @Option(help: "Host and port at which programs reach the broker; for a cluster, a list: a,b,c.")
+        var address = "127.0.0.1:5672"
         @Option(help: "Host, port and name of a PostgreSQL database, such as db:5432/shop.") var database: String?
         @Flag(help: "Print JSON.") var json = false
 

@@ -34,7 +34,10 @@ struct EraseCommand: AsyncParsableCommand {
         let report = try await eraser.run()
         if location.json { try Console.json(report) } else { Console.line(report.text) }
         guard report.failures.isEmpty else {
-            throw CommandError.unavailable("The erasure is incomplete. Fix the failed steps, and run it again.")
+            let places: String = report.failures.map { $0.prefix { $0 != ":" } }.joined(separator: "; ")
+            throw CommandError.unavailable(
+                "The erasure is incomplete. Fix the failed steps, and run it again: \(places)."
+            )
         }
         guard dryRun || report.waitingEvents == 0 else {
             throw CommandError.unavailable(

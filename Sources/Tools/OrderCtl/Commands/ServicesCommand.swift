@@ -1,5 +1,6 @@
 import ArgumentParser
 import Operations
+import ServiceKit
 
 struct ServicesCommand: AsyncParsableCommand {
     static let configuration: CommandConfiguration = CommandConfiguration(
@@ -12,7 +13,10 @@ struct ServicesCommand: AsyncParsableCommand {
     struct List: AsyncParsableCommand {
         static let configuration: CommandConfiguration = CommandConfiguration(
             abstract: "Lists all services, also those without a running worker.",
-            discussion: "WAITING does not include unacknowledged events, such as those that wait for a server."
+            discussion: """
+                UNACKED events are in a worker, which handles them or waits for a server. That number is a few seconds \
+                old. A question mark stands for an unknown number; if a queue is unavailable, the exit code is 69.
+                """
         )
 
         @OptionGroup var location: LocationOptions
@@ -21,17 +25,26 @@ struct ServicesCommand: AsyncParsableCommand {
             let system: SystemLocation = try await location.locate()
             let known: KnownServices = await KnownServices(ServiceClient(system))
             if let warning = known.warning { Console.error("Warning: \(warning)") }
-            let services: [ServiceStatus] = try await ServiceStatus.read(known, at: system)
-            guard !location.json else { return try Console.json(services) }
-            var table: Table = Table("SERVICE", "VERSION", "WORKERS", "WAITING", "DEAD", "TIMERS", "ERASURE", "TYPES")
+            var (services, unavailable): ([ServiceStatus], [QueueReader.Unavailable]) = ([], [])
+            try await QueueReader.with(system, withStatistics: known.errors.queues == nil) { reader in
+                for name in known.names {
+                    services.append(try await ServiceStatus(name, known, reader, unavailable: &unavailable))
+                }
+            }
+            var table: Table = Table(
+                ["SERVICE", "VERSION", "WORKERS", "WAITING", "DEAD", "TIMERS", "ERASURE", "TYPES", "UNACKED"]
+            )
             for service in services {
-                let counts: [String] = [service.workers, service.waiting, service.deadLetters].map { "\($0)" }
+                let counts: [String] = [service.workers, service.waiting, service.deadLetters, service.unacknowledged]
+                    .map { $0?.description ?? "?" }
                 let flags: [String] = [service.hasTimers, service.hasErasure]
                     .map { $0.map { $0 ? "yes" : "no" } ?? "-" }
                 let types: String = service.types?.joined(separator: ", ") ?? "-"
-                table.add([service.name, service.version ?? "-"] + counts + flags + [types])
+                table.add([service.name, service.version ?? "-"] + counts.prefix(3) + flags + [types, counts[3]])
             }
-            Console.line(table.text)
+            if location.json { try Console.json(services) } else { Console.line(table.text) }
+            guard let first = unavailable.first else { return }
+            throw CommandError.unavailable("\(first) Not counted: \(unavailable.map(\.queue).joined(separator: ", ")).")
         }
     }
 
@@ -47,7 +60,9 @@ struct ServicesCommand: AsyncParsableCommand {
         @OptionGroup var location: LocationOptions
 
         func run() async throws {
-            let result: Retirement = try await Retirement.run(service, force: force, at: location.locate())
+            let system: SystemLocation = try await location.locate()
+            let known: KnownServices = await KnownServices(ServiceClient(system))
+            let result: Retirement = try await Retirement.run(service, force: force, known, at: system)
             guard !location.json else { return try Console.json(result) }
             Console.line(
                 """
@@ -56,6 +71,9 @@ struct ServicesCommand: AsyncParsableCommand {
                 Its database stays, but backup and erase no longer include it.
                 """
             )
+            if known.records[service]?.hasTimers == true {
+                Console.line("Its timers do not fire until a worker starts again, and those in its queues are lost.")
+            }
         }
     }
 }

@@ -32,9 +32,13 @@ struct TopologyCommand: AsyncParsableCommand {
             let (topology, location) = try await options.resolve()
             let differing: [MismatchedObject]
             do {
+                if let recreate {
+                    try await QueueReader.with(location) {
+                        try await Self.deleteUnusedQueue(recreate, of: topology, $0)
+                    }
+                }
                 differing = try await BrokerSession.withAdmin(location.broker) { broker in
-                    if let recreate { try await Self.deleteUnusedQueue(recreate, of: topology, broker) }
-                    return try await broker.apply(topology, within: .seconds(30))
+                    try await broker.apply(topology, within: .seconds(30))
                 }
             } catch let error as RabbitMQError {
                 throw error.advice == .giveUp
@@ -57,20 +61,20 @@ struct TopologyCommand: AsyncParsableCommand {
         }
 
         /// Quorum queues do not support the conditions `if-empty` and `if-unused` of `queue.delete`.
-        private static func deleteUnusedQueue(_ name: String, of topology: Topology, _ broker: BrokerAdmin) async throws
+        private static func deleteUnusedQueue(_ name: String, of topology: Topology, _ reader: QueueReader) async throws
         {
             guard topology.queues.contains(where: { $0.name == name }) else {
                 throw CommandError.usage("--recreate requires a queue that `orderctl topology show` lists.")
             }
-            guard let status = try await broker.queue(name, within: .seconds(10)) else { return }
+            guard let status = try await reader.counts(of: name) else { return }
             // The number of messages does not include those that a consumer holds.
-            guard status.messages == 0, status.consumers == 0 else {
+            guard status.ready == 0, status.consumers == 0 else {
                 throw CommandError.negativeResult(
-                    "Queue \(name) was not deleted: it has \(counted(status.messages, "message")) and "
+                    "Queue \(name) was not deleted: it has \(counted(status.ready, "message")) and "
                         + "\(counted(status.consumers, "consumer")). Empty it, and stop the services."
                 )
             }
-            try await broker.deleteQueue(name, within: .seconds(30))
+            try await reader.broker.deleteQueue(name, within: .seconds(30))
         }
     }
 

@@ -2,7 +2,7 @@ import Operations
 import ServiceKit
 
 extension AuditReport {
-    var text: String {
+    func text(unchecked: [String]) -> String {
         let states = State.allCases.filter { $0 != .repeated }
         var table = Table(["SERVICE"] + states.map { $0.rawValue.uppercased() })
         for (service, counts) in services.sorted(by: { $0.key < $1.key }) {
@@ -17,6 +17,7 @@ extension AuditReport {
         let result =
             "\(clean ? "" : "NOT ")CLEAN: \(total(.missing)) missing, \(total(.double)) double"
             + (total(.repeated) > 0 ? ", \(total(.repeated)) repeated" : "")
+            + (unchecked.isEmpty ? "" : "; not checked: \(unchecked.joined(separator: ", "))")
         let summary = [period?.text, result].compactMap(\.self)
         let gaps: [String] = leftOut.map { "Left out: \($0)" } + notJudged.map { "Inconclusive: \($0)" }
         let lines = [gaps, hints.map { "Hint: \($0)" }, unfinished, list, summary]

@@ -1,0 +1,123 @@
+package import RabbitMQ
+package import ServiceKit
+
+/// Reads the counts of queues, for all commands and the dashboard.
+///
+/// Messages are counted over AMQP, because the management API's numbers are seconds old. But AMQP reports a queue without
+/// a leader as empty, and still counts the consumers of a node that is down. The API corrects both, if it responds.
+package struct QueueReader: Sendable {
+    package struct Counts: Sendable {
+        /// The messages that no consumer holds.
+        package let ready: Int
+        /// Includes those of nodes that are down, so this is the number to check before deleting anything.
+        package let consumers: Int
+        /// The consumers that can receive messages.
+        package let workers: Int
+        /// From the broker's statistics; nil if they were not read.
+        package let unacknowledged: Int?
+        let total: Int?
+    }
+
+    package struct Unavailable: ExplainedError, CustomStringConvertible {
+        package let queue: String
+        package let reason: String
+        package let exitCode: ExitCode = .unavailable
+
+        package var explanation: String { "Queue \(queue) is unavailable: \(reason)." }
+        package var description: String { explanation }
+    }
+
+    struct Entry: Decodable, Sendable {
+        var name: String
+        var state: String?
+        /// Only of a quorum queue.
+        var members: [String]?
+        var online: [String]?
+        var leader: String?
+        var consumers: Int?
+        var messages: Int?
+        var messagesUnacknowledged: Int?
+
+        var offline: [String] { online.map { online in (members ?? []).filter { !online.contains($0) } } ?? [] }
+
+        var outage: String? {
+            guard let members, let online else { return state == "down" ? "its node is down" : nil }
+            guard online.count * 2 <= members.count else { return nil }
+            return
+                "it has no leader, because \(offline.sorted().joined(separator: " and ")) of its \(counted(members.count, "member")) "
+                + (offline.count == 1 ? "is down" : "are down")
+        }
+
+        var isElecting: Bool { outage == nil && online?.contains(leader ?? "") == false }
+    }
+
+    package let broker: BrokerAdmin
+    /// All queues when the reader was created; empty after an ``error``.
+    private(set) var entries: [String: Entry] = [:]
+    private var statistics: [String: Entry] = [:]
+    /// Why the management API was not read.
+    package private(set) var error: CommandError?
+
+    /// The nodes that have members of queues, and are down.
+    package var offlineNodes: [String] { Set(entries.values.flatMap(\.offline)).sorted() }
+
+    /// Uses only AMQP.
+    package init(_ broker: BrokerAdmin) {
+        self.broker = broker
+    }
+
+    package init(_ broker: BrokerAdmin, _ api: ManagementAPI, withStatistics: Bool = false) async {
+        self.broker = broker
+        func list(_ query: String) async throws(CommandError) -> [String: Entry] {
+            let list: [Entry] = try await api.list("queues/\(api.virtualHost)?\(query)")
+            return Dictionary(list.map { ($0.name, $0) }) { $1 }
+        }
+        do throws(CommandError) {
+            // Without statistics, the members are current. An election usually takes less than a second.
+            for attempt in 0...4 where attempt == 0 || entries.values.contains(where: \.isElecting) {
+                if attempt > 0 { try? await Task.sleep(for: .milliseconds(500)) }
+                entries = try await list("disable_stats=true&columns=name,state,members,online,leader")
+            }
+            guard withStatistics || !offlineNodes.isEmpty else { return }
+            statistics = try await list("columns=name,consumers,messages,messages_unacknowledged")
+        } catch {
+            self.error = error
+        }
+    }
+
+    /// Runs the body with a new connection.
+    package static func with<Result: Sendable>(
+        _ location: SystemLocation,
+        withStatistics: Bool = false,
+        _ body: (QueueReader) async throws -> Result
+    ) async throws -> Result {
+        try await BrokerSession.withAdmin(location.broker) { broker in
+            let api: ManagementAPI = ManagementAPI(location, isOptional: !withStatistics)
+            return try await body(QueueReader(broker, api, withStatistics: withStatistics))
+        }
+    }
+
+    /// Nil if the queue does not exist.
+    ///
+    /// - Throws: ``Unavailable``, or ``RabbitMQError`` if the broker refuses the request.
+    package func counts(of queue: String, within timeout: Duration = .seconds(10)) async throws -> Counts? {
+        let entry: Entry? = entries[queue]
+        if let reason = entry?.outage ?? (entry?.isElecting == true ? "it has no leader" : nil) {
+            throw Unavailable(queue: queue, reason: reason)
+        }
+        do throws(RabbitMQError) {
+            guard let status = try await broker.queue(queue, within: timeout) else { return nil }
+            let reported: Entry? = statistics[queue]
+            return Counts(
+                ready: status.messages,
+                consumers: status.consumers,
+                workers: min(status.consumers, entry?.offline.isEmpty == false ? reported?.consumers ?? .max : .max),
+                unacknowledged: status.consumers == 0 ? 0 : reported?.messagesUnacknowledged,
+                total: reported?.messages
+            )
+        } catch {
+            if case .refused = error.kind { throw error }
+            throw Unavailable(queue: queue, reason: "\(error)")
+        }
+    }
+}
