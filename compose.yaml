@@ -1,10 +1,15 @@
 # The whole system in containers:
 #   docker compose up --build
 #   docker compose up --build --scale inventory-worker=3 --scale order-service=2
-#   docker compose --profile cluster up --build     # three RabbitMQ nodes
-#   docker compose --profile observe up --build     # with Prometheus and Grafana
-#   docker compose --profile webhooks up --build    # posts events to ENDPOINT_URL, signed with ENDPOINT_SECRET
-#   EVENT_TYPES=order.reserved,payment.completed,payment.refunded docker compose --profile fulfillment up --build
+#
+# For further containers, list their profiles in .env, so that every command includes them: COMPOSE_PROFILES=webhooks,observe
+#   cluster        three RabbitMQ nodes
+#   observe        Prometheus and Grafana
+#   webhooks       posts events to ENDPOINT_URL, signed with ENDPOINT_SECRET
+#   fulfillment    ships paid orders; needs EVENT_TYPES=order.reserved,payment.completed,payment.refunded
+#
+# Only the variables that this file names are taken from .env. Put any setting into .env.d/<service>.env, such as SMTP_URL
+# into .env.d/notification.env. Then run `docker compose down` and `docker compose up`.
 #
 # Ports are published on 127.0.0.1 only. To use other ports, set HTTP_PORT, DASHBOARD_PORT, MANAGEMENT_PORT or
 # RABBITMQ_PORT. The first start creates a password for each service and for the operator, and the operator's API key; a
@@ -39,6 +44,9 @@ x-program: &program
     database-logins:
       condition: service_completed_successfully
 
+# Settings files and templates are read from the checkout, so that a change needs only a restart.
+x-config: &config ./Config:/var/lib/order-events/Config:ro
+
 x-environment: &environment
   # Config/container/entry finds the database's URL next to this file, and adds the operator's key to HTTP_KEYS.
   RABBITMQ_URL_FILE: /run/login/url
@@ -68,6 +76,7 @@ x-operator: &operator
     # With the profile `fulfillment`: http://fulfillment-worker:9100
     FULFILLMENT_URL: ${FULFILLMENT_URL:-}
   volumes:
+    - *config
     - operator-login:/run/login:ro
 
 x-worker-environment: &worker-environment
@@ -86,9 +95,13 @@ services:
     environment:
       # The services that may publish events.
       BROKER_PUBLISHERS: ${BROKER_PUBLISHERS:-}
+      # Instead of `env_file`, which can be optional only from Compose 2.24.
+      VARIABLES_DIRECTORY: /run/variables
+      LOGINS_DIRECTORY: /logins
     restart: "no"
-    # New volumes belong to root. The container has no capabilities.
+    # New volumes belong to root. The capability lets it read files in .env.d that only their owner may read.
     user: root
+    cap_add: [DAC_OVERRIDE]
     depends_on: []
     healthcheck:
       disable: true
@@ -96,6 +109,8 @@ services:
       - /tmp
       - /logins
     volumes:
+      - *config
+      - ./.env.d:/run/variables:ro
       - broker-definitions:/logins/broker
       - operator-login:/logins/operator
       - order-service-login:/logins/order-service
@@ -229,6 +244,7 @@ services:
       HTTP_PORT: "8001"
       EVENT_TYPES: ${EVENT_TYPES:-}
     volumes:
+      - *config
       - order-service-login:/run/login:ro
 
   # Distributes the requests over all order services. For HTTPS, set PROXY_CERTIFICATE to the path of a PEM file with a
@@ -260,6 +276,7 @@ services:
       NOTIFICATION_DIRECTORY: /var/lib/order-events/data/mail
     volumes:
       - notification-data:/var/lib/order-events/data
+      - *config
       - notification-login:/run/login:ro
 
   inventory-worker:
@@ -268,6 +285,7 @@ services:
     environment:
       <<: *worker-environment
     volumes:
+      - *config
       - inventory-login:/run/login:ro
 
   analytics-worker:
@@ -276,6 +294,7 @@ services:
     environment:
       <<: *worker-environment
     volumes:
+      - *config
       - analytics-login:/run/login:ro
 
   # Declares its queue at its first start, and receives the events from then on.
@@ -291,6 +310,7 @@ services:
       ENDPOINT_PERSONAL: ${ENDPOINT_PERSONAL:-}
       PERSONAL_NAMES: ${PERSONAL_NAMES:-}
     volumes:
+      - *config
       - webhooks-login:/run/login:ro
 
   # Ships paid orders, and cancels unpaid ones.
@@ -311,6 +331,7 @@ services:
       CARRIER_RATE: ${CARRIER_RATE:-}
       CARRIER_TIMEOUT: ${CARRIER_TIMEOUT:-}
     volumes:
+      - *config
       - fulfillment-login:/run/login:ro
 
   # Prints its address, which contains a token: docker compose logs dashboard
@@ -364,6 +385,7 @@ services:
       WEBHOOKS_DATABASE_FILE: /run/logins/webhooks/database
       FULFILLMENT_DATABASE_FILE: /run/logins/fulfillment/database
     volumes:
+      - *config
       - ./backups:/backups
       - operator-login:/run/login:ro
       - order-service-login:/run/logins/order-service:ro

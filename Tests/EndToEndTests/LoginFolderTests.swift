@@ -24,6 +24,33 @@ struct LoginFolderTests {
 
     private let script = PackageLayout.configuration.appending("container").appending("entry").string
 
+    @Test("each service gets only its own file of variables, and a variable of compose.yaml wins unless it is empty")
+    func variables() async throws {
+        let files = [
+            "env/notification.env": "# Mail\r\nSMTP_URL=\"smtp://a:$(id)@b\"\r\nTZ=Europe/Oslo\nEMPTY=file\nSET=file",
+            "env/inventory.env": "not a variable", "logins/notification/url": "", "logins/analytics/variables": "OLD=1",
+            "logins/inventory/url": "",
+        ]
+        for (name, text) in files {
+            let path = folder.path.pushing(FilePath(name))
+            try FileManager.default.createDirectory(
+                atPath: path.removingLastComponent().string,
+                withIntermediateDirectories: true
+            )
+            try Data(text.utf8).write(to: URL(filePath: path.string))
+        }
+        let logins = ["VARIABLES_DIRECTORY": folder.text(of: "env"), "LOGINS_DIRECTORY": folder.text(of: "logins")]
+        #expect(try await ProgramUnderTest.run(script, ["true"], environment: logins).exit == .code(0))
+        func start(_ service: String) async throws -> FinishedProgram {
+            let settings = entry("logins/\(service)", ["TZ": "UTC", "EMPTY": "", "SET": "compose"])
+            let command = ["sh", "-c", "echo $SMTP_URL $TZ $EMPTY $SET $OLD"]
+            return try await ProgramUnderTest.run(script, command, environment: settings)
+        }
+        #expect(try await start("notification").output == "smtp://a:$(id)@b Europe/Oslo file compose")
+        #expect(try await start("analytics").output == "UTC compose")
+        #expect(try await start("inventory").exit == .code(78))
+    }
+
     @Test("an invalid name in other.services is an error", arguments: ["Not Valid", "orders"])
     func invalidService(name: String) async throws {
         let result = try await ProgramUnderTest.run(
