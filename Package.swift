@@ -4,25 +4,20 @@ import PackageDescription
 // Variables that the project's own scripts set. Their names begin with ORDER_EVENTS_ because a package that depends on
 // this one reads them from its user's environment, too.
 
-/// Warnings stop `Config/test all`, not a user's first build with a newer compiler.
-let warnings: [SwiftSetting] =
-    Context.environment["ORDER_EVENTS_WARNINGS_AS_ERRORS"] == nil ? [] : [.treatAllWarnings(as: .error)]
-
 /// Points at which tests kill a program; see `CrashPoint`.
 ///
 /// Only the two targets with conditional code get this setting, so that switching it recompiles little.
 let crashPoints: [SwiftSetting] =
     Context.environment["ORDER_EVENTS_CRASH_POINTS"] == nil ? [] : [.define("CRASH_POINTS")]
 
-let settings: [SwiftSetting] =
-    [
-        .swiftLanguageMode(.v6),
-        .enableUpcomingFeature("ExistentialAny"),
-        .enableUpcomingFeature("InternalImportsByDefault"),
-        .enableUpcomingFeature("MemberImportVisibility"),
-        .enableUpcomingFeature("NonisolatedNonsendingByDefault"),
-        .strictMemorySafety(),
-    ] + warnings
+let settings: [SwiftSetting] = [
+    .swiftLanguageMode(.v6),
+    .enableUpcomingFeature("ExistentialAny"),
+    .enableUpcomingFeature("InternalImportsByDefault"),
+    .enableUpcomingFeature("MemberImportVisibility"),
+    .enableUpcomingFeature("NonisolatedNonsendingByDefault"),
+    .strictMemorySafety(),
+]
 
 let arguments = Target.Dependency.product(name: "ArgumentParser", package: "swift-argument-parser")
 let coreMetrics = Target.Dependency.product(name: "CoreMetrics", package: "swift-metrics")
@@ -205,13 +200,14 @@ func tests(_ name: String, _ dependencies: [Target.Dependency]) -> Target {
     .testTarget(name: name, dependencies: dependencies + ["TestSupport"], swiftSettings: settings)
 }
 
-/// Built as in a user's package: with the public API and the default settings.
+/// Built as in a user's package: with the public API and the default settings. It may use deprecated API.
 func readmeService(of release: String) -> Target {
     .executableTarget(
         name: "ReadmeService\(release)",
         dependencies: ["OrderEvents", "ServiceKit"],
         path: "Tests/CompatibilityTests/Releases/\(release)/ReadmeService",
-        packageAccess: false
+        packageAccess: false,
+        swiftSettings: [.unsafeFlags(["-suppress-warnings"])]
     )
 }
 
@@ -304,6 +300,17 @@ package.targets += [
         path: "Tests/JobWorker",
         packageAccess: false
     ),
+    // Load generators and the soak test. They do not use TestSupport, because swift-testing has no static library.
+    .executableTarget(
+        name: "Laboratory",
+        dependencies: [
+            "Curl", "OrderEvents", "OrderPlan", "RabbitMQ", "ServiceKit", arguments, logging, nioCore, nioHTTP1,
+            nioPosix, signals, subprocess, system,
+        ],
+        path: "Tests/Laboratory",
+        exclude: ["hosts.py"],
+        swiftSettings: settings
+    ),
     // Runs the fuzz tests over their saved inputs.
     .testTarget(
         name: "FuzzerTests",
@@ -323,23 +330,6 @@ if let store = Context.environment["ORDER_EVENTS_TEST_INDEX"] {
     for target in package.targets where target.isTest {
         target.swiftSettings = (target.swiftSettings ?? []) + [index]
     }
-}
-
-// Load generators and the soak test, for `Config/bench` and `Config/soak`. They do not use TestSupport, because
-// swift-testing has no static library.
-if Context.environment["ORDER_EVENTS_LABORATORY"] != nil {
-    package.targets.append(
-        .executableTarget(
-            name: "Laboratory",
-            dependencies: [
-                "Curl", "OrderEvents", "OrderPlan", "RabbitMQ", "ServiceKit", arguments, logging, nioCore, nioHTTP1,
-                nioPosix, signals, subprocess, system,
-            ],
-            path: "Tests/Laboratory",
-            exclude: ["hosts.py"],
-            swiftSettings: settings
-        )
-    )
 }
 
 // `swift build` builds either one product or all targets, so `Config/run` and the release build remove the targets that

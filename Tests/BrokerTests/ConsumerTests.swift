@@ -2,7 +2,7 @@ import RabbitMQ
 import TestSupport
 import Testing
 
-@Suite("A consumer on a real broker", .serialized, .broker)
+@Suite("A consumer on a real broker", .serialized, .broker, .tags(.rabbitMQ4))
 struct ConsumerTests {
     @Test("the broker delivers no more than the prefetch count of unacknowledged messages")
     func prefetch() async throws {

@@ -2,7 +2,7 @@ import RabbitMQ
 import TestSupport
 import Testing
 
-@Suite("An exclusive queue on a real broker", .broker)
+@Suite("An exclusive queue on a real broker", .broker, .tags(.rabbitMQ4))
 struct ExclusiveQueueTests {
     private let name = "exclusive.own"
 

@@ -8,7 +8,12 @@ import Testing
 
 @testable import ServiceKit
 
-@Suite("Workers with their own broker logins", .serialized, .privateBroker(additionalUsers: [PermissionRig.loyalty]))
+@Suite(
+    "Workers with their own broker logins",
+    .serialized,
+    .privateBroker(additionalUsers: [PermissionRig.loyalty]),
+    .tags(.rabbitMQ4)
+)
 struct LeastPrivilegeTests {
     private let directory: TemporaryDirectory
 

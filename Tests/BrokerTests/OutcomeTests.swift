@@ -7,7 +7,7 @@ import Testing
 
 @testable import ServiceKit
 
-@Suite("Outcomes on a real broker", .serialized, .broker)
+@Suite("Outcomes on a real broker", .serialized, .broker, .tags(.rabbitMQ4))
 struct OutcomeTests {
     /// Takes all outcomes from the queue.
     private func outcomes(_ queue: String, _ broker: BrokerAdmin) async throws -> [Outcome] {

@@ -5,7 +5,12 @@ import ServiceKit
 import TestSupport
 import Testing
 
-@Suite("Broker permissions of each login", .serialized, .privateBroker(additionalUsers: [PermissionRig.loyalty]))
+@Suite(
+    "Broker permissions of each login",
+    .serialized,
+    .privateBroker(additionalUsers: [PermissionRig.loyalty]),
+    .tags(.rabbitMQ4)
+)
 struct PermissionMatrixTests {
     /// The shared exchanges that each user may publish to.
     private static let published: [String: Set<String>] = [

@@ -2,7 +2,7 @@ import RabbitMQ
 import TestSupport
 import Testing
 
-@Suite("A publisher on a real broker", .serialized, .broker)
+@Suite("A publisher on a real broker", .serialized, .broker, .tags(.rabbitMQ4))
 struct PublisherTests {
     @Test("a confirmed message is in the queue")
     func confirmed() async throws {

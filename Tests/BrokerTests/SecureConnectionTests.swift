@@ -4,7 +4,7 @@ import RabbitMQ
 import TestSupport
 import Testing
 
-@Suite("TLS to a real broker", .brokerInstalled, .secureBroker, .serialized)
+@Suite("TLS to a real broker", .brokerInstalled, .secureBroker, .serialized, .tags(.rabbitMQ4))
 struct SecureConnectionTests {
     @Test("thousands of messages are confirmed and consumed in order")
     func manyMessages() async throws {

@@ -6,7 +6,7 @@ import Synchronization
 import TestSupport
 import Testing
 
-@Suite("Stopping a worker while the broker is blocked or frozen", .privateBroker, .serialized)
+@Suite("Stopping a worker while the broker is blocked or frozen", .privateBroker, .serialized, .tags(.rabbitMQ4))
 struct StoppingTests {
     /// Stops a worker whose event finishes while its outcome cannot be published.
     private func stop(

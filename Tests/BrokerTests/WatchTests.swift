@@ -3,7 +3,7 @@ import RabbitMQ
 import TestSupport
 import Testing
 
-@Suite("A consumer that receives no deliveries", .serialized, .broker)
+@Suite("A consumer that receives no deliveries", .serialized, .broker, .tags(.rabbitMQ4))
 struct WatchTests {
     private func topology(_ name: String) -> Topology {
         Topology(

@@ -6,7 +6,7 @@ import Synchronization
 import TestSupport
 import Testing
 
-@Suite("A worker on a real broker", .serialized, .broker)
+@Suite("A worker on a real broker", .serialized, .broker, .tags(.everyday, .postgreSQL, .rabbitMQ4))
 struct WorkerTests {
     @Test("an event that fails twice passes both retry queues, and is redelivered only to its own service")
     func retryLadder() async throws {

@@ -1,7 +1,7 @@
 import TestSupport
 import Testing
 
-@Suite("Upgrading from an earlier release", .serialized, .broker)
+@Suite("Upgrading from an earlier release", .serialized, .broker, .tags(.postgreSQL))
 struct UpgradeTests {
     @Test(
         "responses, events, metrics, templates, filters and the README's service work as before",

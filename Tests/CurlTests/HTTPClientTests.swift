@@ -40,7 +40,8 @@ struct HTTPClientTests {
             let own = try await client.send(HTTPRequest("GET", "\(url)/agent", headers: [("user-agent", "shop/7")]))
             #expect(own.text == "shop/7")
             let standard = try await client.send(HTTPRequest("GET", "\(url)/agent"))
-            #expect(standard.text == "order-eventsPackageTests.xctest/\(ProgramVersion.text)")
+            let program = try #require(CommandLine.arguments[0].split(separator: "/").last)
+            #expect(standard.text == "\(program)/\(ProgramVersion.text)")
         }
     }
 

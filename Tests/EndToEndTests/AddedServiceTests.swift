@@ -5,7 +5,12 @@ import SystemPackage
 import TestSupport
 import Testing
 
-@Suite("Operating a service that was added later, and has payments and timers", .serialized, .broker)
+@Suite(
+    "Operating a service that was added later, and has payments and timers",
+    .serialized,
+    .broker,
+    .tags(.postgreSQL)
+)
 struct AddedServiceTests {
     private struct Audit: Decodable {
         struct Finding: Decodable {

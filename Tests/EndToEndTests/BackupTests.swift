@@ -5,7 +5,7 @@ import SystemPackage
 import TestSupport
 import Testing
 
-@Suite("Backup and restore of a system that `up` runs", .serialized, .broker)
+@Suite("Backup and restore of a system that `up` runs", .serialized, .broker, .tags(.postgreSQL))
 struct BackupTests {
     private struct Audit: Decodable {
         var clean: Bool

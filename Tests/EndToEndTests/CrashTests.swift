@@ -5,7 +5,12 @@ import Synchronization
 import TestSupport
 import Testing
 
-@Suite("Crashes of a worker and the broker while orders are placed", .serialized, .brokerInstalled)
+@Suite(
+    "Crashes of a worker and the broker while orders are placed",
+    .serialized,
+    .brokerInstalled,
+    .tags(.everyday, .postgreSQL)
+)
 struct CrashTests {
     /// The product number is also the quantity, so that a lost and a duplicate order cannot cancel out.
     private static let products = Array(2...7)

@@ -6,7 +6,7 @@ import SystemPackage
 import TestSupport
 import Testing
 
-@Suite("orderctl database copy", .serialized, .throttled, .enabled(if: TestDatabase.isPostgreSQL))
+@Suite("orderctl database copy", .serialized, .throttled, .enabled(if: TestDatabase.isPostgreSQL), .tags(.postgreSQL))
 struct DatabaseCopyTests {
     private static let orders = 20_000
 

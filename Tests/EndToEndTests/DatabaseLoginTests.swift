@@ -5,7 +5,7 @@ import SystemPackage
 import TestSupport
 import Testing
 
-@Suite("Logins of services on a PostgreSQL server", .serialized, .throttled, .postgreSQLOnly)
+@Suite("Logins of services on a PostgreSQL server", .serialized, .throttled, .postgreSQLOnly, .tags(.postgreSQL))
 struct DatabaseLoginTests {
     @Test(
         "with an administrator's DATABASE_URL, `up` gives each service a login that cannot read the data of another",

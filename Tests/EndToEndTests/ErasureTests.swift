@@ -5,7 +5,7 @@ import OrderEvents
 import TestSupport
 import Testing
 
-@Suite("orderctl erase", .serialized, .broker)
+@Suite("orderctl erase", .serialized, .broker, .tags(.postgreSQL))
 struct ErasureTests {
     private struct Report: Decodable {
         var orders: [String]

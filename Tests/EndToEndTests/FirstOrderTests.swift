@@ -5,7 +5,12 @@ import Glibc
 import TestSupport
 import Testing
 
-@Suite("Starting the system and placing a first order", .serialized, .brokerInstalled)
+@Suite(
+    "Starting the system and placing a first order",
+    .serialized,
+    .brokerInstalled,
+    .tags(.everyday, .postgreSQL, .rabbitMQ4)
+)
 struct FirstOrderTests {
     @Test(
         "every service handles the order, the topology is as documented, and the system stops completely"
@@ -82,7 +87,6 @@ struct FirstOrderTests {
         #expect(message.properties.headers.version == 1)
         #expect(message.payload.contains(#""user_id":123"#))
         let client = "/usr/bin/amqp-consume"
-        guard FileManager.default.isExecutableFile(atPath: client) else { return }
         let url = try system.state().rabbitmq
         let consumed = try await ProgramUnderTest.run(
             client,

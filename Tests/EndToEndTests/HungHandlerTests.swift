@@ -2,9 +2,9 @@ import BrokerNode
 import TestSupport
 import Testing
 
-@Suite("Database handlers that do not return", .serialized, .broker)
+@Suite("Database handlers that do not return", .serialized, .broker, .tags(.postgreSQL))
 struct HungHandlerTests {
-    @Test("after 30 s, the log and doctor name the event and its age")
+    @Test("after 30 s, the log and doctor name the event and its age", .sqliteOnly)
     func report() async throws {
         let settings = ["JOBS_HANDLER": "database", "WORKER_DEADLINE": "off"]
         try await OrderSystem.run(OrderSystem.onlyJobs, environment: settings) { system in
@@ -41,7 +41,7 @@ struct HungHandlerTests {
         }
     }
 
-    @Test("the wait for other handlers does not count toward the deadline")
+    @Test("the wait for other handlers does not count toward the deadline", .sqliteOnly)
     func waiting() async throws {
         try await Terminals.run { shop in
             try await shop.startReady("order-service")

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Follows `Guides/ManagementUI.md`. With `PICTURES=Sources/Manual/Resources`, it replaces the guide's pictures.
-@Suite("The guide to the management UI", .serialized, .brokerInstalled)
+@Suite("The guide to the management UI", .serialized, .brokerInstalled, .tags(.rabbitMQ4))
 struct ManagementGuideTests {
     @Test("an operator watches a backlog and a retry, and moves a dead letter back")
     func guide() async throws {

@@ -3,7 +3,13 @@ import Curl
 import TestSupport
 import Testing
 
-@Suite("A broker whose max_message_size was lowered", .serialized, .privateBroker, .timeLimit(.minutes(4)))
+@Suite(
+    "A broker whose max_message_size was lowered",
+    .serialized,
+    .privateBroker,
+    .timeLimit(.minutes(4)),
+    .tags(.postgreSQL)
+)
 struct MessageSizeTests {
     @Test("larger events wait and are named by doctor, others pass, and all are published after the limit is raised")
     func loweredLimit() async throws {

@@ -6,7 +6,7 @@ import SystemPackage
 import TestSupport
 import Testing
 
-@Suite("The commands for orders and stock", .serialized, .broker)
+@Suite("The commands for orders and stock", .serialized, .broker, .tags(.postgreSQL))
 struct OrderCommandTests {
     @Test("a shop imports its stock, places a file of orders, cancels one, and repairs a failure")
     func dayOfAShop() async throws {

@@ -5,7 +5,7 @@ import SystemPackage
 import TestSupport
 import Testing
 
-@Suite("orderctl orders", .serialized, .broker)
+@Suite("orderctl orders", .serialized, .broker, .tags(.postgreSQL))
 struct OrderExportTests {
     private typealias Sale = (time: Timestamp, cents: Int64)
 

@@ -8,7 +8,7 @@ import SystemPackage
 import TestSupport
 import Testing
 
-@Suite("A service in a package of its own", .serialized, .broker, .timeLimit(.minutes(15)))
+@Suite("A service in a package of its own", .serialized, .broker, .timeLimit(.minutes(15)), .tags(.buildsPackage))
 struct OutsidePackageTests {
     @Test("the manifest of the documentation and the README's service build, and the worker applies an event")
     func build() async throws {

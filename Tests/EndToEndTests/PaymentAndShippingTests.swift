@@ -4,7 +4,7 @@ import OrderEvents
 import TestSupport
 import Testing
 
-@Suite("Payments and shipping in a running system", .serialized, .broker)
+@Suite("Payments and shipping in a running system", .serialized, .broker, .tags(.postgreSQL))
 struct PaymentAndShippingTests {
     @Test("orderctl publishes, cancels, ships and erases, and the log keeps what a worker publishes")
     func commands() async throws {

@@ -4,7 +4,7 @@ import OrderEvents
 import TestSupport
 import Testing
 
-@Suite("One definition of personal data", .serialized, .broker)
+@Suite("One definition of personal data", .serialized, .broker, .tags(.postgreSQL))
 struct PersonalDataTests {
     @Test("the manual lists each name")
     func documented() throws {

@@ -4,7 +4,13 @@ import Glibc
 import TestSupport
 import Testing
 
-@Suite("Single programs on PostgreSQL as it is run in production", .serialized, .broker, .postgreSQLOnly)
+@Suite(
+    "Single programs on PostgreSQL as it is run in production",
+    .serialized,
+    .broker,
+    .postgreSQLOnly,
+    .tags(.postgreSQL)
+)
 struct PostgreSQLProgramTests {
     private let server: TestPostgreSQL
 

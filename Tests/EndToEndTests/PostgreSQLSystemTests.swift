@@ -4,7 +4,13 @@ import SystemPackage
 import TestSupport
 import Testing
 
-@Suite("The whole system on PostgreSQL as it is run in production", .serialized, .broker, .postgreSQLOnly)
+@Suite(
+    "The whole system on PostgreSQL as it is run in production",
+    .serialized,
+    .broker,
+    .postgreSQLOnly,
+    .tags(.postgreSQL)
+)
 struct PostgreSQLSystemTests {
     private static let services = ["inventory", "analytics", "notification"]
     private let server: TestPostgreSQL

@@ -110,8 +110,8 @@ struct PythonConsumerTests {
 private enum Python {
     static let interpreter = "/usr/bin/python3"
 
-    /// With `REQUIRE_BROKER=1`, the tests run and fail if pika is not installed.
+    /// Under `Config/test`, the tests run and fail if pika is not installed.
     static let hasPika =
-        ProcessInfo.processInfo.environment["REQUIRE_BROKER"] == "1"
+        RequiredTool.isEnforced
         || FileManager.default.fileExists(atPath: "/usr/lib/python3/dist-packages/pika")
 }

@@ -6,7 +6,7 @@ import OrderEvents
 import TestSupport
 import Testing
 
-@Suite("Reports of sales", .serialized, .broker)
+@Suite("Reports of sales", .serialized, .broker, .tags(.postgreSQL))
 struct SalesReportTests {
     /// POSIX rules, which need no zone files: central Europe, and Nepal.
     private static let berlin = "CET-1CEST,M3.5.0,M10.5.0/3"

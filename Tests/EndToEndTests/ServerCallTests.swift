@@ -3,7 +3,12 @@ import TestSupport
 import Testing
 
 /// Without retry delays, an event that uses up an attempt is a dead letter.
-@Suite("Emails, webhooks, the carrier and the manual's billing service follow one rule", .serialized, .broker)
+@Suite(
+    "Emails, webhooks, the carrier and the manual's billing service follow one rule",
+    .serialized,
+    .broker,
+    .tags(.postgreSQL)
+)
 struct ServerCallTests {
     @Test("events that fail while others are accepted use up their attempts, and stop delaying the others")
     func badEvents() async throws {
@@ -42,7 +47,10 @@ struct ServerCallTests {
         }
     }
 
-    @Test("if refused events are far apart, only the first two become dead letters, even with restarts in between")
+    @Test(
+        "if refused events are far apart, only the first two become dead letters, even with restarts in between",
+        .sqliteOnly
+    )
     func farApart() async throws {
         try await Caller.runAll { caller in
             let ids = Caller.ids(0..<3)
@@ -60,7 +68,7 @@ struct ServerCallTests {
         }
     }
 
-    @Test("a single event waits for a failing server, and the health check says why and for how long")
+    @Test("a single event waits for a failing server, and the health check says why and for how long", .sqliteOnly)
     func singleEvent() async throws {
         try await Caller.runAll { caller in
             try caller.set(.failing())
@@ -78,7 +86,7 @@ struct ServerCallTests {
         }
     }
 
-    @Test("a server that limits concurrent calls receives all events, and has to refuse few")
+    @Test("a server that limits concurrent calls receives all events, and has to refuse few", .sqliteOnly)
     func limited() async throws {
         try await Caller.runAll { caller in
             try caller.set(.limited)

@@ -5,7 +5,7 @@ import Synchronization
 import TestSupport
 import Testing
 
-@Suite("Several order services with one database", .serialized, .broker, .timeLimit(.minutes(4)))
+@Suite("Several order services with one database", .serialized, .broker, .timeLimit(.minutes(4)), .tags(.postgreSQL))
 struct SharedDatabaseTests {
     private static let orders = 500
 

@@ -3,7 +3,13 @@ import SystemPackage
 import TestSupport
 import Testing
 
-@Suite("A shop's day from the checkout to the parcel", .serialized, .brokerInstalled, .timeLimit(.minutes(20)))
+@Suite(
+    "A shop's day from the checkout to the parcel",
+    .serialized,
+    .brokerInstalled,
+    .timeLimit(.minutes(20)),
+    .tags(.postgreSQL)
+)
 struct ShopTests {
     @Test("payments, deadlines and shipping stay exact while every program is killed, and after a restore")
     func day() async throws {

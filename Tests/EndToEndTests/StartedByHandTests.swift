@@ -4,7 +4,7 @@ import FoundationEssentials
 import TestSupport
 import Testing
 
-@Suite("One terminal per program", .serialized, .broker)
+@Suite("One terminal per program", .serialized, .broker, .tags(.rabbitMQ4))
 struct StartedByHandTests {
     private static let programs = ["order-service", "inventory-worker", "notification-worker"]
 

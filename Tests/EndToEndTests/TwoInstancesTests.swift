@@ -7,7 +7,7 @@ import TestSupport
 import Testing
 
 /// Tests everything that needs one writer at a time, or one per key, with two processes that compete for it.
-@Suite("Two instances of each service on PostgreSQL", .serialized, .broker, .postgreSQLOnly)
+@Suite("Two instances of each service on PostgreSQL", .serialized, .broker, .postgreSQLOnly, .tags(.postgreSQL))
 struct TwoInstancesTests {
     @Test("instances that start at the same moment on an empty database migrate it once")
     func migrations() async throws {

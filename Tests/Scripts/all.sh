@@ -63,14 +63,14 @@ install_rabbitmq_4() { Config/rabbitmq-4 true || true; }
 # Each test process runs three suites at a time; see `ThrottleTrait`.
 suites() {
   local status=0
-  tests --filter "$WITH_SERVERS" --skip "$MAIN_JOB|OutsidePackageTests" || status=1
+  TEST_SUITES=others tests --filter "$WITH_SERVERS" || status=1
   suites_on_postgresql && return "$status"
 }
 
 serial_checks() { on_rabbitmq_4 && libraries_on_postgresql && timed Config/commands && timed soak; }
 
 # Both builds use the folder .build, so they cannot run at the same time.
-other_builds() { timed release && tests --filter OutsidePackageTests; }
+other_builds() { timed release && TEST_SUITES=package tests --filter "$WITH_SERVERS"; }
 
 soak() { .build/debug/Laboratory soak --minutes 1; }
 
@@ -83,38 +83,24 @@ alerts() {
 # Debian 12.
 on_rabbitmq_4() {
   local status=0
-  # These test decisions of the client, which are the same with every broker.
-  local independent='^BrokerTests.(EventVersion|Filter|SecureRefusal|SlowBroker)Tests'
-  local filter='^BrokerTests|FirstOrderTests|ManagementGuideTests|DatabaseIDTests|StartedByHandTests'
   Config/rabbitmq-4 true || status=$?
   if [ "$status" -eq 75 ] && [ "${CI:-}" != true ]; then
     leave_out 'the tests on RabbitMQ 4, which is not available on this machine'
     return 0
   fi
   [ "$status" -eq 0 ] || return "$status"
-  SERVERS=Config/rabbitmq-4 tests --no-parallel --filter "$filter" --skip "$independent"
+  TEST_SUITES=rabbitmq-4 SERVERS=Config/rabbitmq-4 tests --no-parallel --filter "$WITH_SERVERS"
 }
 
 # The fault scripts run two instances of each service here. Of the scripts that concern only the broker, wire-cut is
 # enough: it delivers an event to one instance while the other may still be handling it.
 suites_on_postgresql() {
   local scripts=workers-crash,copies-crash,order-service-crashes,everything-restarted,wire-cut
-  local filter='^BrokerTests.(Outbox|TimerRelay|Worker)Tests|^CompatibilityTests.UpgradeTests|^FaultTests.FaultScriptTests'
-  filter+='|^EndToEndTests.(Backup|Basket|Crash|DatabaseCopy|DatabaseLogin|Erasure|FirstOrder|OrderCommand)Tests'
-  filter+='|^EndToEndTests.(AddedService|MessageSize|OrderExport|PaymentAndShipping|PersonalData|SalesReport)Tests'
-  filter+='|^EndToEndTests.(PostgreSQLProgram|PostgreSQLSystem|Restore|Retention|SharedDatabase|Shop|TwoInstances)Tests'
-  filter+='|^EndToEndTests.(ServerCallTests.(badEvents|refusesEverything)|WaitingBookingTests)'
-  filter+='|^EndToEndTests.(DatabaseIDTests|HungHandlerTests.deadline)'
-  FAULT_SCRIPTS=${FAULT_SCRIPTS:-$scripts} SERVERS=Config/postgresql tests --filter "$filter"
+  FAULT_SCRIPTS=${FAULT_SCRIPTS:-$scripts} TEST_SUITES=postgresql SERVERS=Config/postgresql tests --filter "$WITH_SERVERS"
 }
 
 libraries_on_postgresql() {
-  local no_database='^ServiceKitTests.(AdminServer|EventFilter|HTTPServer|LineWriter|Logging|Settings|SpanExport)Tests'
-  no_database+='|^WorkerTests.(BasketMessage|Mail|MessageComposer|SavedFile|ShopExport|ShopMessage|SlowMailServer)Tests'
-  no_database+='|^WorkerTests.(Template|TemplateWarning|WebhookTransport|Catalog|CatalogRule)Tests'
-  no_database+='|^ServiceKitTests.(CallSimulation|CallSpeed|OrderFilter|TextFile|TransportSecurity)Tests'
-  local filter='^(ServiceKit|Worker|OrderService|OrderCtl)Tests'
-  SERVERS=Config/postgresql tests --no-parallel --filter "$filter" --skip "$no_database"
+  SERVERS=Config/postgresql tests --no-parallel --filter '^(ServiceKit|Worker|OrderService|OrderCtl)Tests'
 }
 
 release() {

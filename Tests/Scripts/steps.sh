@@ -22,9 +22,17 @@ step() {
 leave_out() { echo "Left out: $1." >>"$logs/left-out"; }
 
 # Runs the built tests, through the command in SERVERS if it is set. `swift test` fails while another process uses the
-# build folder.
+# build folder. SwiftPM's native build system makes one program, and Swift Build one per target.
 test_program() {
-  "${SERVERS:-env}" .build/debug/order-eventsPackageTests.xctest --testing-library swift-testing "$@"
+  local program code status=0
+  for program in .build/debug/*PackageTests.xctest .build/debug/*-test-runner; do
+    [ -f "$program" ] || continue
+    code=0
+    "${SERVERS:-env}" "$program" --testing-library swift-testing "$@" || code=$?
+    # With 69, this program has no matching test.
+    [ "$code" -eq 0 ] || [ "$code" -eq 69 ] || status=1
+  done
+  return "$status"
 }
 
 # Shows each failure with its whole message, and the number of passed tests every 10 s.
@@ -35,7 +43,7 @@ progress() {
       ✘*) in_failure=1 ;;
       ◇* | ✔* | ➜*) in_failure= ;;
     esac
-    if [ -n "$in_failure" ] || [[ $line == '✔ Test run with '* ]]; then
+    if [ -n "$in_failure" ] || [[ $line == '✔ Test run with '[1-9]* ]]; then
       printf '%s\n' "$line"
     elif [[ $line == '✔ Test '* ]]; then
       passed=$((passed + 1))
@@ -47,15 +55,15 @@ progress() {
   done
 }
 
-each_result() { sed -u '/^◇/d'; }
+each_result() { sed -u '/^◇/d; /^✔ Test run with 0 /d'; }
 
-# Shows results as they arrive, through the function in SHOW if it is set. A filter that selects nothing fails, so that
-# a renamed suite is noticed.
+# Shows results as they arrive, through the function in SHOW if it is set. A selection without a test fails.
 tests() {
   local log status=0
   log=$(mktemp -p "$logs" XXXXXX.tests)
   touch "$log.times"
-  NO_COLOR=1 SUITE_TIMES=$log.times test_program "$@" 2>&1 | tee "$log" | "${SHOW:-progress}" || status=1
+  NO_COLOR=1 SUITE_TIMES=$log.times test_program "$@" 2>&1 |
+    sed -u '/^➜ .* skipped: "not selected/d' | tee "$log" | "${SHOW:-progress}" || status=1
   suite_times "$log" >>"$logs/suites"
   if [ "$status" -ne 0 ]; then
     grep -aq '^✘ Test run with ' "$log" || {
@@ -64,7 +72,7 @@ tests() {
     }
     return 1
   fi
-  grep -aq '^✔ Test run with [1-9]' "$log" || { echo "No test ran with: $*" >&2 && return 1; }
+  grep -aqE '^(✔|➜) Suite ' "$log" || { echo "No test ran with: $*" >&2 && return 1; }
 }
 
 # Suites with servers record their own times, without their wait for a turn; see `ThrottleTrait`.

@@ -7,7 +7,7 @@ import Testing
 
 @testable import ServiceKit
 
-@Suite("The admin server")
+@Suite("The admin server", .withoutDatabase)
 struct AdminServerTests {
     private let health = HealthRegistry()
     private let metrics = PrometheusRegistry()

@@ -3,7 +3,7 @@ import Testing
 
 @testable import ServiceKit
 
-@Suite("Calls to simulated servers", .serialized)
+@Suite("Calls to simulated servers", .serialized, .withoutDatabase)
 struct CallSimulationTests {
     enum Fault: CaseIterable { case down, slow, flaky, limited, refusing }
 

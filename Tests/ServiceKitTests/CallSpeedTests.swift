@@ -1,8 +1,9 @@
+import TestSupport
 import Testing
 
 @testable import ServiceKit
 
-@Suite("The speed of calls to simulated servers that half work", .serialized)
+@Suite("The speed of calls to simulated servers that half work", .serialized, .withoutDatabase)
 struct CallSpeedTests {
     enum Client: CaseIterable { case webhooks, email }
 

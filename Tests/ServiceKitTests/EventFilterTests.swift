@@ -1,5 +1,6 @@
 import OrderEvents
 import RabbitMQ
+import TestSupport
 import Testing
 
 @testable import ServiceKit
@@ -38,7 +39,7 @@ private func accepts(_ expression: String, _ event: EventEnvelope = event()) thr
     try EventFilter(expression).accepts(event)
 }
 
-@Suite("A filter")
+@Suite("A filter", .withoutDatabase)
 struct EventFilterTests {
     @Test(
         "accepts the events that it describes, and its negation rejects them",

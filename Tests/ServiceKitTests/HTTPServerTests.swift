@@ -6,7 +6,7 @@ import Testing
 
 @testable import ServiceKit
 
-@Suite("The HTTP server", .timeLimit(.minutes(2)))
+@Suite("The HTTP server", .timeLimit(.minutes(2)), .withoutDatabase)
 struct HTTPServerTests {
     private static let quiet = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
 

@@ -5,7 +5,7 @@ import Testing
 
 @testable import ServiceKit
 
-@Suite("LineWriter")
+@Suite("LineWriter", .withoutDatabase)
 struct LineWriterTests {
     /// The reader of the output, which can be slow.
     private final class Sink: Sendable {

@@ -2,6 +2,7 @@ import Foundation
 import Logging
 import OrderEvents
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import ServiceKit
@@ -31,7 +32,7 @@ private let stockUpdated = Announcement(
     fields: ["product_id": .stringConvertible(1), "product": "Laptop", "done": .stringConvertible(true)]
 )
 
-@Suite("Log lines")
+@Suite("Log lines", .withoutDatabase)
 struct LoggingTests {
     @Test("a JSON line begins with the four standard members, then metadata by name, numbers as numbers")
     func jsonGolden() {

@@ -1,10 +1,11 @@
 import OrderEvents
 import RabbitMQ
+import TestSupport
 import Testing
 
 @testable import ServiceKit
 
-@Suite("A filter on orders")
+@Suite("A filter on orders", .withoutDatabase)
 struct OrderFilterTests {
     private func basket(customer: String? = "42") -> Order {
         var order = Order(

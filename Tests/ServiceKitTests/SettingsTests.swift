@@ -55,7 +55,7 @@ private struct Read {
     }
 }
 
-@Suite("Settings")
+@Suite("Settings", .withoutDatabase)
 struct SettingsTests {
     @Test("without any source, the defaults apply")
     func defaults() throws {

@@ -6,7 +6,7 @@ import Tracing
 
 @testable import ServiceKit
 
-@Suite("Spans in the JSON format of OTLP")
+@Suite("Spans in the JSON format of OTLP", .withoutDatabase)
 struct SpanExportTests {
     @Test(
         "an attribute keeps its type",

@@ -5,7 +5,7 @@ import Testing
 
 @testable import ServiceKit
 
-@Suite("Text files")
+@Suite("Text files", .withoutDatabase)
 struct TextFileTests {
     private let directory: TemporaryDirectory
     private var path: String { directory.text(of: "shop.yaml") }

@@ -5,7 +5,7 @@ import Testing
 
 @testable import ServiceKit
 
-@Suite("The settings for TLS to the broker")
+@Suite("The settings for TLS to the broker", .withoutDatabase)
 struct TransportSecurityTests {
     private struct Read {
         var broker: BrokerSettings

@@ -1,10 +1,9 @@
 import BrokerNode
-import FoundationEssentials
 package import Testing
 
 /// Provides ``TestBroker/current()``, and limits the number of suites that run at a time.
 ///
-/// Without an installed RabbitMQ, the suite is skipped; with `REQUIRE_BROKER=1`, it fails.
+/// Without an installed RabbitMQ, the suite is skipped; under `Config/test`, it fails.
 package struct BrokerTrait: SuiteTrait, TestTrait, TestScoping {
     fileprivate enum Kind: Equatable {
         case virtualHost
@@ -17,8 +16,9 @@ package struct BrokerTrait: SuiteTrait, TestTrait, TestScoping {
     package var isRecursive: Bool { kind == .virtualHost }
 
     package func prepare(for test: Test) async throws {
+        try await SuiteSelection.check(test)
         guard let installationProblem = RabbitMQNode.installationProblem else { return }
-        if ProcessInfo.processInfo.environment["REQUIRE_BROKER"] == "1" {
+        if RequiredTool.isEnforced {
             throw TestFailure(description: installationProblem)
         }
         try await ConditionTrait.disabled(Comment(rawValue: installationProblem)).prepare(for: test)

@@ -29,6 +29,7 @@ package final class ProgramUnderTest: Sendable {
         environment: [String: String] = [:],
         in directory: FilePath = PackageLayout.root
     ) async throws -> ProgramUnderTest {
+        if name.hasPrefix("/usr/") || name.contains("/test-python/") { try RequiredTool.check(name) }
         let output = OutputLines()
         let errors = OutputLines()
         var inherited = ProcessInfo.processInfo.environment.filter {
@@ -89,6 +90,7 @@ package final class ProgramUnderTest: Sendable {
         let program = try await start(name, arguments, environment: environment, in: directory)
         do {
             let exit = try await program.exit(within: timeout)
+            try RequiredTool.check(errors: program.errorLines)
             return FinishedProgram(
                 exit: exit,
                 output: program.lines.joined(separator: "\n"),
@@ -135,6 +137,7 @@ package final class ProgramUnderTest: Sendable {
                 .failure(TestFailure(description: "\(name) ended (\($0)); it printed:\n\(transcript)"))
             }
         }
+        if case .failure = outcome { try RequiredTool.check(errors: errorLines) }
         return try outcome.get()
     }
 

@@ -26,6 +26,11 @@ extension Trait where Self == ConditionTrait {
     /// For faults of files, and for SQLite's own statements.
     package static var sqliteOnly: Self { .disabled(if: TestDatabase.isPostgreSQL) }
 
+    /// For suites that use no database, so that they run only once.
+    package static var withoutDatabase: Self {
+        .disabled(if: TestDatabase.isPostgreSQL, "not selected; it uses no database")
+    }
+
     /// For tests that use ``TestPostgreSQL/shared()``.
     package static var postgreSQLOnly: Self { .enabled(if: TestDatabase.isPostgreSQL) }
 }

@@ -24,6 +24,7 @@ package struct TestPostgreSQL: Sendable {
         standbyOf primary: TestPostgreSQL? = nil,
         _ body: (TestPostgreSQL) async throws -> Void
     ) async throws {
+        try RequiredTool.check("/usr/lib/postgresql")
         try await ProgramUnderTest.with(
             PackageLayout.configuration.appending("postgresql").string,
             ["sh", "-c", "printenv TEST_POSTGRES_URL && exec sleep infinity"],

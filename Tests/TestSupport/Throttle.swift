@@ -44,6 +44,10 @@ package struct ThrottleTrait: SuiteTrait, TestTrait, TestScoping {
     /// For long suites, which must not be the last to start.
     var hasPriority = false
 
+    package func prepare(for test: Test) async throws {
+        try await SuiteSelection.check(test)
+    }
+
     package func provideScope(
         for test: Test,
         testCase: Test.Case?,

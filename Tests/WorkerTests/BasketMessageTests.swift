@@ -8,7 +8,7 @@ import Testing
 @testable import NotificationWorker
 @testable import ServiceKit
 
-@Suite("Messages about baskets")
+@Suite("Messages about baskets", .withoutDatabase)
 struct BasketMessageTests {
     private let directory: TemporaryDirectory
 

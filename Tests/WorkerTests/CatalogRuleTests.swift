@@ -6,7 +6,7 @@ import ServiceKit
 import TestSupport
 import Testing
 
-@Suite("Named columns, unlimited products and exports")
+@Suite("Named columns, unlimited products and exports", .withoutDatabase)
 struct CatalogRuleTests {
     /// `A=3 B=∞ C=-`, then the warnings; or the error. Empty counts are read as unlimited.
     private func read(_ rows: String, columns: String = "") throws -> String {

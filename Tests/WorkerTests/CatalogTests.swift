@@ -6,7 +6,7 @@ import Testing
 
 @testable import InventoryWorker
 
-@Suite("The catalog")
+@Suite("The catalog", .withoutDatabase)
 struct CatalogTests {
     private let directory: TemporaryDirectory
     private var path: String { directory.text(of: "c.csv") }

@@ -39,7 +39,7 @@ private func content(
     return try #require(Mail(message, from: sender)).content
 }
 
-@Suite("Emails")
+@Suite("Emails", .withoutDatabase)
 struct MailTests {
     @Test(
         "quotation marks around the sender's name are not a part of it",

@@ -6,7 +6,7 @@ import Testing
 @testable import NotificationWorker
 @testable import ServiceKit
 
-@Suite("Composing messages")
+@Suite("Composing messages", .withoutDatabase)
 struct MessageComposerTests {
     private func composer(
         _ customer: Customer? = nil,
@@ -97,7 +97,7 @@ struct MessageComposerTests {
     }
 }
 
-@Suite("Templates")
+@Suite("Templates", .withoutDatabase)
 struct TemplateTests {
     /// The error for the shipped templates with one file changed.
     private func error(_ file: String, _ content: String) throws -> String {

@@ -6,7 +6,7 @@ import Testing
 
 @testable import NotificationWorker
 
-@Suite("Catalogs and customer files as people save them")
+@Suite("Catalogs and customer files as people save them", .withoutDatabase)
 struct SavedFileTests {
     private let directory: TemporaryDirectory
 

@@ -8,7 +8,7 @@ import Testing
 
 @testable import NotificationWorker
 
-@Suite("Catalogs and customer files as shop systems export them")
+@Suite("Catalogs and customer files as shop systems export them", .withoutDatabase)
 struct ShopExportTests {
     private let directory: TemporaryDirectory
 

@@ -5,7 +5,7 @@ import Testing
 @testable import NotificationWorker
 @testable import ServiceKit
 
-@Suite("A shop's own messages")
+@Suite("A shop's own messages", .withoutDatabase)
 struct ShopMessageTests {
     private static let shop = [
         "name": "Wick & <Co>", "logo": "https://wick.example/l.png?a=1&b=\"", "contact": "1 Quay\nHull",

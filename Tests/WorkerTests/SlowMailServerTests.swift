@@ -8,7 +8,7 @@ import Testing
 
 @testable import NotificationWorker
 
-@Suite("A slow mail server", .timeLimit(.minutes(2)))
+@Suite("A slow mail server", .timeLimit(.minutes(2)), .withoutDatabase)
 struct SlowMailServerTests {
     @Test("the wait for a free connection does not count toward smtp.timeout")
     func waitForConnection() async throws {

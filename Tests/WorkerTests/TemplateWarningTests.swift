@@ -5,7 +5,7 @@ import Testing
 
 @testable import NotificationWorker
 
-@Suite("Warnings about templates")
+@Suite("Warnings about templates", .withoutDatabase)
 struct TemplateWarningTests {
     private static let releases = "\(PackageLayout.root)/Tests/CompatibilityTests/Releases"
 

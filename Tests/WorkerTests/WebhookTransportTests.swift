@@ -6,7 +6,7 @@ import Testing
 @testable import ServiceKit
 
 /// `NotificationWebhookTests` in EndToEndTests verifies signatures with Python's `hmac`.
-@Suite("Webhook")
+@Suite("Webhook", .withoutDatabase)
 struct WebhookTransportTests {
     private let message = Message(
         eventID: "e1",

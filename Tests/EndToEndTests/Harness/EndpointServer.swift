@@ -25,10 +25,7 @@ extension PythonServer {
         port: Int = 0,
         _ body: (PythonServer) async throws -> Result
     ) async throws -> Result {
-        guard FileManager.default.fileExists(atPath: pythonWithPackages) else {
-            throw TestFailure(description: "\(pythonWithPackages) is missing; run `Config/install test`")
-        }
-        return try await run(
+        try await run(
             "endpoint_server",
             [endpointSecret, "--port", "\(port)"],
             python: pythonWithPackages,

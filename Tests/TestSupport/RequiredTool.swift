@@ -1,0 +1,25 @@
+import FoundationEssentials
+import Testing
+
+/// A program or a Python module that some tests need, and that a developer may not have installed.
+package enum RequiredTool {
+    /// `Config/test` sets this, because it has installed everything.
+    package static let isEnforced: Bool = ProcessInfo.processInfo.environment["REQUIRE_TOOLS"] == "1"
+
+    /// Skips the current test, or lets it fail under `Config/test`.
+    static func missing(_ name: String) throws -> Never {
+        let reason: String = "\(name) is missing; `Config/install test` installs it"
+        guard !isEnforced, Test.current != nil else { throw TestFailure(description: reason) }
+        try Test.cancel(Comment(rawValue: reason))
+    }
+
+    static func check(_ path: String) throws {
+        if !FileManager.default.isExecutableFile(atPath: path) { try missing(path) }
+    }
+
+    /// Reads the errors of a program that has ended.
+    static func check(errors: [String]) throws {
+        guard let module = errors.last?.wholeMatch(of: /ModuleNotFoundError: No module named '(.+)'/) else { return }
+        try missing("the Python module \(module.1)")
+    }
+}
