@@ -26,7 +26,7 @@ install_ruff() {
 
 lint_python() {
   if install_ruff; then
-    "$ruff/bin/ruff" check --quiet --no-cache Config Sources Tests
+    "$ruff/bin/ruff" check --quiet --no-cache Config Config/layers Sources Tests
   else
     leave_out 'the Python lint, because Ruff could not be installed from PyPI'
   fi

@@ -9,8 +9,8 @@ public import OrderEvents
 public struct Transaction {
     private let session: any SQLSession
     private let actions: CommitActions?
-    /// Set while an event handler runs.
-    package var publishing: EventPublishing?
+    /// What a later layer keeps with the transaction while an event handler runs.
+    var attachment: AnyObject?
 
     init(on session: any SQLSession, actions: CommitActions? = nil) {
         self.session = session

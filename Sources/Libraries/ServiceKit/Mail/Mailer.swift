@@ -6,8 +6,8 @@ internal import Synchronization
 public final class Mailer: Sendable {
     /// The mail server and the sender.
     public struct Settings: Sendable {
-        fileprivate let smtp: SMTPSettings
-        fileprivate let sender: Mailbox?
+        let smtp: SMTPSettings
+        let sender: Mailbox?
 
         /// Reads `smtp.from`, and the same settings `smtp.*` as notification.
         public init(reading reader: inout SettingsReader) {
@@ -43,7 +43,7 @@ public final class Mailer: Sendable {
 
     package var sent: [Email] { record.withLock { $0 ?? [] } }
 
-    fileprivate init(from sender: Mailbox, _ settings: SMTPSettings, _ breaker: CircuitBreaker, records: Bool) {
+    init(from sender: Mailbox, _ settings: SMTPSettings, _ breaker: CircuitBreaker, records: Bool) {
         self.sender = sender
         self.breaker = breaker
         transport = MailTransport(settings)
@@ -74,19 +74,5 @@ public final class Mailer: Sendable {
             try await transport?.send(mail, by: handler?.deadline)
         }
         record.withLock { $0?.append(Email(to: recipient, subject: subject, text: text, html: html)) }
-    }
-}
-
-extension WorkerSetup {
-    /// Creates the service's mailer, with the circuit breaker `smtp`. Call it once.
-    ///
-    /// - Throws: ``StartError`` if `smtp.url` is not set, except in a `TestWorker`.
-    public func mailer(_ settings: Mailer.Settings) throws(StartError) -> Mailer {
-        guard let sender = settings.sender, settings.smtp.server != nil || isOffline else {
-            throw StartError(.settings, "smtp.url: must be set")
-        }
-        let mailer = Mailer(from: sender, settings.smtp, circuitBreaker("smtp"), records: isOffline)
-        self.mailer = mailer
-        return mailer
     }
 }

@@ -49,6 +49,12 @@ package final class EventPublishing: Sendable {
 }
 
 extension Transaction {
+    /// Set while an event handler runs.
+    var publishing: EventPublishing? {
+        get { attachment as? EventPublishing }
+        set { attachment = newValue }
+    }
+
     /// Publishes an event to all services after the transaction has committed, even if the program crashes in between.
     ///
     /// - Throws: `DatabaseError` if the event cannot be stored, if its subject exceeds 255 bytes or its JSON 16 MiB, or

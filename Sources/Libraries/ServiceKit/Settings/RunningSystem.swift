@@ -1,7 +1,5 @@
 import FoundationEssentials
 import Glibc
-import Logging
-import RabbitMQ
 import SystemPackage
 
 /// A running `orderctl up`, as seen by a worker that was started by hand.
@@ -50,13 +48,6 @@ package struct RunningSystem: Sendable {
 
     /// Whether `up` is running in the directory, ready or not.
     package static func isRunning(in directory: String) -> Bool { isLocked("\(directory)/up.lock") }
-
-    func logUse(broker: BrokerSettings, database: DatabaseLocation, to logger: Logger) {
-        logger.info(
-            "No broker is configured; using the running `orderctl up`",
-            metadata: ["directory": "\(directory)", "login": "\(broker.endpoints[0].user)", "database": "\(database)"]
-        )
-    }
 
     static func isLocked(_ path: String) -> Bool {
         guard let file = try? FileDescriptor.open(FilePath(path), .readOnly, options: .closeOnExec) else {

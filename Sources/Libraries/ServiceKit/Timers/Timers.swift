@@ -1,4 +1,3 @@
-internal import Hummingbird
 public import OrderEvents
 internal import RabbitMQ
 
@@ -77,28 +76,6 @@ enum Timers {
         guard event.isTimer else { return }
         try? await database.write(lock: .none, timeout: .seconds(5)) { try remove([event], in: $0) }
     }
-
-    /// `GET /timers?subject=<order id>`, for the dashboard.
-    static func addRoute(to routes: Router<ServiceRequestContext>, database: Database) {
-        routes.get("/timers") { request, _ in
-            var query = QueryReader(request)
-            let subject = query.text("subject")
-            try query.finish()
-            guard let subject else { throw HTTPProblem(.badRequest, "The parameter subject is missing.") }
-            let rows = try await database.read(timeout: .seconds(5)) {
-                try $0.query(
-                    sql: """
-                        SELECT id, type, due_ms, send_ms FROM event_timers
-                        WHERE subject = \(subject) ORDER BY due_ms LIMIT 100
-                        """
-                )
-            }
-            let page = try JSONWriter.object { json in
-                try json.member("timers", array: { json in for row in rows { try json.timer(row) } })
-            }
-            return Response.json(page)
-        }
-    }
 }
 
 extension Transaction {
@@ -155,16 +132,5 @@ extension Transaction {
             try EventReceipts.insert(row.text("id"), .done("The timer was canceled"), mayExist: true, in: self)
         }
         return true
-    }
-}
-
-extension JSONWriter {
-    fileprivate mutating func timer(_ row: Row) throws {
-        try object { json in
-            json.member("id", try row.text("id"))
-            json.member("type", try row.text("type"))
-            json.member("due_at", try row.value("due_ms", as: Timestamp.self))
-            json.member("is_queued", try row.integerIfPresent("send_ms") == nil)
-        }
     }
 }

@@ -300,12 +300,6 @@ package struct Audit {
         }
     }
 
-    /// The receipts that a worker of any release writes. Services that users add may ignore all but new orders.
-    static func needsReceipt(_ type: String, from service: String) -> Bool {
-        guard let types = StandardService(rawValue: service)?.eventTypes else { return type == Order.Created.eventType }
-        return types.contains(type) && ![Order.Reserved.eventType, Order.Shipped.eventType].contains(type)
-    }
-
     /// Searches for events without a receipt: they may be in a queue, or may have been handled in the meantime.
     private mutating func searchOpenEvents(of service: String) async throws {
         var earlier = 0

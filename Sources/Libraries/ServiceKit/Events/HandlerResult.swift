@@ -51,19 +51,3 @@ public enum HandlerResult: Hashable, Sendable {
         }
     }
 }
-
-extension String {
-    /// One line of at most `limit` bytes, for headers, tables and logs: control characters become spaces.
-    public func singleLine(limit: Int = .max) -> String {
-        if utf8.count <= limit, utf8.allSatisfy({ (0x20..<0x7F).contains($0) }) { return self }
-        var line = ""
-        var size = 0
-        for scalar in unicodeScalars {
-            let kept = LogText.isUnsafe(scalar) ? " " : scalar
-            size += UTF8.width(kept)
-            guard size <= limit else { break }
-            line.unicodeScalars.append(kept)
-        }
-        return line
-    }
-}

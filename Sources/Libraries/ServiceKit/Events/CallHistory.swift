@@ -7,15 +7,6 @@ struct CallHistory: Equatable, Sendable {
     var refusedAt: Duration?
     /// Calls that may have had an effect, which the server does not recognize as a repeat.
     var unknownOutcomes: Int = 0
-
-    /// - Parameter isCounted: Whether it has counted against the event, so that the next one needs a new acceptance.
-    mutating func add(_ failure: CallFailure, isCounted: Bool, at time: Duration) {
-        failures += 1
-        if failure.kind == .unknownOutcome { unknownOutcomes += 1 }
-        guard failure.mayConcernEvent else { return }
-        // A server that names the recipient, and has accepted another one, needs no further comparison.
-        refusedAt = isCounted && failure.kind != .recipientDeferred ? time : min(refusedAt ?? time, time)
-    }
 }
 
 extension CallHistory {

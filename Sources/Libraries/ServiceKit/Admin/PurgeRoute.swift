@@ -27,15 +27,3 @@ package struct PurgeRoute: Sendable {
         }
     }
 }
-
-extension FieldReader {
-    /// Reads an optional array of ids.
-    package mutating func identifiers(_ name: String, limit: Int) -> [String] {
-        let ids: [String]? = value(name, "must be an array of at most \(limit) strings without NUL") { value in
-            guard let elements = value.array, elements.count <= limit else { return nil }
-            let ids = elements.compactMap(\.string).filter { !$0.utf8.contains(0) }
-            return ids.count == elements.count ? ids : nil
-        }
-        return ids ?? []
-    }
-}

@@ -173,7 +173,7 @@ package struct BrokerFacts: Sendable {
                 product: product,
                 database: properties["database"]?.text,
                 databaseID: properties[BrokerSettings.databaseIDProperty]?.text,
-                awaitedTypes: AwaitedTypes.list(properties[BrokerSettings.awaitedTypesProperty]?.text ?? "")
+                awaitedTypes: (properties[BrokerSettings.awaitedTypesProperty]?.text ?? "").listElements
             )
         }
         return facts

@@ -58,3 +58,14 @@ extension CallFailure {
         }
     }
 }
+
+extension CallHistory {
+    /// - Parameter isCounted: Whether it has counted against the event, so that the next one needs a new acceptance.
+    mutating func add(_ failure: CallFailure, isCounted: Bool, at time: Duration) {
+        failures += 1
+        if failure.kind == .unknownOutcome { unknownOutcomes += 1 }
+        guard failure.mayConcernEvent else { return }
+        // A server that names the recipient, and has accepted another one, needs no further comparison.
+        refusedAt = isCounted && failure.kind != .recipientDeferred ? time : min(refusedAt ?? time, time)
+    }
+}

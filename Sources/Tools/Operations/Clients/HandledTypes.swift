@@ -23,7 +23,7 @@ extension HandledTypes {
 
     /// Asks a running worker. A standard service must handle every order, also those from before its first start.
     static func read(of service: String, _ client: ServiceClient) async throws(CommandError) -> HandledTypes {
-        let required = OrderEvents.builtInTypes.filter { Audit.needsReceipt($0, from: service) }
+        let required = OrderEvents.builtInTypes.filter { needsReceipt($0, from: service) }
         // Workers of release 1.0.0 do not have the route.
         guard let times = try await client.json("/event-types", from: service)?.object?["since"]?.object else {
             return HandledTypes(required)
@@ -33,5 +33,13 @@ extension HandledTypes {
             types.since[type] = time.string.flatMap { Timestamp($0) }
         }
         return types
+    }
+}
+
+extension HandledTypes {
+    /// The receipts that a worker of any release writes. Services that users add may ignore all but new orders.
+    static func needsReceipt(_ type: String, from service: String) -> Bool {
+        guard let types = StandardService(rawValue: service)?.eventTypes else { return type == Order.Created.eventType }
+        return types.contains(type) && ![Order.Reserved.eventType, Order.Shipped.eventType].contains(type)
     }
 }

@@ -15,3 +15,8 @@ extension String {
         URLLogin.percentDecoded(self[...]).map { String(decoding: $0, as: UTF8.self) } ?? self
     }
 }
+
+extension String {
+    /// The elements of a setting that are separated by commas or spaces.
+    var listElements: [String] { split { $0 == "," || $0 == " " }.map(String.init) }
+}

@@ -172,7 +172,7 @@ extension SystemLocation {
         try reader.finish()
         if let up {
             location.isUp = true
-            let names: [String] = AwaitedTypes.list(up.environments?.values.first?["PERSONAL_NAMES"] ?? "")
+            let names: [String] = (up.environments?.values.first?["PERSONAL_NAMES"] ?? "").listElements
             location.personalData = PersonalData(adding: location.personalData.addedNames + names)
             location.workers.merge(up.workers.filter { $0.key != "analytics" || analyticsURL == nil }) { $1 }
             location.startedByHand = InstanceFolder(in: directory.string).instances.filter(\.hasJoinedUp)

@@ -1,0 +1,42 @@
+public import OrderEvents
+
+extension WorkerSetup {
+    /// Sends an event to this service at each multiple of an interval since 1970, once for all instances.
+    ///
+    /// It is handled like any other timer. After downtime, the first missed occurrence is sent; later ones are skipped.
+    ///
+    /// - Parameters:
+    ///   - event: A type can have one schedule.
+    ///   - interval: 1 second to 3,650 days.
+    public func schedule(_ event: some EventPayload, every interval: Duration) {
+        guard (.seconds(1)...Timers.maxDelay).contains(interval) else {
+            return mistakes.append("the interval of a repeating timer must be 1 second to 3,650 days")
+        }
+        let step: Int64 = interval.milliseconds
+        add(RepeatingTimer(event: event) { Timestamp(milliseconds: ($0.milliseconds / step + 1) * step) })
+    }
+
+    /// Like ``schedule(_:every:)``, but once per day, at a time such as `07:30` in the zone of the variable `TZ`.
+    ///
+    /// If daylight saving time skips that time, the event follows right after the change.
+    public func schedule(_ event: some EventPayload, dailyAt time: String) {
+        guard let match = time.wholeMatch(of: /([01]?[0-9]|2[0-3]):([0-5][0-9])/), let hour = Int64(match.1),
+            let minute = Int64(match.2)
+        else { return mistakes.append("the time of a daily timer must be 00:00 to 23:59") }
+        let timer: RepeatingTimer = RepeatingTimer(event: event) { now in
+            let today: Timestamp = Timestamp(localDay: now.localDay, minute: hour * 60 + minute)
+            return today > now ? today : Timestamp(localDay: now.localDay + 1, minute: hour * 60 + minute)
+        }
+        add(timer)
+    }
+
+    private func add(_ timer: RepeatingTimer) {
+        if repeatingTimers.contains(where: { $0.type == timer.type }) {
+            mistakes.append("\(timer.type) has two schedules")
+        }
+        if (try? timer.event.json().count) ?? .max > Timers.maxBodySize {
+            mistakes.append("the repeating timer \(timer.type) must be encodable as at most 256 KiB of JSON")
+        }
+        repeatingTimers.append(timer)
+    }
+}

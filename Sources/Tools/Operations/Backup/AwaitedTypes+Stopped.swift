@@ -1,0 +1,15 @@
+import ServiceKit
+
+extension AwaitedTypes {
+    /// The types that a service without workers had at its last start. Empty if it has no database that can be read.
+    package static func ofStoppedService(_ service: String, inDirectory directory: String) async -> [String] {
+        guard let snapshot = try? SystemData(directory: directory).snapshot(of: service),
+            (try? snapshot.hasData()) == true, let database = try? Database.open(snapshot.location, migrations: [])
+        else { return [] }
+        defer { database.close() }
+        let handled = try? await database.read(timeout: .seconds(10)) {
+            try $0.query(sql: "SELECT type FROM event_subscriptions", as: String.self)
+        }
+        return Subscriptions(service: service, handled: handled ?? [], optional: []).awaited.filter(isListable)
+    }
+}

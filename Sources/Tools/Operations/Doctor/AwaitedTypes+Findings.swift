@@ -1,0 +1,53 @@
+import BrokerNode
+import Curl
+import OrderEvents
+import ServiceKit
+
+extension AwaitedTypes {
+    /// Names each of these services whose workers wait for a type that the order service does not list.
+    package func findings(for services: [String]) async -> [Finding] {
+        await findings(for: services, records: [:], consumers: [])
+    }
+
+    /// - Parameter consumers: They add the workers of earlier releases whose admin address is unknown.
+    func findings(
+        for services: [String],
+        records: [String: ServiceRecord],
+        consumers: [BrokerFacts.Consumer]
+    ) async -> [Finding] {
+        var awaited: [String: Set<String>] = records.mapValues { Set($0.awaited) }
+        for consumer in consumers { awaited[consumer.queue, default: []].formUnion(consumer.awaitedTypes) }
+        for service in services {
+            for address in client.addresses(of: service) {
+                awaited[service, default: []].formUnion(await ofWorker(at: address) ?? [])
+            }
+        }
+        awaited = awaited.mapValues { $0.filter(Self.isListable) }.filter { !$0.value.isEmpty }
+        // Another check reports an order service that does not respond.
+        guard !awaited.isEmpty, let response = await get(client.location.orderService) else { return [] }
+        guard [200, 404].contains(response.status) else {
+            let detail = "not compared with the workers' types: the order service returned \(response.status)"
+            return [.warning("event.types", detail, "export ORDER_SERVICE_KEY=…  # a key with the scope admin")]
+        }
+        let listed = Self.member("listed", of: response)
+        let all = awaited.values.reduce(Set(listed)) { $0.union($1) }.sorted().joined(separator: ",")
+        let remedy =
+            "export EVENT_TYPES=\(all.shellQuoted)  # or set event.types in order-service.yaml; then restart "
+            + (client.location.isUp ? "`orderctl up`" : "each order service")
+        return awaited.sorted { $0.key < $1.key }
+            .compactMap { service, types in
+                let missing = types.subtracting(listed).sorted()
+                guard !missing.isEmpty else { return nil }
+                let hints: [String] = missing.compactMap { intendedEventType(for: $0, among: listed) }
+                    .map { " (did you mean \($0)?)" }
+                // Other types still arrive if a worker publishes them, but they are not accepted or kept.
+                return Finding(
+                    check: service,
+                    state: missing.contains(Order.Reserved.eventType) ? .problem : .warning,
+                    detail: "waits for \(missing.joined(separator: ", ")), which event.types does not list"
+                        + hints.joined(),
+                    remedy: remedy
+                )
+            }
+    }
+}
