@@ -48,9 +48,8 @@ func systemLibrary(_ name: String, pkgConfig: String, package: String) -> Target
     .systemLibrary(name: name, path: "Sources/Support/\(name)", pkgConfig: pkgConfig, providers: [.apt([package])])
 }
 
-/// A worker can use only the public API of the libraries, like a service in a package of its own. Inventory,
-/// notification and webhooks also depend on modules of `Sources/Support`, which other packages cannot import. Notification has
-/// `packageAccess`, because it claims each message between the wait for its server and the call.
+/// A worker can use only the public API of the libraries, like a service in a package of its own. Notification has
+/// `packageAccess` to claim each message between the wait for its server and the call, and webhooks for a spelling hint.
 func worker(_ name: String, _ dependencies: [Target.Dependency] = [], packageAccess: Bool = false) -> Target {
     .executableTarget(
         name: name,
@@ -172,7 +171,7 @@ let package = Package(
         ),
         worker("InventoryWorker", ["CrashPoints", "ProductCatalog", "RabbitMQ", hummingbird, logging, metrics]),
         worker("AnalyticsWorker", ["CrashPoints", hummingbird, logging, metrics]),
-        worker("WebhooksWorker", ["Curl", "DataFiles", "RabbitMQ"]),
+        worker("WebhooksWorker", ["Curl", "RabbitMQ"], packageAccess: true),
         worker("LoyaltyWorker"),
         worker("FulfillmentWorker", ["Curl"]),
         .executableTarget(

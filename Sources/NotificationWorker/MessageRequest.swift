@@ -42,8 +42,8 @@ struct MessageRequest: Sendable {
         guard event.order.currency.isCurrencyCode else { throw HTTPProblem.invalid("data", "has an invalid currency") }
     }
 
-    /// Replaces the request in a file with its message, for `orderctl message render`. That command runs this program
-    /// with `--check-settings`, so it needs neither a broker nor a database.
+    /// Replaces the request in a file with its message, for `orderctl message render`. That command runs
+    /// `notification-worker render <file>`, which needs neither a broker nor a database.
     static func render(file: String, with composer: MessageComposer) throws {
         let request: MessageRequest = try MessageRequest(Array(Data(contentsOf: URL(filePath: file))))
         let message: Message = composer.message(about: request.event, eventID: "", choices: request.choices)

@@ -1,16 +1,20 @@
-import FoundationEssentials
 import OrderEvents
 import ServiceKit
 
 @main
 enum NotificationWorker {
     static func main() async {
+        if CommandLine.arguments.count == 3, CommandLine.arguments[1] == "render" {
+            await program.main(command: { settings, logger in
+                try MessageRequest.render(
+                    file: CommandLine.arguments[2],
+                    with: MessageComposer(settings, logger: logger)
+                )
+            })
+        }
         await program.main(checkingFiles: { settings, logger in
-            let composer: MessageComposer = try MessageComposer(settings, logger: logger)
+            _ = try MessageComposer(settings, logger: logger)
             if settings.usesWebhook { _ = try WebhookBody(directory: settings.templates) }
-            if let file = ProcessInfo.processInfo.environment["ORDER_EVENTS_RENDER"] {
-                try MessageRequest.render(file: file, with: composer)
-            }
         })
     }
 

@@ -1,4 +1,3 @@
-import DataFiles
 import DefaultFiles
 import ServiceKit
 
@@ -44,7 +43,7 @@ extension TemplateFolder {
             CustomerEvent.Kind.allCases.flatMap { kind in
                 Templates.formats.map { "\(kind.rawValue).\(language).\($0).mustache" }
             } + shipped
-        if let similar = file.nearest(among: names) ?? "\(file).mustache".nearest(among: names) {
+        if let similar = nearestName(to: file, among: names) ?? nearestName(to: "\(file).mustache", among: names) {
             return "is not used; did you mean \(similar)?"
         }
         guard file.hasSuffix(".mustache") else { return nil }

@@ -1,4 +1,3 @@
-import DataFiles
 import DefaultFiles
 import FoundationEssentials
 import Mustache
@@ -175,7 +174,7 @@ struct TemplateFolder {
         var known: [String] = scope.variables + scope.sections.flatMap(TemplateValues.members)
         if known.contains("metadata"), let dot = name.firstIndex(of: ".") { known.append("metadata\(name[dot...])") }
         if name.isEmpty || name.hasPrefix(".") || known.contains(name) { return name }
-        let similar: String? = name.nearest(among: known)
+        let similar: String? = nearestName(to: name, among: known)
         // Metadata can have any member, so only what looks like a typing error is reported there.
         let isInMetadata: Bool = scope.sections.contains { $0.hasPrefix("metadata") }
         if isInMetadata, similar.map({ abs($0.count - name.count) > 1 }) ?? true { return name }
@@ -185,7 +184,7 @@ struct TemplateFolder {
     }
 
     private static func advice(_ name: String, among names: [String]) -> String {
-        name.nearest(among: names).map { "did you mean \($0)?" }
+        nearestName(to: name, among: names).map { "did you mean \($0)?" }
             ?? "use one of: \(Set(names).sorted().joined(separator: ", "))"
     }
 

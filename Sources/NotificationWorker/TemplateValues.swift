@@ -1,4 +1,3 @@
-import DataFiles
 import Mustache
 import OrderEvents
 import ServiceKit
@@ -182,7 +181,7 @@ struct TemplateValues: MustacheParent, Sendable {
 
     /// The day in the local time zone: `2026-01-02`, or in German `02.01.2026`.
     private func date(_ time: String) -> String {
-        guard let date = Timestamp(time)?.localDate else { return time }
+        guard let date = Timestamp(time).map({ String($0.localText.prefix(10)) }) else { return time }
         return isGerman ? date.split(separator: "-").reversed().joined(separator: ".") : date
     }
 

@@ -1,4 +1,3 @@
-import DataFiles
 import FoundationEssentials
 import OrderEvents
 import ServiceKit
@@ -37,7 +36,7 @@ struct EndpointSettings: Sendable {
         }
         // Only `orderctl` can compare other names with `event.types`.
         for type in events ?? [] {
-            guard let intended = type.intendedBuiltInType else { continue }
+            guard let intended = intendedEventType(for: type) else { continue }
             reader.warn("endpoint.events", because: "has \(type), which is not built in; did you mean \(intended)?")
         }
         sendsPersonalData = reader.flag("endpoint.personal", "whether names, addresses and metadata are sent")

@@ -28,6 +28,8 @@ public struct Program<Settings: Sendable>: Sendable {
     /// For `--check-settings`: reads the files that the settings name.
     var checkFiles: @Sendable (Settings, Logger) throws -> Void = { _, _ in }
 
+    var arguments: [String] = Array(CommandLine.arguments.dropFirst())
+
     /// Describes a program; ``main()`` runs it.
     ///
     /// - Parameters:
@@ -62,7 +64,7 @@ public struct Program<Settings: Sendable>: Sendable {
         // For a service's own calls of `print`; the log does not use this buffer.
         clinux_line_buffer_stdout()
         let code = await run(
-            arguments: Array(CommandLine.arguments.dropFirst()),
+            arguments: arguments,
             environment: ProcessInfo.processInfo.environment
         )
         LineWriter.standardOutput.flush(timeout: .seconds(2))

@@ -60,6 +60,13 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
         await program.main()
     }
 
+    /// Reads the settings, runs a command with them instead of the worker, and ends the process.
+    package func main(command: @escaping @Sendable (Settings, Logger) throws -> Void) async -> Never {
+        var program: Program<AllSettings> = program
+        (program.arguments, program.checkFiles) = (["--check-settings"], { try command($0.own, $1) })
+        await program.main()
+    }
+
     struct AllSettings: Sendable {
         var system: RunningSystem?
         var broker: BrokerSettings

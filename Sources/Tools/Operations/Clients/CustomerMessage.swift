@@ -96,7 +96,7 @@ package struct CustomerMessage {
         defer { try? FileManager.default.removeItem(at: file) }
         // Nothing is sent, so the secrets of the transports are not needed.
         let fixed: [String: String] = [
-            "CONFIG_DIRECTORY": configuration.string, "ORDER_EVENTS_RENDER": file.path, "LOG_FORMAT": "json",
+            "CONFIG_DIRECTORY": configuration.string, "LOG_FORMAT": "json",
             "LOG_LEVEL": "warning", "NOTIFICATION_TRANSPORT": "log", "NOTIFICATION_SMS_TRANSPORT": "log",
             "SMTP_USER": "none", "SMTP_PASSWORD": "none",
         ]
@@ -104,7 +104,7 @@ package struct CustomerMessage {
         let output: OutputLines = OutputLines()
         let command = ChildCommand(
             executable: try ProgramFolder.own.program("\(Self.service)-worker"),
-            arguments: ["--check-settings"],
+            arguments: ["render", file.path],
             environment: environment,
             workingDirectory: configuration.lastComponent == "Config" ? configuration.removingLastComponent() : current,
             output: .lines { output.append($0) }
