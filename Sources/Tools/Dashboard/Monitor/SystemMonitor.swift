@@ -11,8 +11,9 @@ actor SystemMonitor {
         let name: String
         /// Whether the broker has responded that there is no such queue.
         var isQueueMissing = false
-        /// If one of its queues is unavailable, the numbers of all are unknown.
-        var outage: QueueReader.Unavailable?
+        /// Why one of its queues could not be counted.
+        var outage: String?
+        /// Whether `waiting` and `workers` are known.
         var isCounted: Bool = false
         /// The types of events that it handles, if it has announced them.
         var types: [String]?
@@ -40,7 +41,7 @@ actor SystemMonitor {
         var problem: String?
         var brokerProblem: String?
         var offlineNodes: [String] = []
-        /// Whether the management API has responded before, and now times out.
+        /// Whether the management API of a cluster has responded before, and now times out.
         var isManagementSilent: Bool = false
         var orderServiceProblem: String?
         var orders = MetricSamples()
@@ -64,7 +65,7 @@ actor SystemMonitor {
     private var services: (names: [String], at: ContinuousClock.Instant) = ([], .now - .seconds(60))
     /// All queues, if the management API is available. Asking for a missing queue would close the channel.
     private var queues: Set<String> = []
-    private var hasReadManagement: Bool = false
+    private var isCluster: Bool = false
     private var records: [String: ServiceRecord] = [:]
     private var failures: [String: (groups: [FailureGroup], count: Int, at: ContinuousClock.Instant)] = [:]
     private var readingFailures: [String: Task<[FailureGroup], any Error>] = [:]
@@ -123,13 +124,15 @@ actor SystemMonitor {
         }
         new.location = location
         let broker = await connectedBroker()
-        if broker == nil, case .waiting(let error) = self.broker?.status { new.brokerProblem = "\(error)" }
+        if broker == nil {
+            new.brokerProblem = if case .waiting(let error) = self.broker?.status { "\(error)" } else { "no response" }
+        }
         let client = ServiceClient(location, http: http)
         async let orders = metrics(of: Topology.orderServiceName, client)
         let api: ManagementAPI = ManagementAPI(location, isOptional: true)
         let reader: QueueReader? = if let broker { await QueueReader(broker, api, withStatistics: true) } else { nil }
-        (new.offlineNodes, new.isManagementSilent) = (reader?.offlineNodes ?? [], api.isSilent && hasReadManagement)
-        if reader != nil, reader?.error == nil { hasReadManagement = true }
+        (new.offlineNodes, new.isManagementSilent) = (reader?.offlineNodes ?? [], api.isSilent && isCluster)
+        if reader?.isCluster == true { isCluster = true }
         // While a node is frozen, the list would delay the page by a minute.
         let names: [String] = new.isManagementSilent ? services.names : await serviceNames(location)
         new.services = await withTaskGroup(of: Service.self) { group in
@@ -197,7 +200,7 @@ actor SystemMonitor {
             if let reader, !service.isQueueMissing, let counts = try await reader.counts(of: name, within: .seconds(4))
             {
                 (service.waiting, service.workers) = (counts.ready, counts.workers)
-                service.unacknowledged = counts.unacknowledged
+                (service.unacknowledged, service.isCounted) = (counts.unacknowledged, true)
                 for queue in queues where queue.hasPrefix("\(name).retry.") {
                     service.retrying += try await reader.counts(of: queue, within: .seconds(4))?.ready ?? 0
                 }
@@ -205,7 +208,7 @@ actor SystemMonitor {
             }
             service.isCounted = reader != nil
         } catch {
-            service.outage = error as? QueueReader.Unavailable
+            service.outage = "\(name): \(error)"
         }
         for samples in await metrics(of: name, client) {
             service.metrics.add(samples)

@@ -37,7 +37,7 @@ extension DashboardPages {
         }
         return FailureList(
             services: services,
-            isEmpty: services.isEmpty && state.services.allSatisfy(\.isCounted),
+            isEmpty: services.isEmpty && state.services.allSatisfy { $0.isCounted && $0.outage == nil },
             root: root
         )
     }

@@ -12,9 +12,9 @@ extension DashboardPages {
 struct Load {
     struct Service {
         let name: String
-        let workers: Int
+        let workers: String
         let rate: String
-        let waiting: Int
+        let waiting: String
         let oldest: String
         let handling: String
         let drain: String
@@ -41,9 +41,9 @@ struct Load {
                 }
             return Service(
                 name: service.name,
-                workers: service.workers,
+                workers: service.isCounted ? "\(service.workers)" : "?",
                 rate: service.rate.shortText,
-                waiting: service.waiting,
+                waiting: service.isCounted ? "\(service.waiting)" : "?",
                 oldest: service.oldest?.shortText ?? "–",
                 handling: handled > 0
                     ? Duration.seconds(metrics.sum("worker_handle_seconds_sum") / handled).shortText : "–",

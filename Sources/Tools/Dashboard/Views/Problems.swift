@@ -52,7 +52,7 @@ struct Problems {
         }
         for node in state.offlineNodes { problems.append(Problem("RabbitMQ's node \(node) is down", isError: false)) }
         for service in state.services {
-            if let outage = service.outage { problems.append(Problem(outage.explanation)) }
+            if let outage = service.outage { problems.append(Problem(outage)) }
             if service.dead > 0 {
                 problems.append(
                     Problem(

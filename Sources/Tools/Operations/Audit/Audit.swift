@@ -55,25 +55,24 @@ package struct Audit {
         try await compareEvents()
         try await dropDeleted()
         for service in services {
-            do {
-                try await searchOpenEvents(of: service)
-            } catch let error as QueueReader.Unavailable {
-                report.notJudged.append("\(service). \(error)")
-                unresponsive.append("the queue \(error.queue)")
-                unchecked.append("the unhandled events of \(service)")
+            try await unlessUnavailable("the unhandled events of \(service)") {
+                try await $0.searchOpenEvents(of: service)
             }
-            if case let count = await LostTimers(of: service, at: client.location).queuedCount(), count > 0 {
-                unchecked.append("\(counted(count, "due timer")) of \(service) (`orderctl doctor` finds lost ones)")
-            }
+            let count: Int? = await LostTimers(of: service, at: client.location).queuedCount()
+            let hasTimers: Bool = handledTypes[service]?.since.keys.contains { $0.hasPrefix("\(service).") } == true
+            guard count.map({ $0 > 0 }) ?? hasTimers else { continue }
+            let timers: String = count.map { counted($0, "due timer") } ?? "the timers"
+            unchecked.append("\(timers) of \(service) (`orderctl doctor` finds lost ones)")
         }
         for order in accepted.sorted() where !period.hasDeleted(order: order) {
             if isPruned, try await client.json("/orders/\(order)") != nil { continue }
             report.add(.missing, Topology.orderServiceName, order, "accepted, but has no event")
         }
-        try await checkUnmatchedReceipts()
+        try await unlessUnavailable("receipts without an event") { try await $0.checkUnmatchedReceipts() }
         try await compareSums()
         try await reportForeignReceipts()
-        try await StatusAudit(client: client, orders: orders, readsQueues: readsQueues).run(&report)
+        let statuses: StatusAudit = StatusAudit(client: client, orders: orders, readsQueues: readsQueues)
+        try await unlessUnavailable("the statuses of orders") { try await statuses.run(&$0.report) }
         if oldRejections > 0 {
             report.hints.append(
                 "The revenue still contains \(counted(oldRejections, "rejected order")) from before the upgrade. "
@@ -81,6 +80,17 @@ package struct Audit {
             )
         }
         return report
+    }
+
+    private mutating func unlessUnavailable(_ subject: String, _ check: (inout Audit) async throws -> Void) async throws
+    {
+        do {
+            try await check(&self)
+        } catch let error as QueueReader.Unavailable {
+            report.notJudged.append("\(subject). \(error)")
+            unresponsive.append("the queue \(error.queue)")
+            unchecked.append(subject)
+        }
     }
 
     /// A standard service that does not respond at its address still ends the audit with an error.
@@ -351,6 +361,7 @@ package struct Audit {
                 events = rest
             }
             if !queues.skipped.isEmpty {
+                unchecked.append("some queues of \(service)")
                 report.notJudged.append(
                     "\(service), because the broker login cannot read \(queues.skipped.joined(separator: " or ")); "
                         + "events that are there count as missing"

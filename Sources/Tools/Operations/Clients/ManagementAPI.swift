@@ -65,7 +65,8 @@ package struct ManagementAPI: Sendable {
     func response(_ path: String) async throws(CommandError) -> HTTPResponse {
         var failure: CommandError = .unavailable("No response from the broker's management API; set MANAGEMENT_URL.")
         let timeout: Duration = .seconds(isOptional ? 2 : 15)
-        for url in urls.filter({ !Self.isSilent($0) }) + urls.filter({ !isOptional && Self.isSilent($0) }) {
+        let responsive: [String] = urls.filter { !Self.isSilent($0) }
+        for url in responsive + urls.filter({ !isOptional && !responsive.contains($0) }).prefix(1) {
             let login = (endpoint.user, endpoint.password)
             let start: ContinuousClock.Instant = .now
             let response: HTTPResponse
@@ -76,6 +77,7 @@ package struct ManagementAPI: Sendable {
                 failure = .unavailable("No response from the broker's management API; set MANAGEMENT_URL. (\(error))")
                 continue
             }
+            Self.timeouts.withLock { $0[url] = nil }
             switch response.status {
             case 200, 404: return response
             case 401, 403: throw .negativeResult("The management API at \(url) refuses the login of \(endpoint.user).")

@@ -29,6 +29,7 @@ package struct QueueReader: Sendable {
 
     struct Entry: Decodable, Sendable {
         var name: String
+        var type: String?
         var state: String?
         /// Only of a quorum queue.
         var members: [String]?
@@ -48,7 +49,7 @@ package struct QueueReader: Sendable {
                 + (offline.count == 1 ? "is down" : "are down")
         }
 
-        var isElecting: Bool { outage == nil && online?.contains(leader ?? "") == false }
+        var isElecting: Bool { type == "quorum" && outage == nil && online?.contains(leader ?? "") == false }
     }
 
     package let broker: BrokerAdmin
@@ -60,6 +61,8 @@ package struct QueueReader: Sendable {
 
     /// The nodes that have members of queues, and are down.
     package var offlineNodes: [String] { Set(entries.values.flatMap(\.offline)).sorted() }
+
+    package var isCluster: Bool { entries.values.contains { $0.members?.count ?? 0 > 1 } }
 
     /// Uses only AMQP.
     package init(_ broker: BrokerAdmin) {
@@ -76,7 +79,7 @@ package struct QueueReader: Sendable {
             // Without statistics, the members are current. An election usually takes less than a second.
             for attempt in 0...4 where attempt == 0 || entries.values.contains(where: \.isElecting) {
                 if attempt > 0 { try? await Task.sleep(for: .milliseconds(500)) }
-                entries = try await list("disable_stats=true&columns=name,state,members,online,leader")
+                entries = try await list("disable_stats=true&columns=name,type,state,members,online,leader")
             }
             guard withStatistics || !offlineNodes.isEmpty else { return }
             statistics = try await list("columns=name,consumers,messages,messages_unacknowledged")

@@ -53,7 +53,7 @@ extension DeadLetterQueue {
             if let value { return value }
             try await Task.sleep(for: .milliseconds(250))
         } while .now < deadline
-        throw DeadLettersInUse(service: service, timeout: timeout)
+        throw DeadLettersInUse(service: service, timeout: deadline - start)
     }
 
     private static func checked(
@@ -65,12 +65,13 @@ extension DeadLetterQueue {
         guard let count = try await queue.count() else { return queue }
         guard count > 0 else {
             // Without the management API, only a `get` distinguishes an empty queue from one without a leader.
-            guard reader.error != nil, location.broker.endpoints.count > 1 else { return queue }
+            guard reader.error != nil else { return queue }
             do throws(RabbitMQError) {
                 let message: Delivery? = try await reader.broker.get(from: "\(service).dead", within: .seconds(10))
                 if let message { reader.broker.settle(message.tag, .requeue) }
                 return queue
             } catch {
+                if error.kind == .refused(.accessRefused) { return queue }
                 throw QueueReader.Unavailable(queue: "\(service).dead", reason: "\(error)")
             }
         }
@@ -95,7 +96,9 @@ extension DeadLetterQueue {
             try await reader.broker.apply(Topology(queues: [queue]), within: .seconds(10))
             return true
         } catch {
-            guard case .refused(let code) = error.kind else { throw error }
+            guard case .refused(let code) = error.kind else {
+                throw QueueReader.Unavailable(queue: "\(service).dead", reason: "\(error)")
+            }
             // A login without the configure permission, or a virtual host at its queue limit, can still read.
             return code == .accessRefused || code == .preconditionFailed
         }

@@ -14,7 +14,7 @@ struct QueueChecks {
 
     mutating func run() async {
         do {
-            try await QueueReader.with(location) { reader in
+            try await QueueReader.with(location, withStatistics: facts != nil) { reader in
                 findings = try await depths(reader) + members(reader)
                 guard let objects = facts?.objects else { return }
                 ofOthers = await OtherQueueChecks(objects: objects, topology: topology, location: location)
@@ -27,7 +27,7 @@ struct QueueChecks {
     }
 
     private func isOwn(_ queue: String) -> Bool {
-        topology.queues.contains { $0.name == queue }
+        topology.queues.contains { $0.name == queue } || queue == "\(Topology.orderServiceName).dead"
             || services.names.contains { services.queues(of: $0).contains(queue) }
     }
 
@@ -36,12 +36,12 @@ struct QueueChecks {
         let existing: [String] = facts.map { $0.objects?.queues.map(\.name) ?? [] } ?? Array(expected)
         var findings: [Finding] = []
         var (counts, unread): ([String: QueueReader.Counts], [String: [String]]) = ([:], [:])
-        for name in Set(existing.filter(isOwn) + services.names).sorted() {
+        for name in Set(existing.filter(isOwn) + services.names.flatMap { [$0, "\($0).dead"] }).sorted() {
             do {
                 counts[name] = try await reader.counts(of: name)
                 // Without the API, the retry queues of the settings may not be those of the workers.
                 if counts[name] == nil, expected.contains(name), existing.contains(name),
-                    facts != nil || !name.contains(".retry.")
+                    facts != nil || services.errors.queues?.isRefusedLogin == true || !name.contains(".retry.")
                 {
                     findings.problem("queue \(name)", "is missing", "orderctl topology apply")
                 }

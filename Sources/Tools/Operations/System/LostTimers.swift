@@ -67,8 +67,8 @@ package struct LostTimers: Sendable {
         }
     }
 
-    /// The due timers that the service has given to the broker, and not handled yet; zero if it does not say.
-    func queuedCount() async -> Int { (try? await queued().count) ?? 0 }
+    /// The due timers that the service has given to the broker, and not handled yet; nil if it does not report them.
+    func queuedCount() async -> Int? { try? await queued().count }
 
     private typealias Filter = @Sendable (Timer) -> Bool
 
