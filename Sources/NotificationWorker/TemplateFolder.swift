@@ -1,3 +1,4 @@
+import DataFiles
 import DefaultFiles
 import FoundationEssentials
 import Mustache

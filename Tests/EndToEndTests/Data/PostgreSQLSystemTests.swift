@@ -176,8 +176,9 @@ struct PostgreSQLSystemTests {
                 }
             }
             for (address, path, table, id) in lists {
-                let stored = try await database.query("SELECT \(id) FROM \(table)").split(separator: "\n")
-                    .map(String.init).sorted(by: path == "/orders" ? (>) : (<))
+                let rows: String = try await database.query("SELECT \(id) FROM \(table)")
+                var stored: [String] = rows.split(separator: "\n").map { String($0) }.sorted()
+                if path == "/orders" { stored.reverse() }
                 let isInByteOrder = try await system.ids(in: path, at: [address]) == stored
                 #expect(isInByteOrder, "\(path)")
             }

@@ -143,7 +143,7 @@ struct InstallTests {
             """
         )
         let compose = try await machine.shell(
-            "cp '\(PackageLayout.root)/compose.yaml' .; cat >compose.override.yaml <<'END'\n\(blocks[1].text)\nEND\ndocker-compose config"
+            "cp '\(PackageLayout.root)/compose.yaml' .; cat >compose.override.yaml <<'END'\n\(blocks[blocks.count - 1].text)\nEND\ndocker-compose config"
         )
         for part in ["/logins/rewards", "/logins/inventory", "REWARDS_URL"] { #expect(compose.contains(part)) }
     }

@@ -54,11 +54,10 @@ package struct TextFile: Sendable {
 
     private static func read(_ file: FileDescriptor, maxMiB: Int, timeout: Duration) throws -> [UInt8] {
         let tooLarge = FileProblem("is larger than the limit of \(maxMiB) MiB")
-        var status = stat()
-        guard unsafe fstat(file.rawValue, &status) == 0 else { throw Errno(rawValue: errno) }
-        guard status.st_size <= maxMiB << 20 else { throw tooLarge }
+        let status: Stat = try file.stat()
+        guard status.size <= maxMiB << 20 else { throw tooLarge }
         var bytes: [UInt8] = []
-        bytes.reserveCapacity(status.st_size)
+        bytes.reserveCapacity(Int(status.size))
         var chunk = [UInt8](repeating: 0, count: 65_536)
         while true {
             var request = pollfd(fd: file.rawValue, events: Int16(POLLIN), revents: 0)
@@ -68,7 +67,9 @@ package struct TextFile: Sendable {
             let count = unsafe try chunk.withUnsafeMutableBytes { unsafe try file.read(into: $0) }
             // Checked first, so that /dev/null is an empty file.
             if count == 0 { return bytes }
-            if [S_IFCHR, S_IFBLK].contains(status.st_mode & S_IFMT) { throw FileProblem("is a device, not a file") }
+            if [.characterSpecial, .blockSpecial].contains(status.type) {
+                throw FileProblem("is a device, not a file")
+            }
             guard bytes.count + count <= maxMiB << 20 else { throw tooLarge }
             bytes += chunk[..<count]
         }

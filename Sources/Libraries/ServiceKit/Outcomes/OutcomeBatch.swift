@@ -1,4 +1,4 @@
-package import OrderEvents
+import OrderEvents
 
 /// Outcomes of one service as one message. Times are milliseconds since 1970.
 ///

@@ -1,4 +1,4 @@
-public import OrderEvents
+import OrderEvents
 
 /// An event that a service sends to itself regularly.
 ///

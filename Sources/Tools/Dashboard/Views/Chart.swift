@@ -16,9 +16,9 @@ struct Chart {
         private let step: Int
 
         init(reaching value: Double) {
-            let steps = sequence(first: 1) { $0 < .max / 1_000 ? $0 * 10 : nil }
-                .flatMap { power in (1...5).map { $0 * power } }
-            step = steps.first { Double(2 * $0) >= value } ?? .max / 2
+            let powers = sequence(first: 1) { (power: Int) -> Int? in power < Int.max / 1_000 ? power * 10 : nil }
+            let steps: [Int] = powers.flatMap { (power: Int) in stride(from: power, through: 5 * power, by: power) }
+            step = steps.first { (step: Int) in Double(step) * 2 >= value } ?? Int.max / 2
         }
 
         var ticks: [Tick] { (0...2).map { Tick(percent: Double(100 - 50 * $0), label: Self.label(step * $0)) } }
