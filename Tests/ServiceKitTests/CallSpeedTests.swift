@@ -40,19 +40,19 @@ struct CallSpeedTests {
         [(0.1, 0.8, CallFailure.Kind.server), (0.3, 0.6, .server), (0.1, 0.8, .busy)]
     )
     func flaky(client: Client, fault: (share: Double, rate: Double, kind: CallFailure.Kind)) {
+        let latency = Duration.milliseconds(50)
+        let server = CallSimulation.Server(
+            latency: latency,
+            timeout: latency,
+            flakiness: fault.share,
+            flakyKind: fault.kind
+        )
+        // Without failures, the connections would make this many calls.
+        let calls = 2_400
         for instances in [1, 3] {
-            func accepted(_ share: Double) -> Double {
-                let latency = Duration.milliseconds(50)
-                let server = CallSimulation.Server(
-                    latency: latency,
-                    timeout: latency,
-                    flakiness: share,
-                    flakyKind: fault.kind
-                )
-                let events = run(server, backlog(5_000), of: client, instances: instances, for: 30 / instances).events
-                return Double(events.count { !$0.acceptedAt.isEmpty })
-            }
-            let rate = accepted(fault.share) / accepted(0)
+            let seconds = (client == .email ? 30 : 15) / instances
+            let events = run(server, backlog(calls), of: client, instances: instances, for: seconds).events
+            let rate = Double(events.count { !$0.acceptedAt.isEmpty }) / Double(calls)
             #expect(rate >= fault.rate, "\(instances) instances")
         }
     }
@@ -140,6 +140,6 @@ struct CallSpeedTests {
     )
     func down(outage: (kind: CallFailure.Kind, deliveries: Int), instances: Int) {
         let server = CallSimulation.Server(outage: (.zero ..< .seconds(300), outage.kind))
-        #expect(run(server, backlog(5_000), instances: instances, for: 299).deliveries <= outage.deliveries * instances)
+        #expect(run(server, backlog(1_000), instances: instances, for: 299).deliveries <= outage.deliveries * instances)
     }
 }
