@@ -201,8 +201,9 @@ struct CallScheduler: Sendable {
         let (occupied, waited): (Int, Duration) = (admitted.count + waiting.count, now - ticket.since)
         if let pause = breaker.pause {
             let worksElsewhere: Bool = pause.elsewhere != nil && record.time < record.acceptedAt + .seconds(10)
-            // With free handlers, the queue is empty, so other instances may have had no event with which to try.
-            let maxStay: Duration? = worksElsewhere ? .seconds(1) : occupied < handlers ? .seconds(15) : nil
+            // Other instances may then have had no event with which to try. A handler is also free just after a failure.
+            let isQueueEmpty: Bool = occupied < handlers && now >= latest.failed + .milliseconds(500)
+            let maxStay: Duration? = worksElsewhere ? .seconds(1) : isQueueEmpty ? .seconds(15) : nil
             if let maxStay, now >= ticket.arrival + maxStay { return .release }
         }
         guard occupied >= handlers else { return nil }
