@@ -71,9 +71,11 @@ struct CallSpeedTests {
         [3, 4, 40]
     )
     func noReplies(flow: (instances: Int, gap: Int), count: Int) {
-        let arrivals = (0..<count).map { Duration.milliseconds($0 * flow.gap) } + [.seconds(5_000)]
-        let server = CallSimulation.Server(outage: (.zero ..< .seconds(4_500), .unknownOutcome))
-        let events = run(server, arrivals, of: .email, instances: flow.instances, for: 5_100).events
+        // The outage lasts longer than the retries of the last event.
+        let end = count * flow.gap / 1_000 + 900
+        let arrivals = (0..<count).map { Duration.milliseconds($0 * flow.gap) } + [.seconds(end + 100)]
+        let server = CallSimulation.Server(outage: (.zero ..< .seconds(end), .unknownOutcome))
+        let events = run(server, arrivals, of: .email, instances: flow.instances, for: end + 600).events
         #expect(events.count(where: \.isDead) <= 2)
         #expect(events.count { $0.calls.count > 2 || !$0.isDead && $0.acceptedAt.isEmpty } == 0)
     }

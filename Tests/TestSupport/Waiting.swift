@@ -109,7 +109,8 @@ package final class Latch: Sendable {
     package func open() { opened.signal() }
 
     package func wait() {
-        guard opened.wait(timeout: .now() + 60) == .success else { return }
+        // All tests start at once, so on two cores, the task that opens the latch can wait a minute for a thread.
+        guard opened.wait(timeout: .now() + 300) == .success else { return }
         opened.signal()
     }
 }
