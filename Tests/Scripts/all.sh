@@ -100,7 +100,7 @@ suites_on_postgresql() {
 }
 
 libraries_on_postgresql() {
-  SERVERS=Config/postgresql tests --no-parallel --filter '^(ServiceKit|Worker|OrderService|OrderCtl)Tests'
+  TEST_SUITES=postgresql SERVERS=Config/postgresql tests --no-parallel --filter '^(ServiceKit|Worker|OrderService|OrderCtl)Tests'
 }
 
 release() {

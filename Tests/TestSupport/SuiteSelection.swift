@@ -20,7 +20,7 @@ enum SuiteSelection: String {
     /// All except `everyday` and `package`.
     case others
 
-    private static let current: SuiteSelection? = {
+    static let current: SuiteSelection? = {
         guard let name = ProcessInfo.processInfo.environment["TEST_SUITES"] else {
             return CommandLine.arguments.contains { $0.hasPrefix("--filter") } ? .all : .everyday
         }

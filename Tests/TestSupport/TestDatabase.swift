@@ -26,9 +26,9 @@ extension Trait where Self == ConditionTrait {
     /// For faults of files, and for SQLite's own statements.
     package static var sqliteOnly: Self { .disabled(if: TestDatabase.isPostgreSQL) }
 
-    /// For suites that use no database, so that they run only once.
+    /// For suites that use no database, so that `Config/test all` runs them only once.
     package static var withoutDatabase: Self {
-        .disabled(if: TestDatabase.isPostgreSQL, "not selected; it uses no database")
+        .disabled(if: SuiteSelection.current == .postgresql, "not selected; it uses no database")
     }
 
     /// For tests that use ``TestPostgreSQL/shared()``.
