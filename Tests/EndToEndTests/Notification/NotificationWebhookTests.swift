@@ -111,7 +111,12 @@ struct NotificationWebhookTests {
                         )
                     }
                     _ = try await worker.line(containing: "Circuit breaker opened")
-                    try await rig.depthsBecome(queue: 30)
+                    // A probe that has failed waits in a retry queue.
+                    try await eventually("the backlog stays in its queue") {
+                        let depths = try await rig.depths()
+                        return depths.values.reduce(0, +) == 30 && depths["notification"] ?? 0 >= 28
+                            && depths["notification.dead"] == 0
+                    }
                     // Mails have another transport, which works.
                     try await rig.publish(NotificationRig.order(99, user: 8).json(), id: "event-99")
                     try python.control(#"{"status": 200}"#)

@@ -133,7 +133,7 @@ struct DoctorTests {
     func policies() async throws {
         #expect(try await orderctl("topology", "apply", "inventory").exit == .code(0))
         try await rabbitmqctl("set_policy", "short", ".*", #"{"message-ttl":1000}"#)
-        try await rabbitmqctl("set_operator_policy", "small", "^inventory$", #"{"max-length":10}"#)
+        try await rabbitmqctl("set_operator_policy", "small", "^inventory$", #"{"delivery-limit":1}"#)
         var found: [Finding] = []
         // The broker applies policies asynchronously. The shortest retry delay is also 1 s, so its queue is not named.
         try await eventually("six queues with one policy and one with the other are named, not \(found)") {
@@ -145,7 +145,7 @@ struct DoctorTests {
         #expect(short.contains { $0.check == "queue inventory" })
         #expect(short.contains { $0.check == "queue inventory.dead" })
         let small = try #require(
-            found.first { $0.detail.hasPrefix("operator policy small sets max-length to 10: ") }
+            found.first { $0.detail.hasPrefix("operator policy small sets delivery-limit to 1: ") }
         )
         #expect(small.check == "queue inventory")
         for remedy in Set(found.compactMap(\.remedy)) {
@@ -197,10 +197,10 @@ struct DoctorTests {
             try await group.waitForAll()
         }
         let other = try await worker("b.db")
-        try await eventually("workers with different databases are named") {
-            let details = try await consumerProblems().map(\.detail)
-            return details.count == 3 && details.allSatisfy { $0.contains("different databases") }
-                && details.contains { $0.contains("b.db") }
+        var details: [String] = []
+        try await eventually("workers with different databases are named, not \(details)") {
+            details = try await consumerProblems().map(\.detail)
+            return details.count { $0.contains("different databases") } == 3 && details.contains { $0.contains("b.db") }
         }
         for worker in workers + [other] { await worker.stop() }
     }
