@@ -6,7 +6,7 @@ import tempfile
 from itertools import pairwise
 from pathlib import Path
 
-from system import WORKERS, load, run
+from system import ROOT, WORKERS, load, run
 
 LIBRARIES = ["Curl", "OrderEvents", "RabbitMQ", "ServiceKit", "ServiceKitTesting"]
 
@@ -33,11 +33,26 @@ def commands(programs):
 
 def import_flags(programs):
     """Uses the modules that are built already; `swift package dump-symbol-graph` would load all dependencies."""
+    if not (programs / "description.json").exists():
+        return swift_build_flags(programs.resolve())
     builds = load(programs / "description.json")["swiftCommands"].values()
     flags = next(build for build in builds if build["moduleName"] == "ServiceKit")["otherArguments"]
     pairs = [pair for pair in pairwise(flags) if pair[0] in ["-Xcc", "-target"]]
     pairs += [("-I", flag[2:]) for flag in flags if flag.startswith("-I/")]
     return ["-I", programs / "Modules", *(flag for pair in pairs for flag in pair)]
+
+
+def swift_build_flags(programs):
+    """Swift Build does not describe the compiler's arguments, so this names all C modules that it could have used."""
+    out = programs.parents[1]
+    generated = out.glob("Intermediates.noindex/GeneratedModuleMaps*/*.modulemap")
+    maps = [file for file in generated if "-Swift.h" not in file.read_text(encoding="utf-8")]
+    for pattern in ["*/Sources/*/include", "*/Sources/GRDBSQLite"]:
+        maps += (out.parent / "checkouts").glob(f"{pattern}/module.modulemap")
+    maps += ROOT.glob("Sources/Support/*/module.modulemap")
+    target = json.loads(run("swiftc", "-print-target-info"))["target"]["triple"]
+    flags = ["-target", target, "-I", programs, *run("pkg-config", "--cflags-only-I", "libpq").split()]
+    return flags + [flag for file in maps for flag in ["-Xcc", f"-fmodule-map-file={file}"]]
 
 
 def symbol_graphs(programs):
