@@ -82,12 +82,13 @@ struct OwnServices {
         let results = [
             try await system.orderctl("doctor"), try await system.orderctl("audit"),
             try await system.orderctl("services"),
-            try await system.orderctl("erase", "--email", "ann@example.com"),
             try await system.orderctl("backup", system.directory.text(of: "second")),
         ]
         for result in results {
             #expect(result.exit == .code(0) && !(result.output + result.error).contains("reviews"), "\(result)")
         }
+        let erased = try await system.prints("The database of reviews", "erase", "--email", "ann@example.com")
+        #expect(erased.exit == .code(0))
         #expect(try await !system.management("GET", "bindings/{vhost}").text.contains("reviews"))
         try await dashboardShows("Everything is working")
     }
