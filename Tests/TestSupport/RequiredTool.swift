@@ -3,8 +3,9 @@ import Testing
 
 /// A program or a Python module that some tests need, and that a developer may not have installed.
 package enum RequiredTool {
-    /// `Config/test` sets this, because it has installed everything.
-    package static let isEnforced: Bool = ProcessInfo.processInfo.environment["REQUIRE_TOOLS"] == "1"
+    /// `Config/test` sets the first variable, because it has installed everything. The second is an alias.
+    package static let isEnforced: Bool = ["REQUIRE_TOOLS", "REQUIRE_BROKER"]
+        .contains { ProcessInfo.processInfo.environment[$0] == "1" }
 
     /// Skips the current test, or lets it fail under `Config/test`.
     static func missing(_ name: String) throws -> Never {
