@@ -30,28 +30,10 @@ struct OutcomeConsumer: Sendable {
             broker: settings.broker.named("outcomes").identifying(settings.database),
             database: database,
             topology: .orderService(retry: settings.retry, types: settings.eventTypes.external),
-            origins: belongsToWorker,
+            origins: ForgedEvents(database: database).check,
             metrics: context.metrics,
             logger: context.logger
         )
-    }
-
-    /// Every worker's login can write to the outcomes exchange, also through an exchange of its own that it binds to it.
-    /// Tries 30 times while the database is unavailable, because each error costs the event one of its redeliveries.
-    @Sendable private func belongsToWorker(_ exchange: String) async throws -> Bool {
-        let service: String = String(exchange.prefix { $0 != "." })
-        let shipped: [String] = StandardService.names + ["fulfillment", "webhooks", "loyalty"]
-        if exchange == OrderEvents.outcomesExchange || shipped.contains(service) { return true }
-        func isAnnounced() async throws -> Bool {
-            try await database.read(timeout: .seconds(10)) {
-                try $0.queryOne(sql: "SELECT 1 FROM services WHERE name = \(service)") != nil
-            }
-        }
-        for _ in 1..<30 {
-            if let result = try? await isAnnounced() { return result }
-            try await Task.sleep(for: .seconds(2))
-        }
-        return try await isAnnounced()
     }
 
     func handlers(_ types: EventTypes, _ databaseGuard: DatabaseGuard) -> [EventHandler] {

@@ -18,34 +18,31 @@ internal import Tracing
 ///
 /// The broker confirms a copy before the worker acks the original. A crash in between leaves both; handlers apply an
 /// event once, however often it arrives. A message that may have crashed its worker is handled while no other handler
-/// runs; see `PoisonMessages`.
+/// runs; see `Worker+PoisonMessages.swift`.
 ///
 /// Start more instances, in this or in other processes, and the broker distributes the queue's messages among them.
 package final class Worker: Service {
-    /// Returns whether an event from this exchange may be forged. If it throws, the event returns to the queue.
-    package typealias OriginCheck = @Sendable (_ exchange: String) async throws -> Bool
-
     /// The delay between attempts to publish the same copy.
     private static let copyBackoff: Backoff = Backoff(base: .milliseconds(200), limit: .seconds(10))
 
     private let service: ServiceTopology
-    private let settings: WorkerSettings
+    let settings: WorkerSettings
     private let handlers: [String: EventHandler]
-    private let consumer: Consumer
+    let consumer: Consumer
     /// Publishes copies of failed messages, and outcomes.
     private let publisher: Publisher
     private let reporter: OutcomeReporter?
-    private let poisonMessages: PoisonMessages
+    let poisonMessages: PoisonMessages
     private let timers: TimerRelay?
     private let record: ServiceRecord?
     private let origins: OriginCheck?
     private let database: Database
-    private let metrics: WorkerMetrics
+    let metrics: WorkerMetrics
     private let copyFailures: OutageLog
     /// False after the broker has not confirmed a copy during the shutdown, so that an outage delays it only once.
     private let returnsCopies: Atomic<Bool> = Atomic(true)
-    private let inProgress: Mutex<[DeliveryTag: Delivery]> = Mutex([:])
-    private let logger: Logger
+    let inProgress: Mutex<[DeliveryTag: Delivery]> = Mutex([:])
+    let logger: Logger
 
     /// - Parameters:
     ///   - service: Names the queue.
@@ -54,7 +51,7 @@ package final class Worker: Service {
     ///   - topology: Declared together with the service's own exchanges and queues.
     ///   - hasTimers: Whether the database has their table.
     ///   - databaseID: If the running workers have another one, this worker never consumes.
-    ///   - origins: Checks the exchange of each event.
+    ///   - origins: Refuses events because of the exchange that they were published to.
     package init(
         service: String,
         handlers: [EventHandler],
@@ -218,7 +215,7 @@ package final class Worker: Service {
     }
 
     /// A copy for the end of the service's queue, which the broker has never returned.
-    private func freshCopy(of delivery: Delivery) -> OutgoingMessage {
+    func freshCopy(of delivery: Delivery) -> OutgoingMessage {
         var copy: OutgoingMessage = delivery.copy(exchange: service.failures, routingKey: ServiceTopology.retryKey)
         // With this header, the copy remains a possible poison message. Otherwise, copies that crash the worker while
         // they are handled together would use up the returns of the messages behind them.
@@ -245,15 +242,13 @@ package final class Worker: Service {
             await deadLetter(delivery, nil, .undecodable, error.description)
             return
         }
-        if let origins, needsOriginCheck(delivery, event) {
-            guard let isOfWorker = try? await origins(delivery.exchange) else {
+        if needsOriginCheck(delivery, event) {
+            do {
+                if let refusal = try await origins?.refusal(event.type, delivery.exchange) {
+                    return await deadLetter(delivery, event, .permanent, refusal)
+                }
+            } catch {
                 return consumer.settle(delivery.tag, .requeue)
-            }
-            guard !isOfWorker else {
-                let error: String =
-                    "\(event.type) was not published to \(OrderEvents.exchange), but to \(delivery.exchange), which belongs "
-                    + "to workers and carries only outcomes; it may be forged, so check its origin before you replay it"
-                return await deadLetter(delivery, event, .permanent, error)
             }
         }
         guard event.isTimer || settings.filter?.accepts(event) ?? true else {
@@ -277,11 +272,10 @@ package final class Worker: Service {
     }
 
     private func needsOriginCheck(_ delivery: Delivery, _ event: EventEnvelope) -> Bool {
-        origins != nil && event.type != OutcomeBatch.eventType && handlers[event.type] != nil
-            && !["", OrderEvents.exchange, service.failures].contains(delivery.exchange)
+        origins?.applies(event.type, delivery.exchange) == true && handlers[event.type] != nil
     }
 
-    private enum HandlerRun {
+    enum HandlerRun {
         case returned(HandlerResult, CallNote? = nil)
         case undecodable(String)
         case unknownType
@@ -289,7 +283,7 @@ package final class Worker: Service {
         case stale
     }
 
-    private func runHandler(_ delivery: Delivery, _ event: EventEnvelope) async -> HandlerRun {
+    func runHandler(_ delivery: Delivery, _ event: EventEnvelope) async -> HandlerRun {
         guard !consumer.isStale(delivery.tag) else { return .stale }
         CrashPoint.reached(.deliveryReceived)
         guard let handler = handlers[event.type] ?? handlers[EventHandler.anyType] else {
@@ -309,7 +303,7 @@ package final class Worker: Service {
     }
 
     /// Acks the message, or publishes a copy of it first.
-    private func settle(_ delivery: Delivery, _ event: EventEnvelope, after run: HandlerRun) async {
+    func settle(_ delivery: Delivery, _ event: EventEnvelope, after run: HandlerRun) async {
         var delivery = delivery
         if case .returned(_, let note?) = run { note.history.write(to: &delivery.properties.headers) }
         switch run {
@@ -377,7 +371,7 @@ package final class Worker: Service {
 
     // MARK: - Failures
 
-    private func retry(
+    func retry(
         _ delivery: Delivery,
         _ event: EventEnvelope,
         _ error: String,
@@ -396,7 +390,7 @@ package final class Worker: Service {
     }
 
     /// Replaces the message with a copy that records the failed attempt; returns whether that succeeded.
-    private func scheduleRetry(
+    func scheduleRetry(
         _ delivery: Delivery,
         _ event: EventEnvelope,
         _ error: String,
@@ -445,7 +439,7 @@ package final class Worker: Service {
         logger.debug("Event postponed", metadata: metadata(event.id, event.attempts, reason))
     }
 
-    private func deadLetter(
+    func deadLetter(
         _ delivery: Delivery,
         _ event: EventEnvelope?,
         _ reason: DeadLetterReason,
@@ -483,7 +477,7 @@ package final class Worker: Service {
     ///
     /// - Returns: False if the original returns to the queue because the connection was lost or the worker is stopping,
     ///   or if the copy cannot be sent and the broker dead-letters the original.
-    private func replace(_ delivery: Delivery, _ event: EventEnvelope?, with copy: OutgoingMessage) async -> Bool {
+    func replace(_ delivery: Delivery, _ event: EventEnvelope?, with copy: OutgoingMessage) async -> Bool {
         var attempt = 0
         while !Task.isCancelled, !consumer.isStale(delivery.tag) {
             let outcome = await publisher.publish(copy, within: .seconds(10))
@@ -515,109 +509,6 @@ package final class Worker: Service {
         return false
     }
 
-    // MARK: - Possible poison messages
-
-    private func processPossiblePoisonMessage(_ delivery: Delivery, _ event: EventEnvelope) async {
-        // If other messages caused the redeliveries, republishing keeps this one below the broker's delivery limit.
-        if PoisonMessages.returns(of: delivery) >= PoisonMessages.returnLimit {
-            let hasCrashed = await poisonMessages.runFirst {
-                let hasCrashed = await poisonMessages.hasCrashed(event.id) { !consumer.isStale(delivery.tag) }
-                if hasCrashed == false {
-                    await republish(delivery, event)
-                    await waitUntilSettled()
-                }
-                return hasCrashed
-            }
-            // Otherwise, a copy has replaced the message, or the broker delivers it again on a new connection.
-            guard hasCrashed == true else { return }
-        }
-        await poisonMessages.runExclusively {
-            await handleExclusively(delivery, event)
-            await waitUntilSettled()
-        }
-    }
-
-    /// The consumer sends an ack within 5 ms. If the next event crashed the worker before that, both a message and its
-    /// copy would remain.
-    private func waitUntilSettled() async {
-        try? await Task.sleep(for: .milliseconds(20))
-    }
-
-    /// Handles a message that may have crashed its workers, while no other handler runs.
-    private func handleExclusively(_ delivery: Delivery, _ event: EventEnvelope) async {
-        guard let hasCrashed = await poisonMessages.begin(event.id, while: { !consumer.isStale(delivery.tag) }) else {
-            return
-        }
-        // The record is always deleted before the message or its copy returns to the queue. Otherwise, another worker
-        // would interpret it as a crash.
-        if hasCrashed {
-            await poisonMessages.end(event.id)
-            await recordCrash(delivery, event)
-        } else {
-            metrics.count(.isolated)
-            let run = await runHandler(delivery, event)
-            await poisonMessages.end(event.id)
-            await settle(delivery, event, after: run)
-        }
-    }
-
-    /// Publishes a copy in place of a message that was returned often, before the broker dead-letters the original.
-    private func republish(_ delivery: Delivery, _ event: EventEnvelope) async {
-        guard await replace(delivery, event, with: freshCopy(of: delivery)) else { return }
-        metrics.count(.republished)
-        logger.warning(
-            "High redelivery count, no crash recorded: republished with a fresh count",
-            metadata: ["event": "\(event.id)"]
-        )
-    }
-
-    /// Counts a crash of the worker as a failed attempt.
-    private func recordCrash(_ delivery: Delivery, _ event: EventEnvelope) async {
-        let attempts = event.attempts + 1
-        let crashes = RetryHeaders.crashes(in: delivery.headers) + 1
-        let error = "the worker crashed \(crashes == 1 ? "once" : "\(crashes) times") while handling only this event"
-        let delay = settings.retry.delay(afterAttempts: attempts)
-        if delay == nil, crashes >= PoisonMessages.minimumCrashes {
-            metrics.count(.crashLimitReached)
-            return await deadLetter(delivery, event, .deliveryLimit, error)
-        }
-        var delivery = delivery
-        delivery.properties.headers[RetryHeaders.crashes] = .int64(Int64(crashes))
-        guard await scheduleRetry(delivery, event, error, after: delay) else { return }
-        metrics.count(.crashed)
-        logger.warning(
-            "Event crashed its worker and is scheduled for retry",
-            metadata: metadata(event.id, attempts, error)
-        )
-    }
-
-    // MARK: - Hung handlers
-
-    /// Records the failure of a handler that never returns, without the database, and closes the consumer. The caller
-    /// must then end the process.
-    func abandon(_ events: [EventContext], after deadline: Duration) async {
-        consumer.cancel()
-        let ids: Set<String> = Set(events.map(\.eventID))
-        await withTaskGroup { group in
-            for var delivery in inProgress.withLock({ Array($0.values) }) {
-                guard let event = try? EventEnvelope(delivery), ids.contains(event.id) else { continue }
-                delivery.properties.headers[RetryHeaders.hung] = .bool(true)
-                group.addTask { [self, delivery] in
-                    // It is unknown which event of a batch is the cause, so none uses up an attempt.
-                    guard ids.count == 1 else {
-                        _ = await replace(delivery, event, with: freshCopy(of: delivery))
-                        return
-                    }
-                    let error: String = "the handler did not return within \(deadline.text) (worker.deadline)"
-                    await retry(delivery, event, error, after: nil)
-                }
-            }
-        }
-        // This takes at least 200 ms, in which the outcome is published.
-        consumer.stop()
-        while consumer.status != .stopped, (try? await Task.sleep(for: .milliseconds(20))) != nil {}
-    }
-
     // MARK: - Reports
 
     private func report(
@@ -642,7 +533,7 @@ package final class Worker: Service {
         )
     }
 
-    private func metadata(_ event: String, _ attempts: Int, _ error: String) -> Logger.Metadata {
+    func metadata(_ event: String, _ attempts: Int, _ error: String) -> Logger.Metadata {
         ["event": "\(event)", "attempts": "\(attempts)", "error": "\(error.singleLine(limit: 1_024))"]
     }
 }

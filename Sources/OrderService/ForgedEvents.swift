@@ -1,0 +1,41 @@
+import OrderEvents
+import RabbitMQ
+import ServiceKit
+
+/// Refuses events that a worker's login has published in place of an outcome, such as a payment.
+///
+/// Every worker's login can write to the outcomes exchange, also through an exchange of its own that it binds to it.
+struct ForgedEvents: Sendable {
+    private static let trustedExchanges: [String] = [
+        "", OrderEvents.exchange, ServiceTopology(Topology.orderServiceName).failures,
+    ]
+
+    let database: Database
+
+    var check: OriginCheck {
+        OriginCheck { type, exchange in
+            type != OutcomeBatch.eventType && !Self.trustedExchanges.contains(exchange)
+        } refusal: { type, exchange in
+            guard try await belongsToWorker(exchange) else { return nil }
+            return "\(type) was not published to \(OrderEvents.exchange), but to \(exchange), which belongs "
+                + "to workers and carries only outcomes; it may be forged, so check its origin before you replay it"
+        }
+    }
+
+    /// Tries 30 times while the database is unavailable, because each error costs the event one of its redeliveries.
+    private func belongsToWorker(_ exchange: String) async throws -> Bool {
+        let service: String = String(exchange.prefix { $0 != "." })
+        let shipped: [String] = StandardService.names + ["fulfillment", "webhooks", "loyalty"]
+        if exchange == OrderEvents.outcomesExchange || shipped.contains(service) { return true }
+        func isAnnounced() async throws -> Bool {
+            try await database.read(timeout: .seconds(10)) {
+                try $0.queryOne(sql: "SELECT 1 FROM services WHERE name = \(service)") != nil
+            }
+        }
+        for _ in 1..<30 {
+            if let result = try? await isAnnounced() { return result }
+            try await Task.sleep(for: .seconds(2))
+        }
+        return try await isAnnounced()
+    }
+}
