@@ -7,11 +7,7 @@ import ServiceKit
 /// Instead, an instance claims the event before it sends the message, and replaces the claim with the receipt
 /// afterwards.
 ///
-/// A rejection or a cancellation *closes* its order, in the transaction of its claim. After that, no claim is granted
-/// for the confirmation. Another closing event gets a claim only if the first one certainly sent nothing.
-///
-/// The messages of an order are sent one at a time, because a short apology would overtake a long list. Each kind is
-/// sent once per order, even if its event is published again with another id.
+/// `ClaimRecords` reads what is known about an order, and `ClaimDecision` has the rules for which event gets a claim.
 ///
 /// Claims and receipts are written in batches that lock only their events and orders, so instances do not wait for each
 /// other.
@@ -43,10 +39,8 @@ struct NotificationClaims: Sendable {
 
     /// After a crash, the message waits for this time. A longer attempt renews its claim.
     static let lifetime = Duration.seconds(60)
-    /// A claim that expires later than the lifetime and this time from now is from before the clock was set back.
-    private static let clockTolerance = Duration.seconds(600)
 
-    private struct Request {
+    struct Request {
         let claimID: String
         let eventID: String
         let orderID: String
@@ -95,79 +89,21 @@ struct NotificationClaims: Sendable {
 
     /// The requests concern different events and orders, so none depends on the writes for another.
     private static func claim(_ requests: [Request], in tx: Transaction) throws -> [ClaimResult] {
-        let reserved: [String] = requests.filter { $0.claimID != $0.eventID }.map(\.claimID)
-        let events: [String] = requests.flatMap { [$0.eventID, $0.rejectionID] } + reserved
-        let orders: [String] = requests.map(\.orderID)
-        let rows = try tx.query(
-            together: [
-                EventReceipts.select(events), SQL.claims(events), SQL.closings(orders), SQL.claims(ofOrders: orders),
-                "SELECT kind || order_id AS message FROM notification_orders WHERE order_id \(in: orders)",
-            ]
-                + (reserved.isEmpty ? [] : [ConfirmationChoice.select(reserved)])
-        )
-        let receipts = try EventReceipts(rows[0])
-        let expiries = try rows[1].keyed(by: "event_id") { try $0.integer("expires_at") }
-        let closings = try rows[2]
-            .keyed(by: "order_id") { (try $0.text("event_id"), try $0.integer("may_have_sent") == 1) }
-        let sending = try rows[3].keyed(by: "order_id") { try $0.integer("expires_at") }
-        let finished: [ExactText: Bool] = try rows[4].keyed(by: "message") { _ in true }
-        let skipped = try (reserved.isEmpty ? [] : rows[rows.count - 1])
-            .keyed(by: "event_id") { try $0.text("skipped") }
-        var superseded: [Completion] = []
-        var (newClosings, newClaims): ([[any SQLConvertible]], [[any SQLConvertible]]) = ([], [])
-        let results: [ClaimResult] = requests.map { request in
-            let (eventID, orderID, rejectionID) = (request.eventID, request.orderID, request.rejectionID)
-            let id: String = request.claimID
-            if let result = receipts.settledResult(of: eventID) { return .handled(result) }
-            if let remaining = remaining(expiries[id], at: request.now) { return .claimedElsewhere(remaining) }
-            let expiry = request.now + lifetime.components.seconds * 1_000
-            let claim = Claim(
-                id: id,
-                eventID: eventID,
-                orderID: orderID,
-                kind: request.kind,
-                expiresAt: expiry,
-                isRepeat: expiries[id] != nil
-            )
-            func supersede(_ reason: String) -> ClaimResult {
-                let result = HandlerResult.done("\(claim.isRepeat ? "Not sent again" : "No message"): \(reason)")
-                superseded.append((claim, result))
-                return .superseded(result)
+        let records: ClaimRecords = try ClaimRecords(for: requests, in: tx)
+        let decisions: [ClaimDecision] = requests.map { ClaimDecision($0, records) }
+        let closings: [Request] = decisions.filter(\.closesOrder).map(\.request)
+        var (granted, superseded): ([Claim], [Completion]) = ([], [])
+        for decision in decisions {
+            switch decision.result {
+            case .granted(let claim): granted.append(claim)
+            case .superseded(let result): superseded.append((decision.claim, result))
+            case .handled, .claimedElsewhere: break
             }
-            // A rejection from before the table notification_closings existed has only a receipt or a claim.
-            let wasRejected = receipts[rejectionID] != nil || expiries[rejectionID] != nil
-            if let (other, mayHaveSent) = closings[orderID] ?? (wasRejected ? (rejectionID, true) : nil),
-                other != eventID, request.kind == .confirmation || (request.closesOrder && mayHaveSent)
-            {
-                return supersede("the order was already rejected or canceled")
-            }
-            if let created = receipts.settledResult(of: id), skipped[id] != ConfirmationChoice.Trigger.created.rawValue
-            {
-                guard case .done = created else { return .handled(created) }
-                return supersede("order.created has already caused the confirmation")
-            }
-            if finished[request.kind.rawValue + orderID] != nil {
-                return supersede("an event with another id has already caused this message")
-            }
-            if request.closesOrder { newClosings.append([orderID, eventID]) }
-            if remaining(sending[orderID], at: request.now) != nil {
-                return .claimedElsewhere(.seconds(1))
-            }
-            newClaims.append([id, expiry, 1, orderID])
-            return .granted(claim)
         }
-        try tx.enqueue(sql: SQL.insertClosings(newClosings))
-        try tx.enqueue(sql: SQL.insertClaims(newClaims))
+        try tx.enqueue(sql: SQL.insertClosings(closings.map { [$0.orderID, $0.eventID] }))
+        try tx.enqueue(sql: SQL.insertClaims(granted.map { [$0.id, $0.expiresAt, 1, $0.orderID] }))
         if !superseded.isEmpty { try complete(superseded, in: tx) }
-        return results
-    }
-
-    /// How long a claim is still valid; nil if it has expired.
-    private static func remaining(_ expiry: Int64?, at now: Int64) -> Duration? {
-        guard let expiry, case let remaining = Duration.milliseconds(expiry - now), remaining > .zero else {
-            return nil
-        }
-        return remaining <= lifetime + clockTolerance ? min(remaining, lifetime) : nil
+        return decisions.map(\.result)
     }
 
     /// The id that `inventory.rejected` has, or would have, for the order of this event.
@@ -226,27 +162,6 @@ struct NotificationClaims: Sendable {
     private enum SQL {
         static func matches(_ claim: Claim) -> SQLStatement {
             "event_id = \(claim.id) AND expires_at = \(claim.expiresAt)"
-        }
-
-        static func claims(_ eventIDs: [String]) -> SQLStatement {
-            "SELECT event_id, expires_at FROM notification_claims WHERE event_id \(in: eventIDs)"
-        }
-
-        /// The table has only the messages in progress, so it needs no index.
-        static func claims(ofOrders orderIDs: [String]) -> SQLStatement {
-            """
-            SELECT order_id, MAX(expires_at) AS expires_at FROM notification_claims
-            WHERE order_id \(in: orderIDs) GROUP BY order_id
-            """
-        }
-
-        static func closings(_ orderIDs: [String]) -> SQLStatement {
-            """
-            SELECT order_id, event_id,
-                EXISTS (SELECT 1 FROM event_receipts WHERE event_id = closings.event_id)
-                    OR EXISTS (SELECT 1 FROM notification_claims WHERE event_id = closings.event_id) AS may_have_sent
-            FROM notification_closings AS closings WHERE order_id \(in: orderIDs)
-            """
         }
 
         static func insertClaims(_ rows: [[any SQLConvertible]]) -> SQLStatement {
