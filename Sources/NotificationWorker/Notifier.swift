@@ -57,22 +57,24 @@ final class Notifier: Sendable {
         }
     }
 
-    func notify(about event: CustomerEvent, _ context: EventContext) async -> HandlerResult {
-        await databaseGuard.run { try await handle(event, context) }
+    func notify(about event: CustomerEvent, _ context: EventContext) async -> HandlerReport {
+        switch await databaseGuard.value(of: { try await handle(event, context) }) {
+        case .returned(let report), .gaveUp(let report): report
+        }
     }
 
-    private func handle(_ event: CustomerEvent, _ context: EventContext) async throws -> HandlerResult {
+    private func handle(_ event: CustomerEvent, _ context: EventContext) async throws -> HandlerReport {
         let eventID: String = context.eventID
         if let result = try await choice.skip(eventID, event) {
             count(.skipped)
-            return result
+            return HandlerReport(result)
         }
         if let reason = event.reasonForNoMessage {
             return try await withClaim(eventID, for: event) { try await skip($0, because: reason) }
         }
         // The currency is part of the text.
         guard event.order.currency.isCurrencyCode else {
-            return .deadLetter("currency must be three capital letters")
+            return HandlerReport(.deadLetter("currency must be three capital letters"))
         }
         let message = composer.message(about: event, eventID: eventID)
         let outlet = outlets[message.channel]
@@ -89,33 +91,38 @@ final class Notifier: Sendable {
         _ context: EventContext,
         through outlet: Outlet
     ) async throws -> Ending {
-        var (sent, ending): (NotificationClaims.Claim?, Ending?) = (nil, nil)
-        let result = try await outlet.breaker.call(for: context, limits: outlet.rates) {
-            if Task.isShuttingDownGracefully { return .inconclusive(.release) }
+        let call: GuardedResult<Sending> = try await outlet.breaker.call(for: context, limits: outlet.rates) {
+            if Task.isShuttingDownGracefully { return .inconclusive(.notSent(.result(.release))) }
             switch try await claim(message.eventID, for: event) {
-            case .refused(let refusal): ending = refusal
+            case .refused(let ending): return .inconclusive(.notSent(ending))
             case .granted(let claim) where Task.isShuttingDownGracefully:
                 try await claims.release(claim, mayHaveBeenSent: false)
             case .granted(let claim):
                 let (claim, failure) = await deliver(message, claim, through: outlet)
-                guard let failure else {
-                    sent = claim
-                    return .accepted(.done)
-                }
+                guard let failure else { return .accepted(.sent(claim)) }
                 count(.failed)
                 // If this fails, too, the claim expires.
                 try? await claims.release(claim, mayHaveBeenSent: failure.mayHaveTakenEffect)
                 // After the drain timeout, the failure says nothing about the server.
                 if !Task.isCancelled { return .failed(failure) }
             }
-            return .inconclusive(.release)
+            return .inconclusive(.notSent(.result(.release)))
         }
-        guard let sent else { return ending ?? .result(result) }
-        return .result(await finish(message, sent, through: outlet))
+        return switch call {
+        case .returned(.sent(let claim)): .result(await finish(message, claim, through: outlet))
+        case .returned(.notSent(let ending)): ending
+        case .gaveUp(let report): .breakerGaveUp(report)
+        }
+    }
+
+    private enum Sending {
+        case sent(NotificationClaims.Claim)
+        case notSent(Ending)
     }
 
     private enum Ending {
         case result(HandlerResult)
+        case breakerGaveUp(HandlerReport)
         case claimedElsewhere(remaining: Duration)
     }
 
@@ -138,14 +145,15 @@ final class Notifier: Sendable {
     }
 
     /// The other delivery of this event, or the confirmation of this order, is usually finished within a second.
-    private func repeatWhileClaimed(_ work: () async throws -> Ending) async rethrows -> HandlerResult {
+    private func repeatWhileClaimed(_ work: () async throws -> Ending) async rethrows -> HandlerReport {
         var pauses: [Int] = [750, 200, 50]
         while true {
             switch try await work() {
-            case .result(let result): return result
+            case .result(let result): return HandlerReport(result)
+            case .breakerGaveUp(let report): return report
             case .claimedElsewhere(let remaining):
                 guard let pause = pauses.popLast() else {
-                    return .postpone("a message about this order is being sent", after: remaining)
+                    return HandlerReport(.postpone("a message about this order is being sent", after: remaining))
                 }
                 try? await Task.sleep(for: .milliseconds(pause))
             }
@@ -156,7 +164,7 @@ final class Notifier: Sendable {
         _ eventID: String,
         for event: CustomerEvent,
         _ work: (NotificationClaims.Claim) async throws -> HandlerResult
-    ) async throws -> HandlerResult {
+    ) async throws -> HandlerReport {
         try await repeatWhileClaimed {
             switch try await claim(eventID, for: event) {
             case .granted(let claim): .result(try await work(claim))

@@ -175,7 +175,7 @@ struct EventHandlerTests {
             type == "ping"
             ? EventHandler(Ping.self) { ping, context in .done("\(ping.number), attempt \(context.attempt)") }
             : EventHandler(Paid.self) { paid, _ in .done("\(paid.cents)") }
-        return try await handler.handle(EventContext(envelope: envelope))
+        return try await handler.handle(EventContext(envelope: envelope)).result
     }
 
     @Test("a handler receives the decoded event")

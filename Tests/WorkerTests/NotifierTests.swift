@@ -412,6 +412,6 @@ extension Notifier {
             body: []
         )
         guard let envelope = try? EventEnvelope(delivery) else { return .deadLetter("invalid id") }
-        return await notify(about: event, EventContext(envelope: envelope))
+        return await notify(about: event, EventContext(envelope: envelope)).result
     }
 }

@@ -105,26 +105,29 @@ public final class CircuitBreaker: Sendable {
         try await run(CallHistory(failures: probesLast ? 1 : 0), of: nil, limits: []) {
             CallOutcome(try await attempt($0))
         }
+        .result
     }
 
     /// Makes the call for an event when the server and the rate limits permit it, repeatedly until the event has a result.
-    package func call(
-        for event: EventContext,
+    ///
+    /// - Parameter event: Nil if the failures of the call do not travel with an event.
+    package func call<Value>(
+        for event: EventContext?,
         limits: [RateLimit],
-        _ call: () async throws -> CallOutcome
-    ) async rethrows -> HandlerResult {
-        try await run(CallHistory(event.envelope.properties.headers), of: event, limits: limits) { _ in try await call()
-        }
+        _ call: () async throws -> CallOutcome<Value>
+    ) async rethrows -> GuardedResult<Value> {
+        let history: CallHistory = event.map { CallHistory($0.envelope.properties.headers) } ?? CallHistory()
+        return try await run(history, of: event, limits: limits) { _ in try await call() }
     }
 
     // MARK: - The path of a call
 
-    private func run(
+    private func run<Value>(
         _ history: CallHistory,
         of event: EventContext?,
         limits: [RateLimit],
-        _ call: (ContinuousClock.Instant) async throws -> CallOutcome
-    ) async rethrows -> HandlerResult {
+        _ call: (ContinuousClock.Instant) async throws -> CallOutcome<Value>
+    ) async rethrows -> GuardedResult<Value> {
         let deadline: ContinuousClock.Instant = .now + maxHold
         let spacing: Duration = limits.reduce(.zero) { max($0, $1.interval) }
         if history.refusedAt != nil { await readRecord() }
@@ -136,12 +139,12 @@ public final class CircuitBreaker: Sendable {
         while true {
             while step == .wait { step = await wait(&ticket, until: deadline) }
             if case .leave(let result) = step {
-                event?.callNote = CallNote(history: ticket.history, failure: ticket.failure, outage: outage)
-                return result
+                let note: CallNote = CallNote(history: ticket.history, failure: ticket.failure, outage: outage)
+                return .gaveUp(HandlerReport(result, note: event == nil ? nil : note))
             }
             step = await start(&ticket, limits: limits, until: deadline)
             guard step == .call else { continue }
-            let outcome: CallOutcome
+            let outcome: CallOutcome<Value>
             do {
                 outcome = try await call(deadline)
             } catch {
@@ -149,15 +152,15 @@ public final class CircuitBreaker: Sendable {
                 throw error
             }
             switch outcome {
-            case .accepted(let result, let isCertain):
+            case .accepted(let value, let isCertain):
                 if isCertain, let start = state.withLock({ $0.scheduler.acceptanceToShare(ticket) }) {
                     await changeRecord { [origin] in $0.accept(begun: origin.duration(to: .now) - start) }
                 }
                 update { state, _ in state.scheduler.accepted(ticket, isCertain: isCertain) }
-                return result
-            case .inconclusive(let result):
+                return .returned(value)
+            case .inconclusive(let value):
                 update { state, _ in state.scheduler.remove(ticket) }
-                return result
+                return .returned(value)
             case .failed(let failure):
                 if let id = event?.eventID, !failure.isDeclaredOutage {
                     let hash: Int64 = Digest.sha256(Array(id.utf8)).prefix(7).reduce(0) { $0 << 8 | Int64($1) }

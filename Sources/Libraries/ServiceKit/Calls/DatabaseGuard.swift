@@ -30,17 +30,29 @@ public final class DatabaseGuard: Sendable {
     ///   Other errors are handled as in ``HandlerResult/failure(_:)``.
     /// - Returns: The result of the work; `postpone` if the database stays unavailable, `release` if the program stops.
     public func run(_ work: @Sendable () async throws -> HandlerResult) async -> HandlerResult {
-        await breaker.run { _ in
+        await value(of: work).result
+    }
+
+    /// Like ``run(_:)``, for work that returns something other than the result of its event.
+    package func value<Value>(of work: @Sendable () async throws -> Value) async -> GuardedResult<Value> {
+        let call: GuardedResult<Result<Value, any Error>> = await breaker.call(for: nil, limits: []) {
             do {
-                let result = try await work()
+                let value: Value = try await work()
                 outage.succeeded()
-                return .serverWorks(result)
+                return .accepted(.success(value), isCertain: false)
             } catch let error as DatabaseError where error.isOutage {
                 outage.failed(["error": "\(error)"])
-                return .serverFailed(.postpone("\(error)", after: .seconds(1)), reason: "\(error)")
+                let result: HandlerResult = .postpone("\(error)", after: .seconds(1))
+                return .failed(CallFailure(.declaredOutage(result, mayWait: true), "\(error)"))
             } catch {
-                return error is DatabaseError ? .serverWorks(.failure(error)) : .inconclusive(.failure(error))
+                return error is DatabaseError
+                    ? .accepted(.failure(error), isCertain: false) : .inconclusive(.failure(error))
             }
+        }
+        return switch call {
+        case .returned(.success(let value)): .returned(value)
+        case .returned(.failure(let error)): .gaveUp(HandlerReport(.failure(error)))
+        case .gaveUp(let report): .gaveUp(report)
         }
     }
 }

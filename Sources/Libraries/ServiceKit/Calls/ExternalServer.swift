@@ -29,7 +29,7 @@ final class ExternalServer: Sendable {
         for event: EventContext,
         within timeout: Duration,
         _ handle: @escaping @Sendable () async throws -> HandlerResult
-    ) async -> CallOutcome {
+    ) async -> CallOutcome<HandlerResult> {
         let calls = HandlerCalls(eventID: event.eventID, deadline: .now + timeout)
         let ending: Result<HandlerResult, any Error>? = await withTimeout(timeout) {
             do {
@@ -58,7 +58,7 @@ final class ExternalServer: Sendable {
         }
     }
 
-    private func outcome(of result: HandlerResult, after call: HandlerCalls.Call?) -> CallOutcome {
+    private func outcome(of result: HandlerResult, after call: HandlerCalls.Call?) -> CallOutcome<HandlerResult> {
         switch (call, source.withLock { $0 }) {
         case (.accepted, _): .accepted(result)
         // The handler has caught the failure, and taken the response as a valid one.
@@ -69,7 +69,7 @@ final class ExternalServer: Sendable {
         }
     }
 
-    private func failed(_ failure: CallFailure, source: Source) -> CallOutcome {
+    private func failed(_ failure: CallFailure, source: Source) -> CallOutcome<HandlerResult> {
         self.source.withLock { $0 = source }
         return .failed(failure)
     }
@@ -79,7 +79,7 @@ final class ExternalServer: Sendable {
         _ result: HandlerResult,
         retryAfter: Duration?,
         mayWait: Bool
-    ) -> CallOutcome {
+    ) -> CallOutcome<HandlerResult> {
         guard hasOwnBreaker else { return .inconclusive(result) }
         let failure: CallFailure = CallFailure(
             .declaredOutage(result, mayWait: mayWait),

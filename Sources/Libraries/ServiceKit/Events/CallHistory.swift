@@ -24,13 +24,3 @@ extension CallHistory {
         headers[RetryHeaders.callsUnknown] = unknownOutcomes > 0 ? .int64(Int64(unknownOutcomes)) : nil
     }
 }
-
-/// Marks a result that comes from a circuit breaker, and not from the handler.
-struct CallNote: Sendable {
-    /// For the headers of the message's copy.
-    let history: CallHistory
-    /// Nil if the event leaves without a failed call.
-    let failure: CallFailure?
-    /// Nil if the breaker is closed.
-    let outage: String?
-}

@@ -1,5 +1,3 @@
-internal import Synchronization
-
 /// Information about an event in addition to its body.
 public struct EventContext: Hashable, Sendable {
     /// The event with all its headers.
@@ -16,23 +14,7 @@ public struct EventContext: Hashable, Sendable {
     /// Whether an operator replayed the event to this service only.
     public var isReplayed: Bool { envelope.isReplayed }
 
-    var callNote: CallNote? {
-        get { notes.call.withLock { $0 } }
-        nonmutating set { notes.call.withLock { $0 = newValue } }
-    }
-
-    private let notes: Notes = Notes()
-
     package init(envelope: EventEnvelope) {
         self.envelope = envelope
     }
-}
-
-/// What a handler returns besides its result. It does not affect the equality of contexts.
-private final class Notes: Hashable, Sendable {
-    let call: Mutex<CallNote?> = Mutex(nil)
-
-    static func == (first: Notes, second: Notes) -> Bool { true }
-
-    func hash(into hasher: inout Hasher) {}
 }

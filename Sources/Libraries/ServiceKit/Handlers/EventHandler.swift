@@ -11,11 +11,19 @@ package struct EventHandler: Sendable {
     var server: ExternalServer?
     /// Nil unless it waits for something outside the process, apart from the database.
     var limits: CallLimits?
-    let handle: @Sendable (EventContext) async throws(UndecodableEvent) -> HandlerResult
+    let handle: @Sendable (EventContext) async throws(UndecodableEvent) -> HandlerReport
 
     package init<Event: EventPayload>(
         _ type: Event.Type,
         _ handle: @escaping @Sendable (Event, EventContext) async -> HandlerResult
+    ) {
+        self.init(reporting: type) { HandlerReport(await handle($0, $1)) }
+    }
+
+    /// For a handler that calls a server through a circuit breaker.
+    init<Event: EventPayload>(
+        reporting type: Event.Type,
+        _ handle: @escaping @Sendable (Event, EventContext) async -> HandlerReport
     ) {
         eventType = type.eventType
         self.handle = { context throws(UndecodableEvent) in

@@ -17,34 +17,42 @@ struct ExternalHandlers: Sendable {
         limit: RateLimit?,
         _ handle: @escaping @Sendable (Event, ExternalContext) async throws -> HandlerResult
     ) -> EventHandler {
-        var handler = EventHandler(type) { event, context in
+        var handler = EventHandler(reporting: type) { event, context in
             // In a retry queue, the event occupies no handler.
             guard let attempt = await attempts.begin(context.eventID) else {
-                return .postpone("an earlier attempt is still running", after: .seconds(5))
+                return HandlerReport(.postpone("an earlier attempt is still running", after: .seconds(5)))
             }
             defer { withExtendedLifetime(attempt) {} }
             if let result = await resultWithoutRunning(event, context) {
                 if result.keepsEffect { await Timers.remove(context.envelope, from: transactional.database) }
-                return result
+                return HandlerReport(result)
             }
-            var external = ExternalContext(context)
-            let result = await server.breaker.call(for: context, limits: limit.map { [$0] } ?? []) {
-                if Task.isShuttingDownGracefully { return .inconclusive(.release) }
+            let rates: [RateLimit] = limit.map { [$0] } ?? []
+            let call: GuardedResult<(HandlerResult, ExternalContext)> = await server.breaker.call(
+                for: context,
+                limits: rates
+            ) {
+                // Each call has its own, because an earlier one that exceeded its timeout may still add writes.
+                let external: ExternalContext = ExternalContext(context)
+                if Task.isShuttingDownGracefully { return .inconclusive((.release, external)) }
                 // A timer may have been canceled during the wait.
                 if context.envelope.isTimer, let result = await resultWithoutRunning(event, context) {
-                    return .inconclusive(result)
+                    return .inconclusive((result, external))
                 }
-                // An earlier attempt that exceeded its timeout may still add writes.
-                external = ExternalContext(context)
-                return await server.run(for: context, within: timeout) { [external] in
+                let outcome: CallOutcome<HandlerResult> = await server.run(for: context, within: timeout) {
                     attempt.enterHandler()
                     defer { withExtendedLifetime(attempt) {} }
                     return try await withTaskExecutorPreference(BlockingExecutor.shared) {
                         try await handle(event, external)
                     }
                 }
+                return outcome.map { ($0, external) }
             }
-            return result.keepsEffect ? await store(result, of: event, external) : result
+            switch call {
+            case .returned(let (result, external)):
+                return HandlerReport(result.keepsEffect ? await store(result, of: event, external) : result)
+            case .gaveUp(let report): return report
+            }
         }
         handler.server = server
         handler.limits = CallLimits(server.breaker, rates: limit.map { [$0] } ?? [], duration: timeout)
@@ -53,15 +61,13 @@ struct ExternalHandlers: Sendable {
 
     /// The result in the event's receipt, or the reason why it cannot be read; nil if the handler must run.
     private func resultWithoutRunning(_ event: some EventPayload, _ context: EventContext) async -> HandlerResult? {
-        let isNew = Atomic(false)
-        let result = await transactional.databaseGuard.run {
-            let earlier = try await transactional.database.read {
-                try transactional.settledResult(of: event, context, in: $0)
-            }
-            isNew.store(earlier == nil, ordering: .relaxed)
-            return earlier ?? .done
+        let read: GuardedResult<HandlerResult?> = await transactional.databaseGuard.value {
+            try await transactional.database.read { try transactional.settledResult(of: event, context, in: $0) }
         }
-        return isNew.load(ordering: .relaxed) ? nil : result
+        return switch read {
+        case .returned(let earlier): earlier
+        case .gaveUp(let report): report.result
+        }
     }
 
     /// Waits while the database is unavailable, so that the effect is not repeated.

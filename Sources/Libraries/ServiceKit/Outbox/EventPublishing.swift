@@ -8,7 +8,9 @@ package final class EventPublishing: Sendable {
     let cause: EventEnvelope
     private let service: String
     private let count = Atomic<Int>(0)
-    /// Whether the handler's writes are committed although its event becomes a dead letter.
+    /// Whether the handler's writes are committed although its event becomes a dead letter. The handler's result cannot
+    /// carry this: `Transaction.deadLetterKeepingWrites` is released API that returns a plain `HandlerResult`, and a new
+    /// case would break the `switch` statements of users.
     let keepsWrites: Atomic<Bool> = Atomic(false)
 
     init(outbox: Outbox, service: String, cause: EventEnvelope) {

@@ -84,7 +84,7 @@ package final class OfflineWorker: Sendable {
         guard let handler else {
             throw UndecodableEvent("the worker has no handler for \(event.type)")
         }
-        return try await handler.handle(EventContext(envelope: event))
+        return try await handler.handle(EventContext(envelope: event)).result
     }
 
     /// Handles the timers that are due within a time, in their order, and moves the others closer by that time.

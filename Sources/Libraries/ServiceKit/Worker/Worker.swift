@@ -292,11 +292,10 @@ package final class Worker: Service {
         }
         let start = ContinuousClock.now
         do throws(UndecodableEvent) {
-            let context = EventContext(envelope: event)
-            let result = try await call(handler, context)
+            let report: HandlerReport = try await call(handler, EventContext(envelope: event))
             metrics.recordDuration(start.duration(to: .now))
             CrashPoint.reached(.outcomeDecided)
-            return .returned(result, context.callNote)
+            return .returned(report.result, report.note)
         } catch {
             return .undecodable(error.description)
         }
@@ -335,7 +334,7 @@ package final class Worker: Service {
     }
 
     /// Calls the handler in a span that continues the trace of the event.
-    private func call(_ handler: EventHandler, _ context: EventContext) async throws(UndecodableEvent) -> HandlerResult
+    private func call(_ handler: EventHandler, _ context: EventContext) async throws(UndecodableEvent) -> HandlerReport
     {
         let event: EventEnvelope = context.envelope
         // The outcomes that the order service receives do not belong to an order's trace.
@@ -344,15 +343,15 @@ package final class Worker: Service {
             "process \(service.queue)",
             ofKind: .consumer,
             in: event.traceContext
-        ) { span -> Result<HandlerResult, UndecodableEvent> in
+        ) { span -> Result<HandlerReport, UndecodableEvent> in
             if let span { event.describe(span, queue: service.queue) }
             do throws(UndecodableEvent) {
-                let result = try await handler.handle(context)
-                var error: String? = result.error
+                let report: HandlerReport = try await handler.handle(context)
+                var error: String? = report.result.error
                 // A failed call is an error even if it does not count as an attempt.
-                if case .postpone(let reason, _) = result, context.callNote?.failure != nil { error = reason }
+                if case .postpone(let reason, _) = report.result, report.note?.failure != nil { error = reason }
                 if let error { span?.setStatus(SpanStatus(code: .error, message: error)) }
-                return .success(result)
+                return .success(report)
             } catch {
                 span?.setStatus(SpanStatus(code: .error, message: error.description))
                 return .failure(error)

@@ -302,7 +302,7 @@ public final class WorkerSetup {
         _ handle: @escaping @Sendable (Event, EventContext) async -> HandlerResult
     ) {
         onExternalWithoutReceipt(type, limits: CallLimits()) { event, context in
-            await withTaskExecutorPreference(BlockingExecutor.shared) { await handle(event, context) }
+            HandlerReport(await withTaskExecutorPreference(BlockingExecutor.shared) { await handle(event, context) })
         }
     }
 
@@ -312,13 +312,13 @@ public final class WorkerSetup {
     package func onExternalWithoutReceipt<Event: EventPayload>(
         _ type: Event.Type,
         limits: CallLimits?,
-        _ handle: @escaping @Sendable (Event, EventContext) async -> HandlerResult
+        _ handle: @escaping @Sendable (Event, EventContext) async -> HandlerReport
     ) {
-        var handler = EventHandler(type) { [database] event, context in
-            if Task.isShuttingDownGracefully { return .release }
-            let result = await handle(event, context)
-            if result.keepsEffect { await Timers.remove(context.envelope, from: database) }
-            return result
+        var handler = EventHandler(reporting: type) { [database] event, context in
+            if Task.isShuttingDownGracefully { return HandlerReport(.release) }
+            let report: HandlerReport = await handle(event, context)
+            if report.result.keepsEffect { await Timers.remove(context.envelope, from: database) }
+            return report
         }
         handler.limits = limits
         handlers.append(handler)
