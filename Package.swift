@@ -220,7 +220,8 @@ package.targets += [
     .target(
         name: "TestSupport",
         dependencies: [
-            "BrokerNode", "Curl", "OrderPlan", "RabbitMQ", "ServiceKit", logging, nioCore, nioPosix, system,
+            "BrokerNode", "Curl", "OrderEvents", "OrderPlan", "RabbitMQ", "ServiceKit", "ServiceKitTesting", logging,
+            nioCore, nioPosix, system,
         ],
         path: "Tests/TestSupport",
         swiftSettings: settings
@@ -230,17 +231,12 @@ package.targets += [
     tests(
         "ServiceKitTests",
         [
-            "CrashPoints", "Operations", "OrderEvents", "RabbitMQ", "ServiceKit", coreMetrics, hummingbird,
-            inMemoryLogging, lifecycle, logging, nioCore, system, tracing,
+            "CrashPoints", "Curl", "Examples", "Operations", "OrderEvents", "RabbitMQ", "ServiceKit",
+            "ServiceKitTesting",
+            coreMetrics, hummingbird, inMemoryLogging, lifecycle, logging, nioCore, system, tracing,
         ]
     ),
-    tests(
-        "ServiceKitTestingTests",
-        [
-            "Curl", "Examples", "FulfillmentWorker", "LoyaltyWorker", "OrderEvents", "ServiceKit",
-            "ServiceKitTesting", hummingbird, metrics,
-        ]
-    ),
+    tests("ServiceKitTestingTests", ["OrderEvents", "ServiceKit", "ServiceKitTesting", hummingbird, metrics]),
     tests("CurlTests", ["Curl", "SMTP"]),
     tests(
         "OrderServiceTests",
@@ -252,18 +248,26 @@ package.targets += [
     tests(
         "WorkerTests",
         [
-            "AnalyticsWorker", "Curl", "InventoryWorker", "LoyaltyWorker", "NotificationWorker", "OrderEvents",
-            "OrderService", "ProductCatalog", "RabbitMQ", "ServiceKit", "ServiceKitTesting", "SMTP",
-            "DataFiles", "WebhooksWorker",
-            lifecycle, logging, system,
+            "AnalyticsWorker", "Curl", "DataFiles", "Examples", "FulfillmentWorker", "InventoryWorker", "LoyaltyWorker",
+            "NotificationWorker", "OrderEvents", "OrderService", "ProductCatalog", "RabbitMQ", "ServiceKit",
+            "ServiceKitTesting", "SMTP", "WebhooksWorker", hummingbird, lifecycle, logging, system,
+        ]
+    ),
+    tests("OperationsTests", ["Operations", "OrderCtl", "OrderEvents", "RabbitMQ", "ServiceKit", system]),
+    tests(
+        "DashboardTests",
+        ["Dashboard", "Operations", "OrderEvents", "ProductCatalog", "RabbitMQ", "ServiceKit", system]
+    ),
+    tests(
+        "LocalSystemTests",
+        [
+            "BrokerNode", "LocalSystem", "Operations", "OrderCtl", "OrderEvents", "RabbitMQ", "ServiceKit", arguments,
+            system,
         ]
     ),
     tests(
         "OrderCtlTests",
-        [
-            "BrokerNode", "Dashboard", "LocalSystem", "Operations", "OrderCtl", "OrderEvents", "ProductCatalog",
-            "RabbitMQ", "ServiceKit", arguments, system,
-        ]
+        ["Curl", "Operations", "OrderCtl", "OrderEvents", "RabbitMQ", "ServiceKit", arguments, system]
     ),
     tests(
         "BrokerTests",

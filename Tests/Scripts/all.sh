@@ -100,7 +100,8 @@ suites_on_postgresql() {
 }
 
 libraries_on_postgresql() {
-  TEST_SUITES=postgresql SERVERS=Config/postgresql tests --no-parallel --filter '^(ServiceKit|Worker|OrderService|OrderCtl)Tests'
+  TEST_SUITES=postgresql SERVERS=Config/postgresql tests --no-parallel \
+    --filter '^(ServiceKit|Worker|OrderService|Operations|Dashboard|LocalSystem|OrderCtl)Tests'
 }
 
 release() {

@@ -4,6 +4,7 @@ import OrderEvents
 import ServiceKit
 import ServiceKitTesting
 import Synchronization
+import TestSupport
 import Testing
 
 @Suite("A service that uses only the public API, in a test")

@@ -102,7 +102,7 @@ struct DocumentationTests {
     @Test("the test in the guide is the one that runs, and Package.swift adds a worker as shown")
     func example() throws {
         let test = try #require(Self.page("Guides/Services").blocks.first { $0.text.contains("@Test") }).text
-        #expect(try test + "\n" == DocumentationPage.read("Tests/ServiceKitTestingTests/LoyaltyWorkerTests.swift"))
+        #expect(try test + "\n" == DocumentationPage.read("Tests/WorkerTests/LoyaltyWorkerTests.swift"))
         let manifest = try DocumentationPage.read("Package.swift").split(separator: "\n")
             .map { line in String(line.trimmingPrefix { $0 == " " }) }
         let lines = try Self.page("Guides/Services").quoted.filter { $0.contains("RewardsWorker\"") }

@@ -2,11 +2,12 @@ import Hummingbird
 import OrderEvents
 import ServiceKit
 import ServiceKitTesting
+import TestSupport
 import Testing
 
 @testable import Examples
 
-@Suite("The billing service of Services.md", .timeLimit(.minutes(1)))
+@Suite("The billing service of Services.md", .timeLimit(.minutes(1)), .sqliteOnly)
 struct BillingTests {
     /// Runs the service with an accounting server that always returns this status.
     private func withWorker(status: HTTPResponse.Status, _ body: (TestWorker) async throws -> Void) async throws {

@@ -1,4 +1,6 @@
 import OrderEvents
+import SystemPackage
+import TestSupport
 
 @testable import NotificationWorker
 
@@ -37,4 +39,9 @@ extension CustomerEvent {
             ("canceled-\(order.id)", .canceled(cancellation)),
         ]
     }
+}
+
+/// A file or folder in `Config`.
+func shipped(_ name: String) -> String {
+    PackageLayout.configuration.appending(name).string
 }

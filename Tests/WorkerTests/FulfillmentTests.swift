@@ -8,7 +8,7 @@ import Testing
 
 @testable import FulfillmentWorker
 
-@Suite("The fulfillment service", .timeLimit(.minutes(3)))
+@Suite("The fulfillment service", .timeLimit(.minutes(3)), .sqliteOnly)
 struct FulfillmentTests {
     private struct Paid: EventPayload, Codable {
         static let eventType = "payment.completed"

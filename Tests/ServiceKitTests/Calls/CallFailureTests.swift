@@ -9,7 +9,7 @@ import Testing
 
 @testable import Examples
 
-@Suite("What a handler reports about its server", .timeLimit(.minutes(2)))
+@Suite("What a handler reports about its server", .timeLimit(.minutes(2)), .sqliteOnly)
 struct CallFailureTests {
     private struct Reminder: EventPayload, Codable {
         static let eventType = "notes.reminder"

@@ -1,9 +1,10 @@
 import OrderEvents
 import ServiceKit
 import ServiceKitTesting
+import TestSupport
 import Testing
 
-@Suite("Deprecated forms keep working")
+@Suite("Deprecated forms keep working", .sqliteOnly)
 struct DeprecatedTests {
     @available(*, deprecated)
     @Test("SQL without a label is text, and a handler without a timeout has no receipt")

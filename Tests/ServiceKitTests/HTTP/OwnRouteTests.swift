@@ -2,9 +2,10 @@ import Hummingbird
 import OrderEvents
 import ServiceKit
 import ServiceKitTesting
+import TestSupport
 import Testing
 
-@Suite("A service's own routes")
+@Suite("A service's own routes", .sqliteOnly)
 struct OwnRouteTests {
     @Test("a service of an earlier release keeps a path that workers have gained since")
     func takenPath() async throws {

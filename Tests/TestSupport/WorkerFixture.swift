@@ -1,25 +1,23 @@
-import Logging
-import OrderEvents
+package import Logging
+package import OrderEvents
 import RabbitMQ
+package import ServiceKit
 import ServiceKitTesting
 import Synchronization
 import SystemPackage
-import TestSupport
-
-@testable import ServiceKit
 
 /// A `TestWorker` on the engine of this test run, with its terminal output.
-struct WorkerFixture {
-    let directory: TemporaryDirectory
-    let screen = Screen()
+package struct WorkerFixture {
+    package let directory: TemporaryDirectory
+    package let screen = Screen()
     private let worker: TestWorker
 
-    var database: Database { worker.database }
-    var metrics: PrometheusRegistry { worker.worker.context.metrics }
-    var expiringTables: [DataRetention.Table] { worker.worker.expiringTables }
+    package var database: Database { worker.database }
+    package var metrics: PrometheusRegistry { worker.worker.context.metrics }
+    package var expiringTables: [DataRetention.Table] { worker.worker.expiringTables }
 
     /// - Parameter directory: The directory of another worker, to use its database as a second instance.
-    init(
+    package init(
         _ service: String,
         migrations: [Migration],
         in directory: TemporaryDirectory? = nil,
@@ -36,7 +34,7 @@ struct WorkerFixture {
         )
     }
 
-    func handle(
+    package func handle(
         _ event: some EventPayload,
         id: String,
         attempt: Int = 1,
@@ -52,7 +50,7 @@ struct WorkerFixture {
         )
     }
 
-    func handle(
+    package func handle(
         body: [UInt8],
         type: String,
         version: Int = 1,
@@ -69,22 +67,24 @@ struct WorkerFixture {
         return try await worker.worker.handle(properties, body: body, attempt: attempt)
     }
 
-    func advance(by seconds: Int) async throws -> [HandlerResult] { try await worker.advance(by: .seconds(seconds)) }
+    package func advance(by seconds: Int) async throws -> [HandlerResult] {
+        try await worker.advance(by: .seconds(seconds))
+    }
 
-    func request(_ path: String, json: String? = nil) async throws -> String {
+    package func request(_ path: String, json: String? = nil) async throws -> String {
         try await worker.request(path, method: json == nil ? "GET" : "POST", json: json).body
     }
 
     /// The events that wait for the broker.
-    func published() async throws -> [StoredEvent] { try await worker.worker.published() }
+    package func published() async throws -> [StoredEvent] { try await worker.worker.published() }
 
-    func number(_ sql: String) async throws -> Int64? {
+    package func number(_ sql: String) async throws -> Int64? {
         try await database.read { try $0.queryOne(unsafeSQL: "SELECT (\(sql)) AS number")?.integerIfPresent("number") }
     }
 }
 
 /// Starts the work for all elements while the databases are busy, and returns the results in the same order.
-func together<Element: Sendable, Result: Sendable>(
+package func together<Element: Sendable, Result: Sendable>(
     _ elements: [Element],
     waitingFor databases: [Database],
     _ work: @escaping @Sendable (Element) async throws -> Result
@@ -105,13 +105,8 @@ func together<Element: Sendable, Result: Sendable>(
     }
 }
 
-/// A file or folder in `Config`.
-func shipped(_ name: String) -> String {
-    PackageLayout.configuration.appending(name).string
-}
-
 /// The order of the README's example, or a variation of it.
-func order(
+package func order(
     id: String = "0190a8c0-0000-7000-8000-000000000001",
     product: Int64 = 1,
     quantity: Int = 2,
@@ -132,15 +127,17 @@ func order(
 }
 
 /// Records the output that the terminal would show.
-final class Screen: Sendable {
+package final class Screen: Sendable {
     private let records = Mutex<[String]>([])
 
-    var logger: Logger {
+    package init() {}
+
+    package var logger: Logger {
         let output = LogOutput { bytes in
             self.records.withLock { $0.append(String(decoding: bytes, as: UTF8.self)) }
         }
         return Logger(label: "test") { _ in ProgramLogHandler(label: "test", format: .pretty, output: output) }
     }
 
-    var shown: [String] { records.withLock { $0 } }
+    package var shown: [String] { records.withLock { $0 } }
 }

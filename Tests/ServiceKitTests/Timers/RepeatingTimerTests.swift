@@ -1,9 +1,10 @@
 import OrderEvents
 import ServiceKit
 import ServiceKitTesting
+import TestSupport
 import Testing
 
-@Suite("Repeating timers and subjects")
+@Suite("Repeating timers and subjects", .sqliteOnly)
 struct RepeatingTimerTests {
     private struct Tick: EventPayload, Codable {
         static let eventType = "clock.tick"

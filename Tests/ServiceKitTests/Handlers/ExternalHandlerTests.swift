@@ -2,9 +2,10 @@ import OrderEvents
 import ServiceKit
 import ServiceKitTesting
 import Synchronization
+import TestSupport
 import Testing
 
-@Suite("Handlers whose effect is outside the database", .timeLimit(.minutes(2)))
+@Suite("Handlers whose effect is outside the database", .timeLimit(.minutes(2)), .sqliteOnly)
 struct ExternalHandlerTests {
     private struct Failure: Error {}
 
