@@ -1,8 +1,9 @@
 /// Throw this in an external handler if a server has not accepted its call; the worker finds the cause.
 ///
 /// The failure uses up an attempt only if the server accepts other events in the meantime. Otherwise, the event waits.
-/// `HTTPClient.call(_:to:urlSetting:quotesBody:)` and ``Mailer`` throw it. If a handler uses another client, each `done`
-/// or `rejected` counts as an accepted call.
+/// `HTTPClient.call(_:to:urlSetting:quotesBody:)` and ``Mailer`` throw it. If a handler uses another client and
+/// throws it itself, the worker cannot see the responses. It then assumes that the server has accepted a call whenever
+/// the handler returns `done` or `rejected`.
 public struct CallFailure: Error, Hashable, Sendable, CustomStringConvertible {
     /// What the response probably means. It decides only if there are no other events to compare with.
     public enum Hint: Hashable, Sendable {
