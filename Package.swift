@@ -169,8 +169,8 @@ let package = Package(
             ],
             packageAccess: true
         ),
-        worker("InventoryWorker", ["CrashPoints", "ProductCatalog", "RabbitMQ", hummingbird, logging, metrics]),
-        worker("AnalyticsWorker", ["CrashPoints", hummingbird, logging, metrics]),
+        worker("InventoryWorker", ["ProductCatalog", "RabbitMQ", hummingbird, logging, metrics]),
+        worker("AnalyticsWorker", [hummingbird, logging, metrics]),
         worker("WebhooksWorker", ["Curl", "RabbitMQ"], packageAccess: true),
         worker("LoyaltyWorker"),
         worker("FulfillmentWorker", ["Curl"]),
