@@ -1,3 +1,5 @@
+import Dispatch
+import FoundationEssentials
 import OrderEvents
 import ServiceKit
 import ServiceKitTesting
@@ -39,6 +41,33 @@ struct ExternalHandlerTests {
         #expect(runs.load(ordering: .relaxed) == 1)
         #expect(try await worker.notes == [order.id])
         #expect(try await worker.published(Charged.self) == [Charged(order.order)])
+    }
+
+    @Test("more handlers than there are cores can block at once, from their first line", arguments: [true, false])
+    func blocking(hasReceipt: Bool) async throws {
+        let count = ProcessInfo.processInfo.activeProcessorCount + 16
+        let entered = DispatchGroup()
+        for _ in 0..<count { entered.enter() }
+        // All tests start at once, so a delivery can wait a minute for a thread.
+        let deadline = DispatchTime.now() + .seconds(100)
+        @Sendable func waitForAll() -> HandlerResult {
+            entered.leave()
+            return entered.wait(timeout: deadline) == .success ? .done : .rejected("the others could not start")
+        }
+        let worker = try await TestWorker(
+            notes { worker in
+                guard hasReceipt else {
+                    return worker.onExternalWithoutReceipt(Order.Created.self) { _, _ in waitForAll() }
+                }
+                worker.onExternal(Order.Created.self, timeout: .seconds(110)) { _, _ in waitForAll() }
+            }
+        )
+        try await withThrowingTaskGroup { group in
+            for number in 0..<count {
+                group.addTask { try await worker.deliver(Order.Created.example(), id: "e\(number)") }
+            }
+            for try await result in group { #expect(result == .done) }
+        }
     }
 
     @Test("deliveries at the same time publish and store once")

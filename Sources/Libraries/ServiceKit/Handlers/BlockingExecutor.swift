@@ -7,7 +7,7 @@ import Synchronization
 /// Swift's cooperative pool has one thread per core, which acks, timeouts and probes need, too. This executor starts a
 /// thread whenever all of its own are occupied. Dispatch queues would not do: they share 255 threads with the database.
 final class BlockingExecutor: TaskExecutor {
-    static let shared: BlockingExecutor = BlockingExecutor()
+    private static let shared: BlockingExecutor = BlockingExecutor()
 
     /// Twice the highest `worker.concurrency`, because a handler can outlive its timeout. Further jobs wait for a thread.
     private static let maxThreads: Int = 2_000
@@ -21,6 +21,15 @@ final class BlockingExecutor: TaskExecutor {
 
     private let state: Mutex<State> = Mutex(State())
     private let wake: DispatchSemaphore = DispatchSemaphore(value: 0)
+
+    /// Runs a handler on one of the threads, from its first line.
+    static func run<Value: Sendable>(_ handler: @Sendable () async throws -> Value) async rethrows -> Value {
+        try await withTaskExecutorPreference(shared) {
+            // The preference applies only after a suspension, and a handler may block before its first one.
+            await Task.yield()
+            return try await handler()
+        }
+    }
 
     func enqueue(_ job: consuming ExecutorJob) {
         let job: UnownedJob = UnownedJob(job)

@@ -42,9 +42,7 @@ struct ExternalHandlers: Sendable {
                 let outcome: CallOutcome<HandlerResult> = await server.run(for: context, within: timeout) {
                     attempt.enterHandler()
                     defer { withExtendedLifetime(attempt) {} }
-                    return try await withTaskExecutorPreference(BlockingExecutor.shared) {
-                        try await handle(event, external)
-                    }
+                    return try await BlockingExecutor.run { try await handle(event, external) }
                 }
                 return outcome.map { ($0, external) }
             }

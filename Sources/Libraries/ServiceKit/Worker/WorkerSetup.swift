@@ -302,7 +302,7 @@ public final class WorkerSetup {
         _ handle: @escaping @Sendable (Event, EventContext) async -> HandlerResult
     ) {
         onExternalWithoutReceipt(type, limits: CallLimits()) { event, context in
-            HandlerReport(await withTaskExecutorPreference(BlockingExecutor.shared) { await handle(event, context) })
+            HandlerReport(await BlockingExecutor.run { await handle(event, context) })
         }
     }
 
