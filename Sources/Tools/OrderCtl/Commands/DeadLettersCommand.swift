@@ -115,8 +115,8 @@ struct DeadLettersCommand: AsyncParsableCommand {
         func run() async throws {
             if let rate, !dryRun { return try await replayInSteps(rate) }
             let note: String =
-                "One that fails again waits in the queues of \(options.service) for its retries or for its server, "
-                + "which `orderctl doctor` shows. It is a dead letter again only after its last attempt."
+                "If an event fails again, it may wait in the queues of \(options.service) for a retry or for its server "
+                + "before it returns to the dead letters. `orderctl doctor` shows such events."
             try await options.settle(as: "replayed", dryRun: dryRun, note: note) { letters, queue, location in
                 try await BrokerSession.withPublisher(location.broker) { publisher in
                     var progress = Progress("dead letters replayed", total: letters.count)
