@@ -6,10 +6,10 @@ import ServiceKit
 /// A rejection or a cancellation *closes* its order, in the transaction of its claim. After that, no claim is granted
 /// for the confirmation. Another closing event gets a claim only if the first one certainly sent nothing.
 ///
-/// The messages of an order are sent one at a time, because a short apology would overtake a long list. Each kind is
-/// sent once per order, even if its event is published again with another id.
+/// The messages of an order are sent one at a time, because a short apology could otherwise arrive before a long
+/// confirmation. Each kind is sent once per order, even if its event is published again with another id.
 struct ClaimDecision {
-    /// A claim that expires later than the lifetime and this time from now is from before the clock was set back.
+    /// If a claim has more time left than its lifetime plus this, the clock was set back, and the claim counts as expired.
     private static let clockTolerance: Duration = .seconds(600)
 
     let request: NotificationClaims.Request

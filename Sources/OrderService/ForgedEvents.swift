@@ -2,7 +2,7 @@ import OrderEvents
 import RabbitMQ
 import ServiceKit
 
-/// Refuses events that a worker's login has published in place of an outcome, such as a payment.
+/// Refuses events, such as payments, that a worker's login has published to an exchange that is meant for outcomes.
 ///
 /// Every worker's login can write to the outcomes exchange, also through an exchange of its own that it binds to it.
 struct ForgedEvents: Sendable {

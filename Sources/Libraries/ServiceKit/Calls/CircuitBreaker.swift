@@ -110,7 +110,7 @@ public final class CircuitBreaker: Sendable {
 
     /// Makes the call for an event when the server and the rate limits permit it, repeatedly until the event has a result.
     ///
-    /// - Parameter event: Nil if the failures of the call do not travel with an event.
+    /// - Parameter event: Its headers record the earlier failures of the call. With nil, none are known or recorded.
     package func call<Value>(
         for event: EventContext?,
         limits: [RateLimit],

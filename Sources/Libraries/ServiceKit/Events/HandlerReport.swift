@@ -1,4 +1,4 @@
-/// What a handler returns to the worker: its result, and the note of a circuit breaker that has decided it.
+/// What a handler returns to the worker: its result, and a note if that result comes from a circuit breaker.
 package struct HandlerReport: Sendable {
     package let result: HandlerResult
     let note: CallNote?

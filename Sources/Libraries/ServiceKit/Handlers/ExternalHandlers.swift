@@ -17,6 +17,7 @@ struct ExternalHandlers: Sendable {
         limit: RateLimit?,
         _ handle: @escaping @Sendable (Event, ExternalContext) async throws -> HandlerResult
     ) -> EventHandler {
+        let rates: [RateLimit] = limit.map { [$0] } ?? []
         var handler = EventHandler(reporting: type) { event, context in
             // In a retry queue, the event occupies no handler.
             guard let attempt = await attempts.begin(context.eventID) else {
@@ -27,12 +28,11 @@ struct ExternalHandlers: Sendable {
                 if result.keepsEffect { await Timers.remove(context.envelope, from: transactional.database) }
                 return HandlerReport(result)
             }
-            let rates: [RateLimit] = limit.map { [$0] } ?? []
             let call: GuardedResult<(HandlerResult, ExternalContext)> = await server.breaker.call(
                 for: context,
                 limits: rates
             ) {
-                // Each call has its own, because an earlier one that exceeded its timeout may still add writes.
+                // Each call gets a new context, because an earlier call that exceeded its timeout may still add writes.
                 let external: ExternalContext = ExternalContext(context)
                 if Task.isShuttingDownGracefully { return .inconclusive((.release, external)) }
                 // A timer may have been canceled during the wait.
@@ -53,7 +53,7 @@ struct ExternalHandlers: Sendable {
             }
         }
         handler.server = server
-        handler.limits = CallLimits(server.breaker, rates: limit.map { [$0] } ?? [], duration: timeout)
+        handler.limits = CallLimits(server.breaker, rates: rates, duration: timeout)
         return handler
     }
 

@@ -7,8 +7,8 @@ package struct OriginCheck: Sendable {
     let refusal: Refusal
 
     /// - Parameters:
-    ///   - applies: Whether the event needs the check. Until it has passed, the worker publishes no copy of it, because a
-    ///     copy has another exchange.
+    ///   - applies: Whether the event needs the check. A stopping worker requeues such an event instead of publishing a
+    ///     copy, which would have another exchange.
     ///   - refusal: The error of the dead letter, or nil to handle the event. If it throws, the event returns to the queue.
     package init(applies: @escaping Applies, refusal: @escaping Refusal) {
         self.applies = applies
