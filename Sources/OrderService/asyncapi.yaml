@@ -587,7 +587,7 @@ components:
               next_at:
                 type: integer
                 format: int64
-                description: The time of the next attempt in milliseconds since 1970, if the state is retrying and the event does not wait for a server.
+                description: The time of the next attempt in milliseconds since 1970, if the state is retrying. If the event waits for a server, the attempt can be later.
               detail: { type: string, description: One line of human-readable text. }
     headers:
       type: object

@@ -938,7 +938,7 @@ components:
         event_type: { type: string, examples: [order.created] }
         event_id: { type: string }
         next_at:
-          description: The time of the next attempt, if the state is `retrying` and the event does not wait for a server.
+          description: The time of the next attempt, if the state is `retrying`. If the event waits for a server, as `detail` then says, the attempt can be later.
           type: string
           format: date-time
     NewEvent:

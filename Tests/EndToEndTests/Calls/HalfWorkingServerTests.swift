@@ -132,6 +132,10 @@ struct HalfWorkingServerTests {
                     journey.contains(/order.created +- +Waits for the server, no attempt used: .* 500/),
                     "\(journey)"
                 )
+                // Clients of earlier releases read this member in each entry with the state retrying.
+                let json = try await system.orderctl("show", id, "--json").output
+                let entries = json.matches(of: /\{[^{}]*"retrying"[^{}]*\}/).map(\.output)
+                #expect(!entries.isEmpty && entries.allSatisfy { $0.contains(/"next_at" ?: ?"2/) }, "\(json)")
             }
         }
     }

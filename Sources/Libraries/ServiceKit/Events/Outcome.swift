@@ -15,7 +15,7 @@ package struct Outcome: Hashable, Sendable {
         package var isFinal: Bool { self == .done || self == .rejected }
     }
 
-    /// Begins the detail of `retrying` if the failure has not counted. There is then no `nextAt`.
+    /// Begins the detail of `retrying` if the failure has not counted. `nextAt` is then only the earliest time.
     package static let waitsForServer: String = "Waits for the server, no attempt used"
 
     package var eventID: String

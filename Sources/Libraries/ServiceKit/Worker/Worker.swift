@@ -321,7 +321,8 @@ package final class Worker: Service {
         case .returned(.release, let note?) where !Task.isCancelled:
             guard await replace(delivery, event, with: freshCopy(of: delivery)) else { return }
             metrics.count(.requeued)
-            if let outage = note.outage { report(event, .retrying, detail: "\(Outcome.waitsForServer): \(outage)") }
+            guard let outage = note.outage else { return }
+            report(event, .retrying, after: .zero, detail: "\(Outcome.waitsForServer): \(outage)")
         case .returned(.release, _):
             consumer.settle(delivery.tag, .requeue)
             metrics.count(.requeued)
@@ -428,12 +429,12 @@ package final class Worker: Service {
         let copy = delivery.copy(exchange: service.failures, routingKey: ServiceTopology.retryKey(delay))
         guard await replace(delivery, event, with: copy) else { return }
         metrics.count(.postponed)
-        if note == nil {
-            report(event, .retrying, after: delay ?? .zero, detail: reason)
-        } else {
-            // The time of the next call depends on the server.
-            report(event, .retrying, detail: "\(Outcome.waitsForServer): \(reason)")
-        }
+        report(
+            event,
+            .retrying,
+            after: delay ?? .zero,
+            detail: note == nil ? reason : "\(Outcome.waitsForServer): \(reason)"
+        )
         // At debug level, because an outage postpones every event and is logged once.
         logger.debug("Event postponed", metadata: metadata(event.id, event.attempts, reason))
     }

@@ -126,7 +126,7 @@ struct OrderSummary {
                 word: word,
                 event: entry.eventType ?? "",
                 attempt: entry.attempt,
-                next: entry.nextAt.map { String($0.readableTime.suffix(8)) },
+                next: entry.knownNextAt.map { String($0.readableTime.suffix(8)) },
                 detail: Self.detail(of: entry)
             )
         }

@@ -39,3 +39,8 @@ package struct Journey {
         return entry
     }
 }
+
+extension Journey.Entry {
+    /// The time of the next attempt; nil if it is unknown, because the event waits for a server.
+    package var knownNextAt: String? { detail?.hasPrefix(Outcome.waitsForServer) == true ? nil : nextAt }
+}

@@ -12,7 +12,7 @@ extension Journey {
                 entry.state,
                 "\(entry.attempt)",
                 entry.eventType ?? "-",
-                entry.nextAt ?? "-",
+                entry.knownNextAt ?? "-",
                 String((entry.detail ?? "-").prefix(80))
             )
         }
@@ -22,7 +22,7 @@ extension Journey {
 
 extension Journey.Entry {
     var line: String {
-        let next = nextAt.map { ", next attempt at \($0)" } ?? ""
+        let next = knownNextAt.map { ", next attempt at \($0)" } ?? ""
         let detail = detail.map { ": \($0)" } ?? ""
         let text = "\(at)  \(service)  \(state)  \(eventType ?? "-")  attempt \(attempt)\(next)\(detail)"
         return LogText.escaped(text)
