@@ -202,8 +202,9 @@ struct OutboxTests {
         try await instance.outbox.refresh()
         #expect(instance.outbox.backlog == 2 && !instance.outbox.isFull)
         #expect(instance.outbox.reserve())
+        try await instance.outbox.refresh()
         #expect(!instance.outbox.reserve() && instance.outbox.isFull)
-        instance.outbox.release()
+        instance.outbox.endReservation(isStored: false)
         #expect(instance.outbox.reserve())
     }
 }

@@ -39,7 +39,7 @@ struct ExternalEvents: Sendable {
     func post(_ request: EventRequest) async throws -> Result {
         let hasPlace = outbox.reserve()
         var isStored = false
-        defer { if hasPlace, !isStored { outbox.release() } }
+        defer { if hasPlace { outbox.endReservation(isStored: isStored) } }
         let result = try await posts.write((request, request.data.bytes, hasPlace), timeout: .seconds(10))
         if case .accepted = result { isStored = true }
         return result

@@ -71,12 +71,14 @@ struct OrderStore: Sendable {
             }
             return earlier ?? .outboxFull
         }
+        var isStored = false
+        defer { outbox.endReservation(isStored: isStored) }
         do {
             let placement = try await placements.write((draft, key, traceParent), timeout: Self.timeout)
-            if case .accepted = placement { health.succeeded() } else { outbox.release() }
+            if case .accepted = placement { isStored = true }
+            if isStored { health.succeeded() }
             return placement
         } catch {
-            outbox.release()
             health.failed(error, isOrder: true)
             throw error
         }
@@ -119,7 +121,7 @@ struct OrderStore: Sendable {
     private func change(_ id: UUIDv7, _ action: Action, _ traceParent: String?) async throws -> Change {
         let hasPlace = outbox.reserve()
         var isStored = false
-        defer { if hasPlace, !isStored { outbox.release() } }
+        defer { if hasPlace { outbox.endReservation(isStored: isStored) } }
         let change = try await changes.write((id.description, action, traceParent, hasPlace), timeout: Self.timeout)
         if case .changed = change { isStored = true }
         return change

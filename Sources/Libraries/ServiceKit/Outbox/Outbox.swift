@@ -36,6 +36,8 @@ package final class Outbox: Service {
         var backlog = 0
         /// The time of the oldest of them, from the last count.
         var oldest: Timestamp?
+        /// The numbers of reservations that have begun and ended since the start.
+        var reservations: (begun: Int, ended: Int) = (0, 0)
     }
 
     private let database: Database
@@ -130,17 +132,22 @@ package final class Outbox: Service {
         )
     }
 
-    /// Reserves a place for one event, unless the limit is reached. Release it if the event is not stored.
+    /// Reserves a place for one event, unless the limit is reached. If it returns true, call `endReservation`.
     package func reserve() -> Bool {
         state.withLock { state in
             guard state.backlog < limit else { return false }
             state.backlog += 1
+            state.reservations.begun += 1
             return true
         }
     }
 
-    package func release() {
-        state.withLock { $0.backlog -= 1 }
+    /// Frees the reserved place, unless the event has been stored in it.
+    package func endReservation(isStored: Bool) {
+        state.withLock { state in
+            if !isStored { state.backlog = max(0, state.backlog - 1) }
+            state.reservations.ended += 1
+        }
     }
 
     // MARK: - Instances
@@ -156,6 +163,7 @@ package final class Outbox: Service {
         }
         // Separately, because two instances that each hold their own row and delete that of the other would deadlock.
         try await database.write(lock: .none) { [owner] in try owner.register(in: $0) }
+        let endedBefore: Int = state.withLock { $0.reservations.ended }
         let (count, oldest, takenOver) = try await database.write(lock: .none) { [owner] transaction in
             let owners = try transaction.query(
                 sql: "SELECT owner, COUNT(*) AS count, MIN(at_ms) AS oldest FROM outbox GROUP BY owner"
@@ -165,7 +173,9 @@ package final class Outbox: Service {
             return (try owners.reduce(0) { try $0 + Int($1.integer("count")) }, oldest, takenOver)
         }
         state.withLock { state in
-            state.backlog = count
+            // The count may or may not include the events of reservations that overlapped it, so it gives only a range.
+            let overlapping: Int = state.reservations.begun - endedBefore
+            state.backlog = min(max(state.backlog, count), count + overlapping)
             state.oldest = oldest.map { Timestamp(milliseconds: $0) }
         }
         if takenOver > 0 {
