@@ -31,4 +31,14 @@ struct OutboxCountTests {
         #expect(backlogs == (1...Self.freePlaces).map { orders.count + $0 })
         #expect(try await send(orders[Self.freePlaces]).status == 503)
     }
+
+    @Test("a request that waits for the database takes a place, but is not reported as a pending event")
+    func waiting() async throws {
+        let rig = try await OrderRig(outboxLimit: 2)
+        _ = try await rig.place(1)
+        #expect(rig.outbox.reserve())
+        try await rig.outbox.refresh()
+        #expect(rig.outbox.isFull)
+        #expect(rig.outbox.backlog == 1)
+    }
 }

@@ -32,9 +32,9 @@ package final class Outbox: Service {
     }
 
     private struct State {
-        /// Events that the broker has not confirmed, from the last count and from changes since then.
-        var backlog = 0
-        /// The time of the oldest of them, from the last count.
+        /// The places of unconfirmed events and of open reservations, from the last count and from changes since then.
+        var used: Int = 0
+        /// The time of the oldest unconfirmed event, from the last count.
         var oldest: Timestamp?
         /// The numbers of reservations that have begun and ended since the start.
         var reservations: (begun: Int, ended: Int) = (0, 0)
@@ -91,11 +91,12 @@ package final class Outbox: Service {
     }
 
     package var status: ConnectionStatus { publisher.status }
-    package var backlog: Int { state.withLock { $0.backlog } }
-    package var isFull: Bool { backlog >= limit }
+    /// The stored events that the broker has not confirmed. Reserved places count only toward the limit.
+    package var backlog: Int { state.withLock { max(0, $0.used - ($0.reservations.begun - $0.reservations.ended)) } }
+    package var isFull: Bool { state.withLock { $0.used >= limit } }
     /// The age of the oldest event that the broker has not confirmed, accurate to 1 s.
     package var oldestAge: Duration {
-        let oldest = state.withLock { $0.backlog > 0 ? $0.oldest : nil }
+        let oldest = state.withLock { $0.used > 0 ? $0.oldest : nil }
         return oldest.map { .milliseconds(Timestamp.now.milliseconds - $0.milliseconds) } ?? .zero
     }
     package var failure: Failure? { relay.failure }
@@ -135,8 +136,8 @@ package final class Outbox: Service {
     /// Reserves a place for one event, unless the limit is reached. If it returns true, call `endReservation`.
     package func reserve() -> Bool {
         state.withLock { state in
-            guard state.backlog < limit else { return false }
-            state.backlog += 1
+            guard state.used < limit else { return false }
+            state.used += 1
             state.reservations.begun += 1
             return true
         }
@@ -145,7 +146,7 @@ package final class Outbox: Service {
     /// Frees the reserved place, unless the event has been stored in it.
     package func endReservation(isStored: Bool) {
         state.withLock { state in
-            if !isStored { state.backlog = max(0, state.backlog - 1) }
+            if !isStored { state.used = max(0, state.used - 1) }
             state.reservations.ended += 1
         }
     }
@@ -175,7 +176,7 @@ package final class Outbox: Service {
         state.withLock { state in
             // The count may or may not include the events of reservations that overlapped it, so it gives only a range.
             let overlapping: Int = state.reservations.begun - endedBefore
-            state.backlog = min(max(state.backlog, count), count + overlapping)
+            state.used = min(max(state.used, count), count + overlapping)
             state.oldest = oldest.map { Timestamp(milliseconds: $0) }
         }
         if takenOver > 0 {
@@ -213,7 +214,7 @@ package final class Outbox: Service {
                 await withGracefulShutdownHandler {
                     await relay.run(
                         onPublished: onPublished,
-                        onRemoved: { count in state.withLock { $0.backlog = max(0, $0.backlog - count) } },
+                        onRemoved: { count in state.withLock { $0.used = max(0, $0.used - count) } },
                         onDatabaseError: onDatabaseResult
                     )
                 } onGracefulShutdown: {
