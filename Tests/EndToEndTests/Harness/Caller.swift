@@ -17,7 +17,8 @@ struct Caller {
         case failing(only: String = "")
         /// Refuses the content with `400` or a bare `550`.
         case refusing
-        /// Takes two calls at a time.
+        /// Takes two calls at a time, for a second each. The worker recognizes the limit by several refusals in a row, so
+        /// an accepted call must last much longer than a refusal with its commit, even on a slow disk.
         case limited
     }
 
@@ -59,7 +60,7 @@ struct Caller {
         case .working: try server.control("{}")
         case .failing(let only): try server.control(#"{"status": 500, "RCPT": "451 Local error", "only": "\#(only)"}"#)
         case .refusing: try server.control(#"{"status": 400, "RCPT": "550 Relay not permitted"}"#)
-        case .limited: try server.control(#"{"concurrent": 2, "delay": 0.1}"#)
+        case .limited: try server.control(#"{"concurrent": 2, "delay": 1}"#)
         }
     }
 
