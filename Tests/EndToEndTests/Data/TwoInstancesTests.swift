@@ -25,7 +25,8 @@ struct TwoInstancesTests {
             // The broker is not needed.
             let settings = ["RABBITMQ_URL": "\(system.host.url)-missing"]
             try await system.run(programs[number / 2], settings) { program, _ in
-                #expect(!program.transcript.contains("SQLSTATE"), "\(program.transcript)")
+                // With 55P03, the wait for the other instance's migration has timed out, and is repeated.
+                #expect(!program.transcript.contains(/SQLSTATE (?!55P03)/), "\(program.transcript)")
             }
         }
         let laptops = "SELECT stock, SUM(quantity) FROM inventory.stock JOIN inventory.deliveries USING (sku)"

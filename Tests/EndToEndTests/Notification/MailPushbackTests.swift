@@ -67,7 +67,7 @@ struct MailPushbackTests {
 
     @Test(
         "a server that limits concurrent emails or connections receives all, and a warning names the setting",
-        arguments: [#"{"delay": 0.2, "concurrent": 3}"#, #"{"delay": 0.2, "connections": 2}"#],
+        arguments: [#"{"delay": 1, "concurrent": 3}"#, #"{"delay": 1, "connections": 2}"#],
         [1, 3]
     )
     func limited(control: String, workers: Int) async throws {

@@ -133,7 +133,7 @@ struct NotificationWebhookTests {
 
     @Test(
         "a receiver that limits concurrent requests, or refuses all for a time, uses up no attempts",
-        arguments: [#"{"status": 200, "concurrent": 2, "delay": 0.1}"#, #"{"status": 404}"#, #"{"status": 502}"#]
+        arguments: [#"{"status": 200, "concurrent": 2, "delay": 1}"#, #"{"status": 404}"#, #"{"status": 502}"#]
     )
     func pushback(control: String) async throws {
         try await PythonServer.run("webhook_server", ["s3cr3t key ü"]) { python in
