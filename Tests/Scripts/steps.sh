@@ -62,8 +62,9 @@ tests() {
   local log status=0
   log=$(mktemp -p "$logs" XXXXXX.tests)
   touch "$log.times"
+  # A NUL in the argument of a test case cuts its line off, so that the next result would continue that line.
   NO_COLOR=1 SUITE_TIMES=$log.times test_program "$@" 2>&1 |
-    sed -u '/^➜ .* skipped: "not selected/d' | tee "$log" | "${SHOW:-progress}" || status=1
+    sed -uE '/^➜ .* skipped: "not selected/d; /^◇ Test case /s/(✔|✘) Test /\n&/' | tee "$log" | "${SHOW:-progress}" || status=1
   suite_times "$log" >>"$logs/suites"
   if [ "$status" -ne 0 ]; then
     grep -aq '^✘ Test run with ' "$log" || {
