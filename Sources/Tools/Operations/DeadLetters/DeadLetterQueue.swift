@@ -52,7 +52,7 @@ package struct DeadLetterQueue: Sendable {
         let received = Atomic(0)
         let refusal: Mutex<RabbitMQError?> = Mutex(nil)
         let stop: @Sendable () -> Void = { for consumer in consumers { consumer.stop() } }
-        let letters = await withTaskGroup(of: [DeadLetter].self) { group in
+        let letters = await withTaskGroup(of: [DeadLetter]?.self) { group in
             for consumer in consumers {
                 group.addTask {
                     try? await consumer.runUntilStopped()
@@ -79,11 +79,13 @@ package struct DeadLetterQueue: Sendable {
                     guard (try? await Task.sleep(for: .milliseconds(50))) != nil else { break }
                 }
                 stop()
-                return []
+                return nil
             }
             var letters: [DeadLetter] = []
             var running = consumers.count * 2
-            while running > 0, let read = await group.next() {
+            while running > 0, let result = await group.next() {
+                // Only the consumers' tasks count: the one with the timeout can end before they have returned the messages.
+                guard let read = result else { continue }
                 letters += read
                 running -= 1
             }
