@@ -158,6 +158,19 @@ struct DatabaseTests {
         #expect(tables.isEmpty)
     }
 
+    @Test("without migrations, a database can be opened and read while another process writes", .sqliteOnly)
+    func openWhileLocked() async throws {
+        let rig = try DatabaseRig()
+        let script = "\(PackageLayout.root)/Tests/Servers/hold_lock.py"
+        guard case .sqlite(let path) = rig.database.location else { throw TestFailure(description: "not SQLite") }
+        try await ProgramUnderTest.with("/usr/bin/python3", [script, path]) { holder in
+            _ = try await holder.line(containing: "held")
+            let reader = try Database.open(.sqlite(path: path), migrations: [])
+            defer { reader.close() }
+            #expect(try await reader.names().isEmpty)
+        }
+    }
+
     @Test("placeholders are numbered, can appear in any order, and are not replaced in strings")
     func placeholders() async throws {
         let rig = try DatabaseRig()

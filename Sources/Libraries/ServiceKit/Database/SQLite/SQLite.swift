@@ -81,6 +81,8 @@ final class SQLite: StorageEngine {
     /// Runs the missing migrations in one transaction.
     private static func migrate(_ pool: DatabasePool, _ migrations: [Migration]) throws {
         try pool.writeWithoutTransaction { connection in
+            // Tools that only read must not need the write lock, which a busy service hardly ever releases.
+            if migrations.isEmpty, try connection.tableExists("schema_migrations") { return }
             // IMMEDIATE: if several processes start at the same time, one migrates and the others wait.
             try connection.inTransaction(.immediate) {
                 try connection.execute(
