@@ -127,6 +127,7 @@ class Guide(ShopTest):
         self.nodes[1].send(signal.SIGSTOP)
         try:
             eventually("the dashboard names the outage", lambda: "a node may be frozen" in self.page())
+            self.assertNotIn("No dead letters", self.page("/failures"))
         finally:
             self.nodes[1].kill()
 

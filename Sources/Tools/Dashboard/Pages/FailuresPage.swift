@@ -35,11 +35,9 @@ extension DashboardPages {
                 )
             )
         }
-        return FailureList(
-            services: services,
-            isEmpty: services.isEmpty && state.services.allSatisfy { $0.isCounted && $0.outage == nil },
-            root: root
-        )
+        // A queue without a leader appears to be empty, and only the management API shows that it has none.
+        let isKnown: Bool = !state.isManagementSilent && state.services.allSatisfy { $0.isCounted && $0.outage == nil }
+        return FailureList(services: services, isEmpty: services.isEmpty && isKnown, root: root)
     }
 }
 
