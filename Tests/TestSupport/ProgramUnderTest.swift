@@ -124,15 +124,17 @@ package final class ProgramUnderTest: Sendable {
     /// The lines on standard error so far.
     package var errorLines: [String] { errors.all }
 
-    /// Waits for a line on standard output or standard error that contains the text.
-    package func line(containing text: String, within timeout: Duration = .seconds(60)) async throws -> String {
+    /// Waits for a line on standard output or standard error that contains all of the texts.
+    package func line(containing texts: String..., within timeout: Duration = .seconds(60)) async throws -> String {
         let outcome: Result<String, TestFailure> = try await eventualValue(
             within: timeout,
-            "\(name) prints \"\(text)\"; it printed:\n\(transcript)"
+            "\(name) prints \(texts); it printed:\n\(transcript)"
         ) {
             // Read before the lines, because the last lines arrive before the exit.
             let exit = process.exit
-            if let found = (lines + errorLines).first(where: { $0.contains(text) }) { return .success(found) }
+            if let found = (lines + errorLines).first(where: { texts.allSatisfy($0.contains) }) {
+                return .success(found)
+            }
             return exit.map {
                 .failure(TestFailure(description: "\(name) ended (\($0)); it printed:\n\(transcript)"))
             }

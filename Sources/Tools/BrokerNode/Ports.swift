@@ -68,11 +68,6 @@ package enum FreePort {
         return bind(descriptor, to: address, length: MemoryLayout<sockaddr_in>.size)
     }
 
-    /// Returns a free port for a program that starts to listen on it immediately.
-    package static func find() throws(NodeError) -> UInt16 {
-        try find(where: isFree)
-    }
-
     /// Returns the preferred port if it is free, otherwise any free port, and reserves it.
     ///
     /// A broker starts to listen several seconds after its ports were chosen. Until this process ends, this function

@@ -35,7 +35,8 @@ struct WebhooksTests {
     @Test("events wait during outages of each kind that outlast all retry delays, and none becomes a dead letter")
     func outages() async throws {
         let system = try await LooseSystem()
-        let (port, endpointSettings) = try await PythonServer.runEndpoint { ($0.port, $0.endpointSettings) }
+        let port = Int(try FreePort.reserve())
+        let endpointSettings = try await PythonServer.runEndpoint(port: port) { $0.endpointSettings }
         try await system.runWorker(of: "webhooks", endpointSettings.merging(Self.retries) { $1 }) { worker in
             // It opens after five failures, and the event has two attempts.
             try await publish("alone", in: system)
@@ -115,7 +116,7 @@ struct WebhooksTests {
             (settings["CONFIG_DIRECTORY"], settings["WORKER_CONCURRENCY"]) = (system.directory.text, "1")
             let environment = system.environment(of: "warehouse-worker", settings)
             try await ProgramUnderTest.with(link, environment: environment) { worker in
-                _ = try await worker.line(containing: "warehouse-worker consume")
+                _ = try await worker.line(containing: "established", "warehouse-worker consume")
                 try await publish("payment", in: system)
                 for id in ["a", "a", "b"] {
                     try await publish(id, #"{"name":"Mira"}"#, type: "order.reserved", in: system)

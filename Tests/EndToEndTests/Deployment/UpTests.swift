@@ -114,7 +114,8 @@ struct UpTests {
 
     @Test("two systems that start at the same moment use different ports, whichever user starts them")
     func samePorts() async throws {
-        let port = try FreePort.find()
+        // Below the range of `FreePort`, in which another test may have reserved a port without listening on it.
+        let port = try #require((19_000..<20_000).shuffled().first(where: FreePort.isFree))
         let addresses = try await withThrowingTaskGroup(of: String.self) { group in
             for _ in 0..<2 {
                 group.addTask {
