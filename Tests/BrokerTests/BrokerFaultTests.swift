@@ -19,7 +19,7 @@ struct BrokerFaultTests {
                 await publisher.publish(message("fault.stop", id: "before"), within: .seconds(20))
                     == .confirmed
             )
-            await broker.node.pause()
+            try await broker.freeze()
             let messages = (0..<100).map { message("fault.stop", id: "\($0)") }
             let outcomes = await publisher.publish(contentsOf: messages, within: .seconds(3))
             for outcome in outcomes {
@@ -58,6 +58,7 @@ struct BrokerFaultTests {
             logger: quiet
         )
         try await running(publisher, consumer) {
+            try await connected(publisher, consumer)
             let kept = (0..<20).map { message("fault.kill", id: "kept \($0)") }
             let outcomes = await publisher.publish(contentsOf: kept, within: .seconds(20))
             #expect(outcomes.allSatisfy { $0.isConfirmed })
@@ -97,6 +98,7 @@ struct BrokerFaultTests {
             logger: quiet
         )
         try await running(publisher, consumer) {
+            try await connected(publisher, consumer)
             let before = (0..<10).map { message("fault.alarm", id: "\($0)") }
             #expect(
                 await publisher.publish(contentsOf: before, within: .seconds(20))

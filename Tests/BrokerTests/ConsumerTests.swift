@@ -54,6 +54,7 @@ struct ConsumerTests {
         let (publisher, consumer) = try pair(name, prefetch: 200)
         let gate = Gate()
         try await running(publisher, consumer) {
+            try await connected(publisher, consumer)
             let handled = await withTaskGroup(of: Int.self) { group in
                 for _ in 0..<3 {
                     group.addTask {

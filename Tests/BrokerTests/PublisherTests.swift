@@ -81,6 +81,7 @@ struct PublisherTests {
             logger: quiet
         )
         try await running(publisher, consumer) {
+            try await connected(publisher, consumer)
             let messages = (0..<5000).map { message("publisher.order", id: "\($0)") }
             let outcomes = await publisher.publish(contentsOf: messages, within: .seconds(60))
             #expect(outcomes.allSatisfy { $0.isConfirmed })

@@ -62,3 +62,8 @@ let quiet: Logger = {
     logger.logLevel = .critical
     return logger
 }()
+
+/// Waits for both clients. While one of them creates a quorum queue, the other can connect, and its messages are refused.
+func connected(_ publisher: Publisher, _ consumer: Consumer) async throws {
+    try await eventually("both are connected") { publisher.status.isOpen && consumer.status.isOpen }
+}

@@ -19,6 +19,7 @@ struct SecureConnectionTests {
             logger: quiet
         )
         try await running(publisher, consumer) {
+            try await connected(publisher, consumer)
             let messages = (0..<5000).map { message("secure.order", id: "\($0)") }
             let outcomes = await publisher.publish(contentsOf: messages, within: .seconds(60))
             #expect(outcomes.allSatisfy { $0.isConfirmed })

@@ -160,8 +160,10 @@ extension FaultRun {
     // MARK: Broker
 
     private func waitUntilQueuesSurviveKill() async throws {
-        for service in FaultSystem.services {
-            try await system.broker.waitUntilRegistered("\(system.virtualHost)_\(service)")
+        for service in FaultSystem.services + ["order-service"] {
+            for delay in FaultSystem.retryDelays {
+                try await system.broker.waitUntilRegistered("\(system.virtualHost)_\(service).retry.\(delay)")
+            }
         }
     }
 

@@ -134,6 +134,16 @@ extension TestBroker {
         }
     }
 
+    /// Pauses the node, and waits until the signal has taken effect.
+    package func freeze() async throws {
+        guard let pid = await node.pid else { throw TestFailure(description: "the node is not running") }
+        await node.pause()
+        try await eventually("the node is stopped") {
+            let stat = FileManager.default.contents(atPath: "/proc/\(pid)/stat") ?? Data()
+            return String(decoding: stat, as: UTF8.self).contains(") T ")
+        }
+    }
+
     /// Raises or clears the memory alarm, during which the broker blocks publishers.
     package func setMemoryAlarm(_ isRaised: Bool) async throws {
         let limit = isRaised ? "1" : "1073741824"

@@ -40,6 +40,7 @@ def observe(system):
     for name in ["canceled", "rejected"]:
         responses[f"cancel {name}"] = system.request("POST", f"/orders/{ids[name]}/cancel", {"reason": "Moved house"})
     await_idle(system)
+    system.await_journey(ids["canceled"], 6)
     for path in ["/orders?reference=reserved", "/orders?status=rejected", "/orders?customer_id=K-10"]:
         responses[path] = system.request("GET", path)
     events = [entry | {"payload": json.loads(entry["payload"])} for entry in system.take_messages("tap")]

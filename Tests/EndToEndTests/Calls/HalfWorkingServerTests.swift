@@ -151,7 +151,7 @@ struct HalfWorkingServerTests {
             try await PythonServer.run("smtp_server") { mail in
                 let settings = [
                     "NOTIFICATION_SMS_TRANSPORT": "webhook", "WEBHOOK_URL": "http://127.0.0.1:\(provider.port)/",
-                    "WEBHOOK_SECRET": "secret", "WEBHOOK_TIMEOUT": "1s", "NOTIFICATION_TRANSPORT": "smtp",
+                    "WEBHOOK_SECRET": "secret", "WEBHOOK_TIMEOUT": "4s", "NOTIFICATION_TRANSPORT": "smtp",
                     "SMTP_URL": "smtp://127.0.0.1:\(mail.port)", "SMTP_TLS": "none", "BREAKER_PAUSE": "200ms",
                 ]
                 try await NotificationRig.run(settings, customers: "7,Kim,,+49 30 23125004,sms,en\n") { rig in
@@ -180,7 +180,7 @@ struct HalfWorkingServerTests {
 
     @Test(
         "text messages without a reply are not repeated until a new one passes, and the health check says so",
-        arguments: [#"{"status": 504}"#, #"{"status": 200, "delay": 3}"#]
+        arguments: [#"{"status": 504}"#, #"{"status": 200, "delay": 8}"#]
     )
     func noReplies(control: String) async throws {
         try await withTextMessages(control) { provider, rig in

@@ -20,7 +20,7 @@ struct MailerTests {
             ]
             try await ProgramUnderTest.with("Examples", environment: system.environment(of: "alerts", settings)) {
                 worker in
-                _ = try await worker.line(containing: "alerts-worker consume")
+                _ = try await worker.line(containing: "established", "alerts-worker consume")
                 try server.control(#"{"mode": "lose"}"#)
                 try await publish("lost")
                 #expect(try await worker.line(containing: "Event dead-lettered").contains("may have arrived twice"))

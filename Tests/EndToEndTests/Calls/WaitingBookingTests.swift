@@ -32,7 +32,8 @@ struct WaitingBookingTests {
                     let properties = ["message_id": "cancel-\(id)", "type": "order.canceled"]
                     try await system.host.publish(String(decoding: body, as: UTF8.self), properties: properties)
                 }
-                try await eventually(within: .seconds(10), "the cancellations are handled") {
+                // Events that wait in the queue are ahead of the cancellation. Booking them would take two minutes.
+                try await eventually(within: .seconds(areTimers ? 10 : 60), "the cancellations are handled") {
                     try await system.count("fulfillments", of: "fulfillment") == canceled.count + 1
                 }
                 guard areTimers else { return }

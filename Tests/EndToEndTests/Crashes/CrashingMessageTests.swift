@@ -17,6 +17,7 @@ struct CrashingMessageTests {
                 try await eventually(within: .seconds(120), "300 units are sold") {
                     try await rig.stock() == 700
                 }
+                try await eventually("all are acked") { try await rig.system.depths()["inventory"] == 0 }
             }
             let letters = try await rig.deadLetters()
             #expect(letters.map(\.id) == ["event-150"])

@@ -30,7 +30,7 @@ struct DrainTests {
             try await eventually(within: .seconds(60), "every order is done") {
                 try await system.stock(of: 3) == before - 1_000
             }
-            #expect(try await duplicates(system) == 0)
+            try await eventually("no event was received twice") { try await duplicates(system) == 0 }
             #expect(try await system.deadLetters(of: "inventory").isEmpty)
         }
     }

@@ -88,6 +88,7 @@ struct ErasureTests {
                 // The address finds only the new order, whose event no worker has received.
                 #expect(try await system.orderctl("scale", "notification=0").exit == .code(0))
                 try await system.place(Self.basket("2")).accepted()
+                try await system.published()
                 let second = try await system.orderctl("erase", "--email", "mira@home.example", "--json")
                 #expect(second.exit == .code(69) && second.output.contains(#""waiting_events":2"#), "\(second.output)")
 

@@ -161,7 +161,7 @@ private struct Competition: Sendable {
                 HAVING COUNT(DISTINCT number) = COUNT(*) AND COUNT(*) FILTER (WHERE state = 'done') = 3
             ) AS complete
             """
-        #expect(try await database.query(sql) == "\(Self.orders)")
+        try await eventually("all journeys are complete") { try await database.query(sql) == "\(Self.orders)" }
     }
 
     /// A client that remembers the highest id would miss an order that appears later with a lower one.

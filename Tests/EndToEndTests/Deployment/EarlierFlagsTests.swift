@@ -22,6 +22,7 @@ struct EarlierFlagsTests {
             try await eventually("the order is a dead letter") {
                 try await system.deadLetters(of: "inventory").count == 1
             }
+            try await system.published()
             let audit = try await system.orderctl("audit", "--no-broker", "--databases", system.directory.text)
             #expect(audit.output.contains("inventory: missing"), "\(audit.output) \(audit.error)")
             #expect(try await !system.orderctl("audit", "--help").output.contains("--no-broker"))

@@ -127,7 +127,7 @@ struct ScaleTests {
         try await OrderSystem.run([], environment: Self.environment) { system in
             let environment = ["UP_DIRECTORY": system.directory.text, "EXAMPLE": "routes"]
             try await ProgramUnderTest.with("Examples", environment: environment) { worker in
-                _ = try await worker.line(containing: "spending-worker consume")
+                _ = try await worker.line(containing: "established", "spending-worker consume")
                 try await system.place(#"{"customer_id":"a@b.example","items":[{"sku":"1","quantity":1,"price":5}]}"#)
                     .accepted()
                 let route = "/spending/a@b.example"
@@ -149,7 +149,7 @@ struct ScaleTests {
                 "HTTP_KEYS": "open,\(try system.logins().operatorKeyEntry)",
             ]
             try await ProgramUnderTest.with("Examples", environment: environment) { worker in
-                _ = try await worker.line(containing: "spending-worker consume")
+                _ = try await worker.line(containing: "established", "spending-worker consume")
                 try await system.place(#"{"customer_id":"a@b.example","items":[{"sku":"1","quantity":1,"price":5}]}"#)
                     .accepted()
                 let route = "/spending/a@b.example"

@@ -114,7 +114,7 @@ struct StartedByHandTests {
         try await Terminals.run { shop in
             try await shop.host.declareSharedExchanges()
             let worker = try await shop.launch("inventory-worker", settings)
-            _ = try await worker.line(containing: "inventory-worker consume")
+            _ = try await worker.line(containing: "established", "inventory-worker consume")
             #expect(!FileManager.default.fileExists(atPath: shop.directory.text(of: ".run/operator.key")))
             #expect(worker.count("Cannot register") == 0)
         }

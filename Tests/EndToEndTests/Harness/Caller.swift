@@ -87,7 +87,7 @@ struct Caller {
         let program = "\(kind.rawValue)-worker"
         let environment = system.environment(of: program, settings.merging(common) { $1 })
         try await ProgramUnderTest.with(kind == .billing ? "Examples" : program, environment: environment) { worker in
-            _ = try await worker.line(containing: "\(program) consume")
+            _ = try await worker.line(containing: "established", "\(program) consume")
             try await workers(count - 1, delays: delays) { try await body([worker] + $0) }
         }
     }

@@ -53,9 +53,27 @@ struct LooseSystem: TestSystem {
         let program = "\(service)-worker"
         try await host.declareSharedExchanges()
         return try await ProgramUnderTest.with(program, environment: environment(of: program, settings)) { worker in
-            _ = try await worker.line(containing: "\(program) consume")
+            _ = try await worker.line(containing: "established", "\(program) consume")
             return try await body(worker)
         }
+    }
+
+    /// The current number of messages in every queue, including unacknowledged ones.
+    ///
+    /// It asks the queues themselves, because the numbers of `list_queues` are up to 5 s old. It throws if two readings
+    /// differ, because a message that moves between queues can be missing from one.
+    func depths() async throws -> [String: Int] {
+        let script = """
+            Total = fun(Queue) ->
+                {ok, {_, N}, _} = ra:local_query(amqqueue:get_pid(Queue), fun rabbit_fifo:query_messages_total/1),
+                {element(4, amqqueue:get_name(Queue)), N}
+            end,
+            Queues = rabbit_amqqueue:list(<<"\(host.name)">>),
+            First = lists:map(Total, Queues),
+            First = lists:map(Total, Queues).
+            """
+        let queues = try await broker.rabbitmqctl("eval", script).matches(of: /<<"([^"]+)">>,\s*([0-9]+)/)
+        return queues.reduce(into: [:]) { $0[String($1.1)] = Int($1.2) }
     }
 
     func environment(of program: String, _ settings: [String: String]) -> [String: String] {

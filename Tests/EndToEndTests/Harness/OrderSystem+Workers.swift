@@ -17,7 +17,12 @@ extension OrderSystem {
         return sums
     }
 
-    /// Waits until no queue holds a message, and none is being handled.
+    /// Waits until the order service has recorded the broker's confirms, which can be later than the workers' effects.
+    func published() async throws {
+        try await eventually("the outbox is empty") { try await count("outbox", of: "order-service") == 0 }
+    }
+
+    /// Waits until no queue holds a message, and none is being handled, according to statistics that are up to 5 s old.
     func settled(within deadline: Duration = .seconds(60)) async throws {
         struct Queue: Decodable {
             var name: String

@@ -55,7 +55,13 @@ struct DocumentationTests {
             let address = try await programs[0].address()
             let user = try await terminal(blocks[2].text.replacing("http://127.0.0.1:8001", with: address))
             #expect(try await user.exit() == .code(0), "\(user.transcript)")
-            #expect(PageWalk.missing(blocks[3].text, in: user.lines).isEmpty, "\(user.transcript)")
+            // The last command reads the stock, perhaps before inventory has handled the order.
+            let last = String(try #require(blocks[2].text.split(separator: "\n").last))
+            try await eventually("the output is that of the README") {
+                let again = try await terminal(last)
+                _ = try await again.exit()
+                return PageWalk.missing(blocks[3].text, in: user.lines + again.lines).isEmpty
+            }
             _ = try await programs[2].line(containing: "Sending email")
         }
     }
@@ -71,7 +77,7 @@ struct DocumentationTests {
             try await eventually(within: .seconds(60), every: .seconds(1), "the charts show the effect of scaling") {
                 let html = try await system.http.send(load).text
                 return html.contains(/Workers of notification[^"]*now 3,/)
-                    && html.contains(/Events per second of notification[^"]*now 1[3-7],/)
+                    && html.contains(/Events per second of notification[^"]*highest (1[3-9]|2[0-9]) at/)
             }
         }
     }

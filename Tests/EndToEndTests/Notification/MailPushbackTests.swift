@@ -279,7 +279,7 @@ struct MailPushbackTests {
         try await withBacklog((valid + invalid).shuffled(using: &random), server: control, settings) { server, rig in
             try await rig.workers(2) { workers in
                 try await eventually(within: .seconds(120), "only dead letters are left") {
-                    let depths = try await rig.depths()
+                    let depths = try await rig.system.depths()
                     return depths.values.reduce(0, +) == depths["notification.dead"]
                 }
                 for worker in workers {

@@ -15,7 +15,11 @@ struct NotificationApologyTests {
             try await OrderSystem.run(environment: environment) { system in
                 let order =
                     #"{"user_id":1002,"product_id":1,"quantity":51,"price":2,"email":"own@x.example"}"#
+                // A rejection that overtakes the order would replace the confirmation.
+                try await system.scale("inventory=0")
                 #expect(try await system.place(order).status == 201)
+                try await eventually("the confirmation arrives") { try !python.events("mail").isEmpty }
+                try await system.scale("inventory=1")
                 try await eventually(within: .seconds(60), "both mails arrive; output:\n\(system.up.transcript)") {
                     try python.events("mail").count >= 2
                 }

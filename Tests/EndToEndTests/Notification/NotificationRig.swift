@@ -68,24 +68,6 @@ struct NotificationRig: Sendable {
         )
     }
 
-    /// The current number of messages in every queue, including unacknowledged ones.
-    ///
-    /// It asks the queues themselves, because the numbers of `list_queues` are up to 5 s old. It throws if two readings
-    /// differ, because a message that moves between queues can be missing from one.
-    func depths() async throws -> [String: Int] {
-        let script = """
-            Total = fun(Queue) ->
-                {ok, {_, N}, _} = ra:local_query(amqqueue:get_pid(Queue), fun rabbit_fifo:query_messages_total/1),
-                {element(4, amqqueue:get_name(Queue)), N}
-            end,
-            Queues = rabbit_amqqueue:list(<<"\(system.host.name)">>),
-            First = lists:map(Total, Queues),
-            First = lists:map(Total, Queues).
-            """
-        let queues = try await system.broker.rabbitmqctl("eval", script).matches(of: /<<"([^"]+)">>,\s*([0-9]+)/)
-        return queues.reduce(into: [:]) { $0[String($1.1)] = Int($1.2) }
-    }
-
     /// Waits until the retry queues are empty, and the service's queue and dead-letter queue have these lengths.
     func depthsBecome(queue: Int, dead: Int = 0, within deadline: Duration = .seconds(60)) async throws {
         try await eventually(
@@ -93,7 +75,7 @@ struct NotificationRig: Sendable {
             every: .milliseconds(200),
             "queue \(queue), dead \(dead), no retry"
         ) {
-            let depths = try await depths()
+            let depths = try await system.depths()
             let retries = depths.filter { $0.key.contains(".retry.") }.values.reduce(0, +)
             let (ready, deadLetters) = (depths["notification"] ?? -1, depths["notification.dead"] ?? -1)
             guard ready == queue, deadLetters == dead, retries == 0 else {

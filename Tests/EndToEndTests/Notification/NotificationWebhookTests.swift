@@ -113,7 +113,7 @@ struct NotificationWebhookTests {
                     _ = try await worker.line(containing: "Circuit breaker opened")
                     // A probe that has failed waits in a retry queue.
                     try await eventually("the backlog stays in its queue") {
-                        let depths = try await rig.depths()
+                        let depths = try await rig.system.depths()
                         return depths.values.reduce(0, +) == 30 && depths["notification"] ?? 0 >= 28
                             && depths["notification.dead"] == 0
                     }

@@ -52,6 +52,7 @@ struct FirstOrderTests {
         #expect(try await system.stock(of: 1) == 48)
         let location = try #require(response.header("Location"))
         let id = try #require(location.split(separator: "/").last.map(String.init))
+        try await system.published()
         let shown = try await system.orderctl("show", id, "--json")
         #expect(shown.exit == .code(0))
         #expect(shown.output.contains(#""state":"published""#))

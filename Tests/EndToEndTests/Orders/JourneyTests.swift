@@ -76,9 +76,7 @@ struct JourneyTests {
             try await withCourier(system) {
                 let id = try await order(system)
                 let stream = try Listener.start("\(system.state().order_service)/orders/\(id)/events")
-                try await eventually("the courier is done") {
-                    try await journey(system, id).contains { $0.service == "courier" && $0.state == "done" }
-                }
+                try await eventually("all are done") { try await journey(system, id).count == 4 }
                 let steps = try await journey(system, id)
                 #expect(steps.contains { $0.service == "inventory" && $0.detail == "Remaining stock: 49" })
                 #expect(steps.contains { $0.service == "analytics" && $0.state == "done" })

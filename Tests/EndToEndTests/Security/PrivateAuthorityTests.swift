@@ -38,7 +38,7 @@ struct PrivateAuthorityTests {
                 for (number, file) in ["system", other.file].enumerated() {
                     let environment = usual.merging(["SMTP_CA_FILE": file]) { $1 }
                     try await ProgramUnderTest.with("/usr/bin/unshare", command, environment: environment) { worker in
-                        _ = try await worker.line(containing: "notification-worker consume")
+                        _ = try await worker.line(containing: "established", "notification-worker consume")
                         try await rig.publishOrders(number..<number + 1)
                         if file != "system" { _ = try await worker.line(containing: "its CA is not trusted") }
                         try await eventually("only the first is sent") { try python.events("mail").count == 1 }

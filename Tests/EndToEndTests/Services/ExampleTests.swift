@@ -37,7 +37,7 @@ struct ExampleTests {
                     try await ProgramUnderTest.start("Examples", environment: environment.merging(settings) { $1 })
                 )
             }
-            for program in running { _ = try await program.line(containing: "worker consume") }
+            for program in running { _ = try await program.line(containing: "established", "worker consume") }
             try await expect(
                 [
                     "payment done 2", "parcels dead-lettered 1", "coupons done 1: Coupon: 10%",

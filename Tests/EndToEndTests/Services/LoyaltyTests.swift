@@ -31,7 +31,7 @@ struct LoyaltyTests {
             let own = try await system.outcomes(at: try #require(process.admin))
             #expect((own["done"] ?? 0) > 0, "\(process.name) handled some events")
         }
-        #expect(try await system.outcomes(of: "loyalty")["done"] == count)
+        try await eventually("all are counted") { try await system.outcomes(of: "loyalty")["done"] == count }
     }
 
     private func baskets(_ system: OrderSystem) async throws {
@@ -60,12 +60,14 @@ struct LoyaltyTests {
     /// Renames the table for a while. The database error causes a retry, without code in the handler.
     private func tryAgain(_ system: OrderSystem) async throws {
         let before = try await points(system)
+        let done = try #require(await system.outcomes(of: "loyalty")["done"])
         try await system.change("loyalty", "ALTER TABLE points RENAME TO points_elsewhere")
         try await system.place(orderBody(user: 9, product: 2, quantity: 7)).accepted()
         let line = try await system.up.line(containing: "Event scheduled for retry")
         #expect(line.contains("no such table: points"))
         try await system.change("loyalty", "ALTER TABLE points_elsewhere RENAME TO points")
-        try await eventually("the order has its points") { try await points(system) == before + 7 }
+        try await eventually("the order is done") { try await system.outcomes(of: "loyalty")["done"] == done + 1 }
+        #expect(try await points(system) == before + 7)
         #expect(try await system.outcomes(of: "loyalty")["retried"] ?? 0 > 0)
     }
 

@@ -59,7 +59,7 @@ struct OutsidePackageTests {
             "DATABASE_URL": "sqlite:\(system.databasePath(of: "rewards"))",
         ]
         try await ProgramUnderTest.with(worker, environment: environment) { worker in
-            _ = try await worker.line(containing: "rewards-worker consume")
+            _ = try await worker.line(containing: "established", "rewards-worker consume")
             let order = """
                 {"id":"order-1","user_id":7,"product_id":1,"quantity":3,"price":1,"total":3,\
                 "currency":"USD","created_at":"2026-01-02T03:04:05.678Z"}

@@ -14,6 +14,7 @@ struct AuditLoginTests {
             try await eventually("the order is a dead letter") {
                 try await system.deadLetters(of: "inventory").count == 1
             }
+            try await system.published()
             let state = try system.state()
             let audit = try await system.orderctl("audit", "--rabbitmq-url", url, "--management-url", state.management)
             #expect(audit.exit == .code(0), "\(audit.output) \(audit.error)")

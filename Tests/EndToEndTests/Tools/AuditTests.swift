@@ -28,6 +28,10 @@ struct AuditTests {
         let directory = try TemporaryDirectory("audit")
         try await OrderSystem.run { system in
             try await place(in: system)
+            try await eventually("all events are handled") {
+                let text = try await system.orderctl("audit").output
+                return text.contains(/inventory +12 +1 +0 +0 +1 +0 +0/) && !text.contains(/waiting:|Inconclusive/)
+            }
             try await system.settled()
             let orders = try await system.recordedOrders()
             let (ids, events) = (orders.map(\.facts.id), orders.map(\.eventID))

@@ -219,8 +219,11 @@ struct DashboardTests {
             }
             let orders = try await request("GET", "orders?user_id=7", on: system).text
             #expect(orders.contains(#"&amp;user_id=7">Older orders"#), "the next page has the same filter")
-            let page = try await request("GET", "failures", on: system).text
-            let group = try #require(page.firstMatch(of: /failures\/inventory\/([0-9a-f]+)/)).1
+            let group = try await eventualValue("the listed dead letters are back in their queue") {
+                try await request("GET", "failures", on: system).text
+                    .firstMatch(of: /failures\/inventory\/([0-9a-f]+)/)?
+                    .1
+            }
             let form = "action=replay&rate=40&seen=9999"
 
             // The product does not exist, so the first step fails and the replay stops.

@@ -69,8 +69,8 @@ struct ReplayTests {
             let received = Set(messages.map { $0.properties.message_id })
             #expect(received.count == 400, "\(messages.count) messages")
             #expect(received.symmetricDifference(ids).isEmpty)
-            // Only the batch of 25 events that was in flight at the kill may have been published twice.
-            #expect(messages.count <= 425)
+            // One batch may be repeated for each crash: 10 events for that of the replay, and 25 for that of the broker.
+            #expect(messages.count <= 435)
             #expect(messages.allSatisfy { $0.properties.headers.replayed == true })
             #expect(try await count(system, "bystander") == 400)
             #expect(try await count(system, "order-service") == 0)
@@ -105,20 +105,20 @@ struct ReplayTests {
         #expect(unreachable.error.contains("http://127.0.0.1:1"))
     }
 
-    /// Starts or resumes the replay at 100 events per second, and sends the signal after some batches.
+    /// Starts or resumes the replay at 40 events per second, and sends the signal after some batches.
     private func kill(_ system: OrderSystem, with signal: Int32) async throws {
         let before = try await count(system, "archive")
         let begin = ContinuousClock.now
         let environment = ["UP_DIRECTORY": system.directory.text]
         try await ProgramUnderTest.with(
             "orderctl",
-            ["events", "replay", "--to", "archive", "--rate", "100"],
+            ["events", "replay", "--to", "archive", "--rate", "40"],
             environment: environment
         ) { replay in
             try await eventually(every: .milliseconds(10), "some batches") {
-                try await count(system, "archive") >= before + 100
+                try await count(system, "archive") >= before + 40
             }
-            // At 100 events per second in batches of 25, the fourth batch is published after 750 ms.
+            // At 40 events per second in batches of 10, the fourth batch is published after 750 ms.
             #expect(begin.duration(to: .now) >= .milliseconds(700))
             replay.process.send(signal)
             let exit = try await replay.exit()
