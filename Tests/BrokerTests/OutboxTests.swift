@@ -96,7 +96,7 @@ struct OutboxTests {
             }
             let published = try await published(3_000)
             // If the queue is bound in the middle of a batch, the events that the broker returned follow the others.
-            #expect(published.prefix(5).sorted() == ids(0..<5))
+            #expect((0..<5).contains { Array(published.prefix(5)) == ids($0..<5) + ids(0..<$0) })
             #expect(Array(published.dropFirst(5)) == ids(5..<3_000))
             try await eventually("the outbox is empty") {
                 instance.outbox.backlog == 0 && instance.outbox.failure == nil

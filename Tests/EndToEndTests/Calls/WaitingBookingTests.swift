@@ -6,7 +6,7 @@ import Testing
 struct WaitingBookingTests {
     /// Timers stay in their table. Ordinary events, which have the same handler here, wait in a retry queue.
     @Test(
-        "300 of them do not delay the service's other events, and a canceled one is not booked",
+        "300 of them do not block the service's other events, and a canceled one is not booked",
         arguments: [
             ("{}", "1", true), (#"{"status":503}"#, "1000", true), (#"{"status":503}"#, "1000", false),
             ("{}", "2", false),
@@ -33,7 +33,7 @@ struct WaitingBookingTests {
                     try await system.host.publish(String(decoding: body, as: UTF8.self), properties: properties)
                 }
                 // Events that wait in the queue are ahead of the cancellation. Booking them would take two minutes.
-                try await eventually(within: .seconds(areTimers ? 10 : 60), "the cancellations are handled") {
+                try await eventually(within: .seconds(areTimers ? 10 : 30), "the cancellations are handled") {
                     try await system.count("fulfillments", of: "fulfillment") == canceled.count + 1
                 }
                 guard areTimers else { return }

@@ -77,7 +77,7 @@ struct DocumentationTests {
             try await eventually(within: .seconds(60), every: .seconds(1), "the charts show the effect of scaling") {
                 let html = try await system.http.send(load).text
                 return html.contains(/Workers of notification[^"]*now 3,/)
-                    && html.contains(/Events per second of notification[^"]*highest (1[3-9]|2[0-9]) at/)
+                    && html.contains(/Events per second of notification[^"]*(now 1[3-7],|highest 1[3-7] at)/)
             }
         }
     }
