@@ -58,7 +58,7 @@ struct LooseSystem: TestSystem {
         }
     }
 
-    /// The current number of messages in every queue, including unacknowledged ones.
+    /// The current number of messages in every quorum queue, including unacknowledged ones.
     ///
     /// It asks the queues themselves, because the numbers of `list_queues` are up to 5 s old. It throws if two readings
     /// differ, because a message that moves between queues can be missing from one.
@@ -68,7 +68,7 @@ struct LooseSystem: TestSystem {
                 {ok, {_, N}, _} = ra:local_query(amqqueue:get_pid(Queue), fun rabbit_fifo:query_messages_total/1),
                 {element(4, amqqueue:get_name(Queue)), N}
             end,
-            Queues = rabbit_amqqueue:list(<<"\(host.name)">>),
+            Queues = [Q || Q <- rabbit_amqqueue:list(<<"\(host.name)">>), amqqueue:get_type(Q) =:= rabbit_quorum_queue],
             First = lists:map(Total, Queues),
             First = lists:map(Total, Queues).
             """
