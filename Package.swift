@@ -218,10 +218,16 @@ let fuzzedModules: [Target.Dependency] = [
 package.targets += [
     .target(name: "OrderPlan", dependencies: ["Curl"], path: "Tests/OrderPlan", swiftSettings: settings),
     .target(
+        name: "QueueDepths",
+        dependencies: ["BrokerNode", system],
+        path: "Tests/QueueDepths",
+        swiftSettings: settings
+    ),
+    .target(
         name: "TestSupport",
         dependencies: [
-            "BrokerNode", "Curl", "OrderEvents", "OrderPlan", "RabbitMQ", "ServiceKit", "ServiceKitTesting", logging,
-            nioCore, nioPosix, system,
+            "BrokerNode", "Curl", "OrderEvents", "OrderPlan", "QueueDepths", "RabbitMQ", "ServiceKit",
+            "ServiceKitTesting", logging, nioCore, nioPosix, system,
         ],
         path: "Tests/TestSupport",
         swiftSettings: settings
@@ -287,16 +293,15 @@ package.targets += [
     .testTarget(
         name: "CompatibilityTests",
         dependencies: [
-            "AnalyticsWorker", "BrokerNode", "FulfillmentWorker", "InventoryWorker", "NotificationWorker", "OrderCtl",
+            "AnalyticsWorker", "FulfillmentWorker", "InventoryWorker", "NotificationWorker", "OrderCtl",
             "OrderService", "ServiceKit", "TestSupport", system,
         ],
         exclude: ["Releases", "Scripts"],
         swiftSettings: settings
     ),
     readmeService(of: "3c00dd2"),
+    // The later releases have the same one.
     readmeService(of: "34981c8"),
-    readmeService(of: "cefad8b"),
-    readmeService(of: "a2ebc72"),
     .executableTarget(
         name: "JobWorker",
         dependencies: ["OrderEvents", "ServiceKit"],
@@ -307,11 +312,10 @@ package.targets += [
     .executableTarget(
         name: "Laboratory",
         dependencies: [
-            "Curl", "OrderEvents", "OrderPlan", "RabbitMQ", "ServiceKit", arguments, logging, nioCore, nioHTTP1,
-            nioPosix, signals, subprocess, system,
+            "Curl", "OrderEvents", "OrderPlan", "QueueDepths", "RabbitMQ", "ServiceKit", arguments, logging, nioCore,
+            nioHTTP1, nioPosix, signals, subprocess, system,
         ],
         path: "Tests/Laboratory",
-        exclude: ["hosts.py"],
         swiftSettings: settings
     ),
     // Runs the fuzz tests over their saved inputs.

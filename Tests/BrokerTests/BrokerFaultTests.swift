@@ -4,7 +4,12 @@ import ServiceKit
 import TestSupport
 import Testing
 
-@Suite("The broker freezes, crashes, or blocks or closes connections", .privateBroker, .serialized, .tags(.rabbitMQ4))
+@Suite(
+    "The broker freezes, crashes, or blocks or closes connections",
+    .privateBroker,
+    .serialized,
+    .tags(.rabbitMQ4, .onDisk)
+)
 struct BrokerFaultTests {
     @Test("with a frozen broker, pending publishes end as unknown; publishing continues when it resumes")
     func stoppedBroker() async throws {

@@ -13,19 +13,19 @@ import Testing
 
 @Suite("What earlier releases have published")
 struct InterfaceTests {
-    @Test("every command, flag and setting still exists", arguments: Release.recorded)
-    func commands(release: Release) async throws {
-        try await release.check("commands")
+    @Test("every command, flag and setting still exists")
+    func commands() async throws {
+        try await check("commands")
     }
 
-    @Test("every public declaration still exists, and no public enum has a new case", arguments: Release.recorded)
-    func declarations(release: Release) async throws {
-        try await release.check("declarations")
+    @Test("every public declaration still exists, and no public enum has a new case")
+    func declarations() async throws {
+        try await check("declarations")
     }
 
     @Test("forms that lack a guarantee compile with a warning that names the replacement, and safe ones without")
     func deprecations() async throws {
-        try await Release(name: "34981c8").check("deprecations")
+        try await check("deprecations")
     }
 
     @Test("no released migration is changed or removed", arguments: Release.recorded)
@@ -46,5 +46,9 @@ struct InterfaceTests {
                 }
             #expect(Set(texts) == [sql], "\(name) is released; add a migration instead of changing it")
         }
+    }
+
+    private func check(_ function: String) async throws {
+        try await Scenario.run("compatibility", function, programs: PackageLayout.debugBuild)
     }
 }

@@ -1,39 +1,32 @@
-import BrokerNode
-import FoundationEssentials
 import SystemPackage
 import TestSupport
-import Testing
 
 /// An earlier release, whose fixtures are in `Releases`.
 struct Release {
-    /// The releases that `Scripts/record.py` has recorded.
+    /// The releases that `Tests/Scenarios/record.py` has recorded.
     static let recorded = [Release(name: "3c00dd2")] + withBackups
     /// The releases that have baskets and backups.
     static let withBackups = [Release(name: "34981c8")] + withTimers
     /// The releases that also have timers and posted events.
     static let withTimers: [Release] = [Release(name: "cefad8b")] + withPayments
     /// The releases that also have payments and service records.
-    static let withPayments: [Release] = [Release(name: "a2ebc72")]
-    private static let tests = PackageLayout.root.appending("Tests/CompatibilityTests")
+    static let withPayments: [Release] = [Release(name: "a2ebc72")] + withErasures
+    /// The releases that also have database ids and pending erasures.
+    static let withErasures: [Release] = [Release(name: "3e845a6")]
 
     let name: String
 
-    var folder: FilePath { Self.tests.appending("Releases/\(name)") }
+    var folder: FilePath { PackageLayout.root.appending("Tests/CompatibilityTests/Releases/\(name)") }
 
-    /// Runs a function of `Scripts/check.py`.
+    /// Runs a function of `Tests/Scenarios/compatibility.py`.
     ///
     /// The checks share their code with the recorder, and none with the programs, so they cannot change with them.
-    func check(_ function: String, on broker: TestBroker? = nil) async throws {
-        var environment = ["PROGRAMS": PackageLayout.programs.string]
-        environment["RABBITMQ_URL"] = broker?.url
-        environment["MANAGEMENT_URL"] = broker?.managementURL
-        environment["TEST_POSTGRES_URL"] = ProcessInfo.processInfo.environment["TEST_POSTGRES_URL"]
-        let finished = try await ProgramUnderTest.run(
-            "/usr/bin/python3",
-            ["-B", Self.tests.appending("Scripts/check.py").string, function, name],
-            environment: environment,
-            within: .seconds(900)
-        )
-        #expect(finished.exit == .code(0), "\(finished.error)")
+    func check(_ function: String) async throws {
+        try await Scenario.run("compatibility", function, name)
     }
+}
+
+extension [Release] {
+    /// Each release was checked against the earlier ones, so the newest has the behavior of all that are in between.
+    var oldestAndNewest: [Release] { Array(prefix(1)) + suffix(1) }
 }

@@ -1,63 +1,68 @@
 import TestSupport
 import Testing
 
-@Suite("Upgrading from an earlier release", .serialized, .broker, .tags(.postgreSQL))
+@Suite("Upgrading from an earlier release", .serialized, .broker, .tags(.postgreSQL, .long))
 struct UpgradeTests {
     @Test(
         "responses, events, metrics, templates, filters and the README's service work as before",
-        arguments: Release.recorded
+        arguments: Release.recorded.oldestAndNewest
     )
     func behavior(release: Release) async throws {
-        try await release.check("same_behavior", on: .current())
+        try await release.check("same_behavior")
     }
 
     @Test("orders, idempotency keys, the backlog and dead letters are kept", arguments: Release.recorded)
     func data(release: Release) async throws {
-        try await release.check("data", on: .current())
+        try await release.check("data")
     }
 
-    @Test("baskets, cancellations and erasures work as before", arguments: Release.withBackups)
+    @Test("baskets, cancellations and erasures work as before", arguments: Release.withBackups.oldestAndNewest)
     func baskets(release: Release) async throws {
-        try await release.check("same_baskets", on: .current())
+        try await release.check("same_baskets")
     }
 
     @Test("a backup is restored with its orders, stock, dead letters and backlog", arguments: Release.withBackups)
     func backup(release: Release) async throws {
-        try await release.check("backup", on: .current())
+        try await release.check("backup")
     }
 
     @Test("waiting timers and posted events survive an upgrade and a restore", arguments: Release.withTimers)
     func timers(release: Release) async throws {
-        try await release.check("timers_and_posted_events", on: .current())
+        try await release.check("timers_and_posted_events")
     }
 
     @Test("payments and service records survive an upgrade and a restore", arguments: Release.withPayments)
     func payments(release: Release) async throws {
-        try await release.check("payments_and_services", on: .current())
+        try await release.check("payments_and_services")
+    }
+
+    @Test("database ids and pending erasures survive an upgrade and a restore", arguments: Release.withErasures)
+    func erasures(release: Release) async throws {
+        try await release.check("pending_erasures")
     }
 
     @Test("the sums of odd amounts stay after an upgrade and a restore, and the audit accepts them")
     func oddAmounts() async throws {
-        try await Release(name: "a2ebc72").check("odd_amounts", on: .current())
+        try await Release(name: "a2ebc72").check("odd_amounts")
     }
 
     @Test("unusual inputs that worked in 1.1.0 work, and none is guessed", arguments: ["events", "operations"])
     func unusualInputs(kind: String) async throws {
-        try await Release(name: "a2ebc72").check("unusual_\(kind)", on: .current())
+        try await Release(name: "a2ebc72").check("unusual_\(kind)")
     }
 
     @Test("the databases of the first release, which had only SQLite, are migrated", .sqliteOnly)
     func firstFormat() async throws {
-        try await Release(name: "753b093").check("first_format", on: .current())
+        try await Release(name: "753b093").check("first_format")
     }
 
     @Test("old orders have a status and can be canceled, and a replay corrects the old revenue")
     func oldOrders() async throws {
-        try await Release(name: "3c00dd2").check("old_orders", on: .current())
+        try await Release(name: "3c00dd2").check("old_orders")
     }
 
     @Test("orders whose events and journeys have expired are unknown, and canceling undoes only what was done")
     func expiredOrders() async throws {
-        try await Release(name: "3c00dd2").check("expired_orders", on: .current())
+        try await Release(name: "3c00dd2").check("expired_orders")
     }
 }

@@ -10,7 +10,8 @@ import Testing
     "Node failures in a cluster of three",
     .serialized,
     .brokerInstalled,
-    .enabled(if: FaultSettings.hasCluster)
+    .enabled(if: FaultSettings.hasCluster, "`Config/laboratory cluster` runs it"),
+    .tags(.onDisk)
 )
 struct ClusterTests {
     enum LeaderScript: String, CustomTestStringConvertible {

@@ -38,18 +38,7 @@ extension FaultSystem {
             }
             return pending.values.allSatisfy { $0 == 0 }
         }
-        let queues = Self.services.flatMap { service in
-            [service] + Self.retryDelays.map { "\(service).retry.\($0)" }
-        }
-        try await withBrokerAdmin { admin in
-            try await eventually(within: .seconds(60), "all queues are empty") {
-                for queue in queues {
-                    let status = try await admin.queue(queue, within: .seconds(10))
-                    if let status, status.messages > 0 { return false }
-                }
-                return true
-            }
-        }
+        try await waitUntilIdle(["order-service", "inventory"])
     }
 
     /// Returns a description of each lost or repeated effect of the accepted orders.

@@ -4,6 +4,7 @@ import FoundationEssentials
 import Glibc
 import OrderPlan
 import Synchronization
+import SystemPackage
 import TestSupport
 
 /// The order service and the workers, on a virtual host of their own: one instance of each on SQLite, two on PostgreSQL.
@@ -60,6 +61,8 @@ final class FaultSystem: TestSystem {
 
     /// The only broker, or the first one of a cluster.
     var broker: TestBroker { brokers[0] }
+
+    var nodeDirectory: FilePath { broker.node.settings.directory }
 
     var orderService: RestartedProgram { programs[0] }
 

@@ -1,6 +1,8 @@
 import Curl
 import FoundationEssentials
 import Glibc
+import QueueDepths
+import ServiceKit
 import SystemPackage
 
 /// A running `orderctl up`.
@@ -78,30 +80,46 @@ struct PrivateSystem: Sendable {
         )
     }
 
-    /// Waits until no event is in a queue or in the outbox, and returns the number of dead letters.
+    /// Waits until no event is in a queue or in an outbox, and returns the number of dead letters.
     func waitUntilIdle() async throws -> Int {
-        struct Queue: Decodable {
-            var name: String
-            var messages: Int?
-        }
-        var idleSince: ContinuousClock.Instant?
-        for _ in 0..<600 {
-            try await Task.sleep(for: .milliseconds(500))
-            // The broker may still be starting.
-            guard let queues = try? await manage("GET", "queues?columns=name,messages"), queues.status == 200,
-                let metrics = try? await http.send(HTTPRequest("GET", state().order_service + "/metrics"))
-            else { continue }
-            let depths = try JSONDecoder().decode([Queue].self, from: Data(queues.body))
-            let isIdle =
-                depths.allSatisfy { $0.messages == 0 || $0.name.hasSuffix(".dead") }
-                && metrics.text.contains(/(?m)^outbox_pending 0(\.0)?$/)
-            idleSince = isIdle ? idleSince ?? .now : nil
-            // The broker updates these numbers every 5 s.
-            if let idleSince, idleSince.duration(to: .now) > .seconds(12) {
-                return depths.reduce(0) { $0 + ($1.messages ?? 0) }
+        let deadline: ContinuousClock.Instant = .now + .seconds(300)
+        while true {
+            do {
+                let node: FilePath = directory.appending("rabbitmq")
+                let depths: QueueDepths = try await .ifIdle(node: node, virtualHost: "/") {
+                    try await eventsInOutbox(of: "order-service") + eventsInOutbox(of: "inventory")
+                }
+                // The audit needs both.
+                try await checkThatProgramsAreReady()
+                guard try await depths.matchStatistics(manage("GET", "queues").body) else {
+                    throw Failure("the broker's statistics are not up to date")
+                }
+                return depths.totals.values.reduce(0, +)
+            } catch {
+                // The broker and the programs may still be starting.
+                guard .now < deadline else { throw Failure("the system is not idle after 5 min: \(error)") }
+                try await Task.sleep(for: .milliseconds(500))
             }
         }
-        throw Failure("events are still in the queues after 5 min")
+    }
+
+    private func checkThatProgramsAreReady() async throws {
+        let state: State = try state()
+        let workers: [String] = try ["inventory", "notification", "analytics"].map(state.admin(of:))
+        for address in [state.order_service] + workers + state.processes.compactMap(\.admin) {
+            guard try await http.send(HTTPRequest("GET", address + "/health/ready")).status == 200 else {
+                throw Failure("the program at \(address) is not ready")
+            }
+        }
+    }
+
+    private func eventsInOutbox(of service: String) async throws -> Int {
+        let url: String? = ProcessInfo.processInfo.environment["DATABASE_URL"]
+        let location: DatabaseLocation =
+            url.map { .postgres(url: $0, schema: service) } ?? .sqlite(path: "\(directory)/\(service).db")
+        let database: Database = try .open(location, migrations: [])
+        defer { database.close() }
+        return try await database.read { try $0.query(sql: "SELECT event_id FROM outbox LIMIT 1000").count }
     }
 }
 

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Operations
 
-@Suite("The time limit of a backup")
+@Suite("The time limit of a backup", .tags(.onDisk))
 struct BackupTimeoutTests {
     @Test("the limit is a day, and BACKUP_TIMEOUT raises it", arguments: [(nil, 24), ("3d", 72)] as [(String?, Int)])
     func setting(text: String?, hours: Int) throws {

@@ -5,7 +5,7 @@ import Testing
 
 @testable import Operations
 
-@Suite("The backup of a damaged SQLite file", .sqliteOnly)
+@Suite("The backup of a damaged SQLite file", .sqliteOnly, .tags(.onDisk))
 struct DamagedFileTests {
     @Test("fails if a checkpoint has lost a page of an index")
     func lostPage() async throws {

@@ -7,7 +7,13 @@ import Testing
 
 @testable import OrderService
 
-@Suite("An order service whose database accepts no writes", .serialized, .sqliteOnly, .timeLimit(.minutes(2)))
+@Suite(
+    "An order service whose database accepts no writes",
+    .serialized,
+    .sqliteOnly,
+    .timeLimit(.minutes(2)),
+    .tags(.onDisk)
+)
 struct StorageFaultTests {
     @Test(
         "with a full disk, it responds with 503, stores no partial orders, and recovers when there is space",

@@ -34,7 +34,7 @@ package struct BrokerCluster: Sendable {
                 commandLine: try FreePort.reserve()
             )
             var settings = NodeSettings(
-                directory: temporaryPath("order-events-node-\(name)"),
+                directory: TestStorage.newPath("order-events-node-\(name)"),
                 configuration: configuration,
                 ports: ports,
                 logins: logins

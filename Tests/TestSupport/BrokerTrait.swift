@@ -34,13 +34,11 @@ package struct BrokerTrait: SuiteTrait, TestTrait, TestScoping {
         testCase: Test.Case?,
         performing function: @concurrent @Sendable () async throws -> Void
     ) async throws {
-        // The longest suites have their own node.
-        let hasPriority = if case .node = kind { true } else { false }
-        try await ThrottleTrait(hasPriority: hasPriority)
+        try await ThrottleTrait()
             .provideScope(for: test, testCase: testCase) {
                 switch kind {
                 case .virtualHost where !test.isSuite:
-                    try await SharedNodes.ofProcess.withVirtualHost { broker in
+                    try await SharedNodes.current.withVirtualHost { broker in
                         try await TestBroker.$inScope.withValue(broker) { try await function() }
                     }
                 case .node(let users):

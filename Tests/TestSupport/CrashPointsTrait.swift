@@ -2,11 +2,10 @@ import FoundationEssentials
 package import Testing
 
 extension Trait where Self == ConditionTrait {
-    /// Skips the test unless the programs were built with crash points.
+    /// Requires programs that were built with crash points. Put it after the trait that selects the suite.
     package static var crashPoints: Self {
-        .enabled(
-            if: ProcessInfo.processInfo.environment["ORDER_EVENTS_CRASH_POINTS"] != nil,
-            "build and run with ORDER_EVENTS_CRASH_POINTS=1"
-        )
+        .requires("build and run with ORDER_EVENTS_CRASH_POINTS=1") {
+            ProcessInfo.processInfo.environment["ORDER_EVENTS_CRASH_POINTS"] != nil
+        }
     }
 }

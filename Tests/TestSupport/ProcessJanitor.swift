@@ -9,7 +9,7 @@ package actor ProcessJanitor {
     static let shared = ProcessJanitor(after: ProcessInfo.processInfo.processIdentifier)
 
     private let owner: Int32
-    private let list = temporaryPath("order-events-tests")
+    private let list = TestStorage.newPath("order-events-tests", in: TestStorage.disk)
     private var lines = ""
 
     /// Uses `kill -s` because dash refuses `kill -TERM --`. The start time shows whether a process id has been reused.

@@ -46,9 +46,11 @@ package final class ProgramUnderTest: Sendable {
             inherited["CATALOG_FILE"] = PackageLayout.catalog
             inherited["CUSTOMERS_FILE"] = PackageLayout.customers
         }
+        // A release build has no crash points.
+        let programs: FilePath = environment["CRASH_AT"] == nil ? PackageLayout.programs : PackageLayout.debugBuild
         let process = try await ChildProcess.start(
             ChildCommand(
-                executable: PackageLayout.programs.pushing(FilePath(name)),
+                executable: programs.pushing(FilePath(name)),
                 arguments: arguments,
                 environment: inherited.merging(environment) { $1 },
                 workingDirectory: directory,

@@ -10,7 +10,10 @@ actor SharedNodes {
         var finished = 0
     }
 
-    static let ofProcess = SharedNodes()
+    static var current: SharedNodes { TestStorage.isInMemory ? inMemory : onDisk }
+
+    private static let inMemory = SharedNodes()
+    private static let onDisk = SharedNodes()
     private static let testsPerNode = 25
 
     private var nodes: [Node] = []

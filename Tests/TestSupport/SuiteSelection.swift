@@ -15,7 +15,10 @@ extension Tag {
 /// The suites with servers that this process runs: those that `--filter` names, or else the everyday ones. The variable
 /// `TEST_SUITES` selects one of the cases instead.
 enum SuiteSelection: String {
-    case everyday, all, postgresql, package
+    case everyday, all, package
+    /// Each of these has its own server, in memory or on disk.
+    case postgresql
+    case postgresqlOnDisk = "postgresql-on-disk"
     case rabbitMQ4 = "rabbitmq-4"
     /// All except `everyday` and `package`.
     case others
@@ -34,7 +37,8 @@ enum SuiteSelection: String {
             switch current {
             case .all: true
             case .everyday: suite.tags.contains(.everyday)
-            case .postgresql: suite.tags.contains(.postgreSQL)
+            case .postgresql: suite.tags.contains(.postgreSQL) && !suite.tags.contains(.onDisk)
+            case .postgresqlOnDisk: suite.tags.isSuperset(of: [.postgreSQL, .onDisk])
             case .rabbitMQ4: suite.tags.contains(.rabbitMQ4)
             case .package: suite.tags.contains(.buildsPackage)
             case .others: suite.tags.isDisjoint(with: [.everyday, .buildsPackage])

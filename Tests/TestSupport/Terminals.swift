@@ -90,13 +90,6 @@ package final class Terminals: TestSystem {
     package func stock(of sku: String = "1") async throws -> Int {
         try await number("SELECT stock AS x FROM stock WHERE sku = '\(sku)'", of: "inventory")
     }
-
-    /// The messages of a queue that no worker holds.
-    package func waiting(in queue: String) async throws -> Int? {
-        struct Queue: Decodable { var messages_ready: Int? }
-        let text = try await host.manage("GET", "queues/{vhost}/\(queue)")
-        return try JSONDecoder().decode(Queue.self, from: Data(text.utf8)).messages_ready
-    }
 }
 
 /// The body of an order with one line.

@@ -54,7 +54,7 @@ package struct TestBroker: Sendable {
         additionalUsers: [String] = [],
         additionalConfiguration: String? = nil
     ) async throws -> TestBroker {
-        let directory = directory ?? temporaryPath("order-events-node")
+        let directory = directory ?? TestStorage.newPath("order-events-node")
         await ProcessJanitor.shared.removeAtEnd(directory)
         if let additionalConfiguration {
             let folder = directory.appending("conf.d").string
@@ -153,9 +153,4 @@ extension TestBroker {
     package func closeAllConnections(reason: String = "closed by the test") async throws {
         _ = try await node.rabbitmqctl(["close_all_connections", reason])
     }
-}
-
-func temporaryPath(_ name: String) -> FilePath {
-    FilePath(FileManager.default.temporaryDirectory.path)
-        .appending("\(name)-\(UInt32.random(in: 0...UInt32.max))")
 }

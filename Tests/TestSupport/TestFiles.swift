@@ -19,8 +19,12 @@ package enum PackageLayout {
     package static var catalog: String { "\(root)/Tests/SampleData/catalog.csv" }
     package static var customers: String { "\(root)/Tests/SampleData/customers.csv" }
 
-    /// The folder of the test bundle, which also contains the programs.
-    package static let programs: FilePath = {
+    /// The programs under test: those in the folder `TEST_PROGRAMS`, or else the ones that were built with the tests.
+    package static let programs: FilePath =
+        ProcessInfo.processInfo.environment["TEST_PROGRAMS"].map { FilePath($0) } ?? debugBuild
+
+    /// The folder of the test bundle, which also contains programs and modules.
+    package static let debugBuild: FilePath = {
         let link = try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe")
         return FilePath(link ?? CommandLine.arguments[0]).removingLastComponent()
     }()
@@ -33,7 +37,7 @@ package final class TemporaryDirectory: Sendable {
 
     /// Creates an empty directory that only this user can read.
     package init(_ name: String = "order-events", in parent: FilePath? = nil) throws {
-        let parent = parent ?? FilePath(FileManager.default.temporaryDirectory.path)
+        let parent = parent ?? TestStorage.folder
         path = parent.appending("\(name)-\(UInt64.random(in: 0...UInt64.max))")
         try FileManager.default.createDirectory(
             atPath: path.string,
@@ -116,7 +120,7 @@ package enum FrozenFiles {
 
     // Unstructured because all tests with the trait wait for the same attempt.
     fileprivate static let isPossible = Task {
-        guard let directory = try? TemporaryDirectory("frozen") else { return false }
+        guard let directory = try? TemporaryDirectory("frozen", in: TestStorage.disk) else { return false }
         return (try? await with([directory.text]) {}) != nil
     }
 }
@@ -129,14 +133,14 @@ private func run(_ program: String, _ arguments: [String]) async throws {
 }
 
 extension Trait where Self == ConditionTrait {
-    /// Skips the test if this process cannot mount a ``SmallDisk``.
+    /// Requires that this process can mount a ``SmallDisk``.
     package static var smallDisk: Self {
-        .enabled("mounting a tmpfs needs root and CAP_SYS_ADMIN") { await SmallDisk.isPossible.value }
+        .requires("mounting a tmpfs needs root and CAP_SYS_ADMIN") { await SmallDisk.isPossible.value }
     }
 
-    /// Skips the test if this process cannot use ``FrozenFiles``.
+    /// Requires that this process can use ``FrozenFiles``; combine with the tag `.onDisk`.
     package static var frozenFiles: Self {
-        .enabled("chattr +i needs root, CAP_LINUX_IMMUTABLE and a file system that supports it") {
+        .requires("chattr +i needs root, CAP_LINUX_IMMUTABLE and a file system that supports it") {
             await FrozenFiles.isPossible.value
         }
     }

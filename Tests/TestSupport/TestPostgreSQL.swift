@@ -28,7 +28,10 @@ package struct TestPostgreSQL: Sendable {
         try await ProgramUnderTest.with(
             PackageLayout.configuration.appending("postgresql").string,
             ["sh", "-c", "printenv TEST_POSTGRES_URL && exec sleep infinity"],
-            environment: ["STANDBY_OF": primary?.url ?? ""]
+            environment: [
+                "STANDBY_OF": primary?.url ?? "",
+                "TEST_MEMORY": TestStorage.isInMemory ? TestStorage.folder.string : "",
+            ]
         ) { script in
             let server = TestPostgreSQL(url: try await script.line(containing: "postgres://"))
             try await eventually("the server accepts connections") { try await server.query("SELECT 1") == "1" }

@@ -1,5 +1,6 @@
 package import Curl
 package import ServiceKit
+package import SystemPackage
 
 /// Running programs with their databases and their virtual host.
 ///
@@ -9,6 +10,8 @@ package protocol TestSystem: Sendable {
     /// The PostgreSQL database of all services; nil if they use files.
     var databaseURL: String? { get }
     var host: VirtualHost { get throws }
+    /// The directory of the broker node that has the virtual host.
+    var nodeDirectory: FilePath { get }
     var http: HTTPClient { get }
 
     func databasePath(of service: String) -> String

@@ -3,14 +3,8 @@
 
 declare -A peers=()
 
-free_port() {
-  python3 -c 'import random, socket
-for port in random.sample(range(20000, 32000), 1000):
-    try:
-        with socket.socket() as s: s.bind(("127.0.0.1", port))
-    except OSError: continue
-    print(port); break'
-}
+# The reservation ends at once, because `orderctl up` does not take a port that another process has reserved.
+free_port() { python3 Tests/Scenarios/harness/ports.py; }
 
 answers() { curl -fs -o "$work/answer" "$1"; }
 

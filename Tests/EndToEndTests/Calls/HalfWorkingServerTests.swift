@@ -5,7 +5,7 @@ import OrderEvents
 import TestSupport
 import Testing
 
-@Suite("Servers that half work", .serialized, .broker)
+@Suite("Servers that half work", .serialized, .broker, .tags(.long))
 struct HalfWorkingServerTests {
     private func withWebhooks(_ control: String, _ body: (Caller) async throws -> Void) async throws {
         let system = try await LooseSystem()

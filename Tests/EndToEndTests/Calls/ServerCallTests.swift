@@ -7,7 +7,7 @@ import Testing
     "Emails, webhooks, the carrier and the manual's billing service follow one rule",
     .serialized,
     .broker,
-    .tags(.postgreSQL)
+    .tags(.postgreSQL, .long)
 )
 struct ServerCallTests {
     @Test("events that fail while others are accepted use up their attempts, and stop delaying the others")

@@ -9,7 +9,7 @@ import Testing
     "Crashes of a worker and the broker while orders are placed",
     .serialized,
     .brokerInstalled,
-    .tags(.everyday, .postgreSQL)
+    .tags(.everyday, .postgreSQL, .onDisk)
 )
 struct CrashTests {
     /// The product number is also the quantity, so that a lost and a duplicate order cannot cancel out.
@@ -60,9 +60,6 @@ struct CrashTests {
                     try await system.stock(of: product) == expected
                 }
             }
-            for service in ["inventory", "notification", "analytics"] {
-                #expect(try await system.deadLetters(of: service).isEmpty)
-            }
             try await expectFinalStock(system, before, accepted)
         }
     }
@@ -73,13 +70,10 @@ struct CrashTests {
         _ before: [Int: Int],
         _ accepted: [Int: Int]
     ) async throws {
-        struct Queue: Decodable {
-            var name: String
-            var messages: Int?
-        }
-        try await eventually(within: .seconds(60), "all queues are empty") {
-            let queues = try await decode([Queue].self, system.management("GET", "queues/{vhost}").text)
-            return !queues.isEmpty && queues.allSatisfy { $0.messages == 0 }
+        try await system.waitUntilIdle()
+        #expect(try await system.depths().filter { $0.value > 0 } == [:])
+        for service in ["inventory", "notification", "analytics"] {
+            #expect(try await system.deadLetters(of: service).isEmpty)
         }
         for product in Self.products {
             let expected = (before[product] ?? 0) - product * (accepted[product] ?? 0)

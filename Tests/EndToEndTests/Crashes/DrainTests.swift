@@ -27,18 +27,27 @@ struct DrainTests {
                 try await group.waitForAll()
             }
             _ = try await system.up.line(containing: "inventory-worker-1 exited (exit code 0)")
+            try await eventually("the worker runs again") { try system.pid(of: "inventory-worker-1") != first }
             try await eventually(within: .seconds(60), "every order is done") {
                 try await system.stock(of: 3) == before - 1_000
             }
-            try await eventually("no event was received twice") { try await duplicates(system) == 0 }
-            #expect(try await system.deadLetters(of: "inventory").isEmpty)
+            #expect(try await duplicates(system) == 0)
+            #expect(try await system.messages(in: "inventory.dead") == 0)
+
+            // The count must reveal a single duplicate.
+            try await system.publishAgain(#require(await system.recordedOrders().first))
+            #expect(try await duplicates(system) == 1)
         }
     }
 
     /// The number of events that the restarted worker received although they had already been applied.
     private func duplicates(_ system: OrderSystem) async throws -> Double {
+        try await system.waitUntilIdle()
         let admin = try system.admin(of: "inventory")
-        try await system.settled()
+        // A handler counts its event just after the ack, and before it is free again.
+        try await eventually("no handler is busy") {
+            try await system.metric(#"worker_busy_handlers{service="inventory"}"#, at: admin) == 0
+        }
         return try await system.metric(#"worker_events_total{outcome="done",service="inventory"}"#, at: admin)
             - system.metric(#"inventory_orders_total{outcome="sold"}"#, at: admin)
     }

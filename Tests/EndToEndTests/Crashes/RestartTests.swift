@@ -4,7 +4,13 @@ import Glibc
 import TestSupport
 import Testing
 
-@Suite("Starting the programs and the broker in any order", .serialized, .privateBroker, .timeLimit(.minutes(8)))
+@Suite(
+    "Starting the programs and the broker in any order",
+    .serialized,
+    .privateBroker,
+    .timeLimit(.minutes(8)),
+    .tags(.onDisk)
+)
 struct RestartTests {
     private static let programs = [
         "order-service", "inventory-worker", "notification-worker", "analytics-worker",
@@ -112,6 +118,7 @@ struct RestartTests {
                 try await system.count("event_receipts", of: program.replacing("-worker", with: "")) == orders
             }
         }
+        try await system.waitUntilIdle(Self.programs.map { $0.replacing("-worker", with: "") }, within: .seconds(180))
         for queue in ["inventory.dead", "notification.dead", "analytics.dead"] {
             #expect(try await system.messages(in: queue) == 0)
         }

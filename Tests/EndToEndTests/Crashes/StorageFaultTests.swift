@@ -4,7 +4,13 @@ import FoundationEssentials
 import TestSupport
 import Testing
 
-@Suite("Programs with an unavailable or damaged database", .serialized, .broker, .timeLimit(.minutes(4)))
+@Suite(
+    "Programs with an unavailable or damaged database",
+    .serialized,
+    .broker,
+    .timeLimit(.minutes(4)),
+    .tags(.onDisk)
+)
 struct StorageFaultTests {
     @Test(
         "while a worker's database is read-only, its events wait in the queue, and then each takes effect once",
@@ -43,6 +49,7 @@ struct StorageFaultTests {
         try await eventually("the worker is ready again") {
             try await system.get("/health/ready", of: worker).status == 200
         }
+        try await system.waitUntilIdle(["order-service", "inventory"], ignoring: ["notification", "analytics"])
         #expect(try await system.messages(in: "inventory.dead") == 0)
         _ = try await worker.line(containing: "Database available again")
         #expect(worker.lines.count { $0.contains("Database unavailable") } == 1)

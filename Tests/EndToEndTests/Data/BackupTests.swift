@@ -5,7 +5,7 @@ import SystemPackage
 import TestSupport
 import Testing
 
-@Suite("Backup and restore of a system that `up` runs", .serialized, .broker, .tags(.postgreSQL))
+@Suite("Backup and restore of a system that `up` runs", .serialized, .broker, .tags(.postgreSQL, .onDisk))
 struct BackupTests {
     private struct Audit: Decodable {
         var clean: Bool

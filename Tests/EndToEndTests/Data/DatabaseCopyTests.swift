@@ -6,7 +6,13 @@ import SystemPackage
 import TestSupport
 import Testing
 
-@Suite("orderctl database copy", .serialized, .throttled, .enabled(if: TestDatabase.isPostgreSQL), .tags(.postgreSQL))
+@Suite(
+    "orderctl database copy",
+    .serialized,
+    .throttled,
+    .enabled(if: TestDatabase.isPostgreSQL),
+    .tags(.postgreSQL, .onDisk)
+)
 struct DatabaseCopyTests {
     private static let orders = 20_000
 

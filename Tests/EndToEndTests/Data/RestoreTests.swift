@@ -7,7 +7,7 @@ import SystemPackage
 import TestSupport
 import Testing
 
-@Suite("Restoring services that are started by hand", .serialized, .broker, .tags(.postgreSQL))
+@Suite("Restoring services that are started by hand", .serialized, .broker, .tags(.postgreSQL, .onDisk))
 struct RestoreTests {
     @Test("every event ends in the right place, wherever it was during the backup")
     func catchUp() async throws {

@@ -53,7 +53,8 @@ struct RetentionTests {
             }
             #expect(try await system.stock(of: 2) == 500 - 3 * 8)
 
-            try await system.settled()
+            try await system.waitUntilIdle()
+            try await system.waitForStatistics()
             try await system.change("order-service", "DELETE FROM orders", "DELETE FROM events")
             let audit = try await system.orderctl("audit")
             #expect(

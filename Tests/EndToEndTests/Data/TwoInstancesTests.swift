@@ -104,7 +104,7 @@ private struct Competition: Sendable {
             }
         }
         send(SIGCONT, to: orderServices)
-        try await system.settled(within: .seconds(120))
+        try await system.waitUntilIdle(within: .seconds(120))
 
         #expect(try await system.stock(of: 1) == stock + 100 * Self.deliveries - Self.orders)
         #expect(try receiver.events("request").compactMap(\.key).sorted() == orders.map(\.eventID).sorted())

@@ -114,8 +114,10 @@ struct UpTests {
 
     @Test("two systems that start at the same moment use different ports, whichever user starts them")
     func samePorts() async throws {
-        // Below the range of `FreePort`, in which another test may have reserved a port without listening on it.
-        let port = try #require((19_000..<20_000).shuffled().first(where: FreePort.isFree))
+        // `up` does not take a reserved port. The same number below the range of `FreePort` is just as exclusive.
+        let port = try await eventualValue("a port is free") {
+            [try FreePort.reserve() - 12_001].first(where: FreePort.isFree)
+        }
         let addresses = try await withThrowingTaskGroup(of: String.self) { group in
             for _ in 0..<2 {
                 group.addTask {

@@ -18,9 +18,6 @@ extension PythonServer {
 
     static let endpointSecret = "whsec_" + Data("the secret of the test endpoint".utf8).base64EncodedString()
 
-    /// Has the packages of `Tests/Servers/requirements.txt`.
-    static let pythonWithPackages = "\(PackageLayout.root)/.build/test-python/bin/python3"
-
     static func runEndpoint<Result>(
         port: Int = 0,
         _ body: (PythonServer) async throws -> Result
@@ -28,7 +25,7 @@ extension PythonServer {
         try await run(
             "endpoint_server",
             [endpointSecret, "--port", "\(port)"],
-            python: pythonWithPackages,
+            python: Scenario.pythonWithPackages,
             body
         )
     }

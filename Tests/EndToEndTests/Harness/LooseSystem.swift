@@ -58,24 +58,6 @@ struct LooseSystem: TestSystem {
         }
     }
 
-    /// The current number of messages in every quorum queue, including unacknowledged ones.
-    ///
-    /// It asks the queues themselves, because the numbers of `list_queues` are up to 5 s old. It throws if two readings
-    /// differ, because a message that moves between queues can be missing from one.
-    func depths() async throws -> [String: Int] {
-        let script = """
-            Total = fun(Queue) ->
-                {ok, {_, N}, _} = ra:local_query(amqqueue:get_pid(Queue), fun rabbit_fifo:query_messages_total/1),
-                {element(4, amqqueue:get_name(Queue)), N}
-            end,
-            Queues = [Q || Q <- rabbit_amqqueue:list(<<"\(host.name)">>), amqqueue:get_type(Q) =:= rabbit_quorum_queue],
-            First = lists:map(Total, Queues),
-            First = lists:map(Total, Queues).
-            """
-        let queues = try await broker.rabbitmqctl("eval", script).matches(of: /<<"([^"]+)">>,\s*([0-9]+)/)
-        return queues.reduce(into: [:]) { $0[String($1.1)] = Int($1.2) }
-    }
-
     func environment(of program: String, _ settings: [String: String]) -> [String: String] {
         let file = databasePath(of: program.replacing("-worker", with: ""))
         let usual = [
@@ -110,13 +92,5 @@ struct LooseSystem: TestSystem {
         let body = #"{"count":100000,"ackmode":"ack_requeue_false","encoding":"auto"}"#
         let answer = try await host.manage("POST", "queues/{vhost}/\(queue)/get", body)
         return try decode([Message].self, answer).map(\.properties.message_id)
-    }
-
-    /// The number of messages in a queue, as soon as the broker reports it.
-    func messages(in queue: String) async throws -> Int {
-        struct Queue: Decodable { var messages: Int? }
-        return try await eventualValue("the queue \(queue) has statistics") {
-            try await decode(Queue.self, management("GET", "queues/{vhost}/\(queue)").text).messages
-        }
     }
 }

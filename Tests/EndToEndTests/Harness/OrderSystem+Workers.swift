@@ -22,21 +22,12 @@ extension OrderSystem {
         try await eventually("the outbox is empty") { try await count("outbox", of: "order-service") == 0 }
     }
 
-    /// Waits until no queue holds a message, and none is being handled, according to statistics that are up to 5 s old.
-    func settled(within deadline: Duration = .seconds(60)) async throws {
-        struct Queue: Decodable {
-            var name: String
-            var messages: Int?
-        }
-        // The queue of a service without workers is not emptied.
-        let running = try state().processes.map(\.name)
-        let idle = ["inventory", "notification", "analytics"]
-            .filter { service in !running.contains { $0.hasPrefix("\(service)-worker") } }
-        try await eventually(within: deadline, "all queues except the dead-letter queues are empty") {
-            let queues = try await decode([Queue].self, management("GET", "queues/{vhost}").text)
-                .filter { !$0.name.hasSuffix(".dead") && !idle.contains($0.name) }
-            return !queues.isEmpty && queues.allSatisfy { $0.messages == 0 }
-        }
+    /// Waits until the running services have handled every event. The queue of a service without workers stays full.
+    func waitUntilIdle(within timeout: Duration = .seconds(60)) async throws {
+        let running: [String] = try state().processes.compactMap { $0.name.wholeMatch(of: /(.+)-worker-[0-9]+/) }
+            .map { String($0.1) }
+        let stopped: [String] = ["inventory", "notification", "analytics"].filter { !running.contains($0) }
+        try await waitUntilIdle(["order-service"] + Set(running), ignoring: stopped, within: timeout)
     }
 
     /// Places an order for one item, and returns its id.

@@ -5,7 +5,7 @@ import SystemPackage
 import TestSupport
 import Testing
 
-@Suite("The README and the documentation", .serialized, .throttled)
+@Suite("The README and the documentation", .serialized, .throttled, .tags(.long))
 struct DocumentationTests {
     private static let byHand = "## One terminal per program"
 

@@ -7,7 +7,7 @@ import TestSupport
 import Testing
 
 /// Without retry delays, an email that uses up an attempt is a dead letter.
-@Suite("Mail servers that push back", .serialized, .broker)
+@Suite("Mail servers that push back", .serialized, .broker, .tags(.long))
 struct MailPushbackTests {
     private static let quick = ["RETRY_DELAYS": "none", "BREAKER_PAUSE": "200ms", "BREAKER_LIMIT": "400ms"]
 

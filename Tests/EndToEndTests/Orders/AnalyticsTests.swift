@@ -152,7 +152,7 @@ struct AnalyticsTests {
             return found?.totals == expected.totals
         }
         // When all queues are empty, no event can change the totals any more.
-        try await system.settled()
+        try await system.waitUntilIdle()
         let answer = try await statistics(system)
         #expect(answer.totals == expected.totals)
         #expect(answer.bucket_seconds == 60)

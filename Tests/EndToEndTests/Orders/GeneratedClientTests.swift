@@ -16,13 +16,15 @@ struct GeneratedClientTests {
         ]
         let workers = ["--notification-workers", "0", "--analytics-workers", "0"]
         try await OrderSystem.run(workers, environment: environment) { system in
-            let script = "\(PackageLayout.root)/Tests/Servers/generated_client.py"
-            let result = try await ProgramUnderTest.run(
-                "\(PackageLayout.root)/.build/test-python/bin/python3",
-                [script, try system.state().order_service, key, folder.text],
+            let output = try await Scenario.run(
+                "generated_client",
+                system.state().order_service,
+                key,
+                folder.text,
+                python: Scenario.pythonWithPackages,
                 within: .seconds(400)
             )
-            #expect(result.exit == .code(0) && result.output.contains("OK: "), "\(result.output)\n\(result.error)")
+            #expect(output.contains("OK: "), "\(output)")
         }
     }
 }

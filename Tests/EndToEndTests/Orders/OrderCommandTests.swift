@@ -201,7 +201,7 @@ private struct Shop {
         )
         #expect(messages.count == 2 && messages.allSatisfy { $0.payload.contains(Self.metadata) })
         for service in ["inventory", "analytics"] { try await run("events replay --to \(service)") }
-        try await system.settled()
+        try await system.waitUntilIdle()
         for service in ["inventory", "analytics"] { #expect(try await system.deadLetters(of: service).isEmpty) }
     }
 
@@ -234,7 +234,8 @@ private struct Shop {
         #expect(try await run("stock --import parts.csv").output.contains("… and 1900 more"))
         try await run("dead-letters replay inventory --rate 10")
         try await expect("show large", prints: "status reserved")
-        try await system.settled()
+        try await system.waitUntilIdle()
+        try await system.waitForStatistics()
         #expect(try await !run("audit").output.contains("Inconclusive"))
     }
 }

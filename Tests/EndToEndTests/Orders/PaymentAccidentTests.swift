@@ -119,11 +119,13 @@ struct PaymentAccidentTests {
         let system = try await LooseSystem()
         let settings = Self.types.merging(["RABBITMQ_URL": "amqp://127.0.0.1:1/", "OUTBOX_LIMIT": "12"]) { $1 }
         try await system.run("order-service", settings) { _, address in
-            let result = try await ProgramUnderTest.run(
-                "\(PackageLayout.root)/.build/test-python/bin/python",
-                ["-B", "\(PackageLayout.root)/Tests/Shop/stripe_example.py", address, system.directory.text]
+            try await Scenario.run(
+                "stripe_example",
+                address,
+                system.directory.text,
+                python: Scenario.pythonWithPackages,
+                within: .seconds(60)
             )
-            #expect(result.exit == .code(0), "\(result.error)")
         }
     }
 }

@@ -170,7 +170,8 @@ struct AddedServiceTests {
         try await system.change("fulfillment", "DELETE FROM event_receipts WHERE event_id = '\(id)'")
         try await system.change("order-service", "DELETE FROM journey WHERE event_id = '\(id)'")
         // The audit counts messages from the broker's statistics, which are a few seconds old.
-        try await system.settled()
+        try await system.waitUntilIdle()
+        try await system.waitForStatistics()
     }
 
     private func forgetReservation(of order: String, _ system: OrderSystem) async throws {

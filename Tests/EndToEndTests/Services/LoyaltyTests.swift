@@ -121,7 +121,7 @@ struct LoyaltyTests {
         let replay = try await system.orderctl("events", "replay", "--to", "loyalty")
         #expect(replay.exit == .code(0), "\(replay.output)\(replay.error)")
         try await eventually("the earlier orders have their points") { try await points(system) == 130 }
-        try await system.settled()
+        try await system.waitUntilIdle()
         #expect(try await points(system) == 130)
         for service in ["inventory", "analytics"] {
             #expect(try await handled(by: service, system) == 40, "the replay does not reach \(service)")

@@ -83,7 +83,7 @@ struct PythonConsumerTests {
         try await system.host.publish("no order", properties: properties)
         try await system.place(orderBody(user: 301, product: 2)).accepted()
         try await eventually("the invalid event is a dead letter") {
-            try await system.management("GET", "queues/{vhost}/shipping.dead").text.contains(#""messages":1,"#)
+            try await system.messages(in: "shipping.dead") == 1
         }
     }
 

@@ -32,7 +32,8 @@ struct AuditTests {
                 let text = try await system.orderctl("audit").output
                 return text.contains(/inventory +12 +1 +0 +0 +1 +0 +0/) && !text.contains(/waiting:|Inconclusive/)
             }
-            try await system.settled()
+            try await system.waitUntilIdle()
+            try await system.waitForStatistics()
             let orders = try await system.recordedOrders()
             let (ids, events) = (orders.map(\.facts.id), orders.map(\.eventID))
             let record = directory.text(of: "accepted.txt")
@@ -88,7 +89,8 @@ struct AuditTests {
                 let text = try await system.orderctl("audit").output
                 return text.contains(/inventory +14 +1 +0 +0 +1 +0 +0/) && !text.contains(/waiting:|Inconclusive/)
             }
-            try await system.settled()
+            try await system.waitUntilIdle()
+            try await system.waitForStatistics()
             for (id, status) in zip(ids, ["accepted", "unknown", "rejected", "reserved"]) {
                 try await system.change("order-service", "UPDATE orders SET status = '\(status)' WHERE id = '\(id)'")
             }

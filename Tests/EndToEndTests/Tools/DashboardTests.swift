@@ -7,7 +7,7 @@ import ServiceKit
 import TestSupport
 import Testing
 
-@Suite("Dashboard", .serialized, .brokerInstalled)
+@Suite("Dashboard", .serialized, .brokerInstalled, .tags(.long))
 struct DashboardTests {
     @Test("a person sees an order arrive, repairs a failure, and sees that the broker is down, in a browser")
     func browser() async throws {

@@ -4,7 +4,7 @@ import Testing
 
 @testable import ServiceKit
 
-@Suite("A database")
+@Suite("A database", .tags(.onDisk))
 struct DatabaseTests {
     @Test("is flushed at every commit, keeps a write-ahead log and checks foreign keys", .sqliteOnly)
     func pragmas() async throws {

@@ -5,7 +5,7 @@ import Testing
 @testable import ServiceKit
 
 /// SQLite's locks work between two handles as they do between two processes.
-@Suite("Checkpoints of a shared SQLite file", .sqliteOnly, .timeLimit(.minutes(2)))
+@Suite("Checkpoints of a shared SQLite file", .sqliteOnly, .timeLimit(.minutes(2)), .tags(.onDisk))
 struct WriteAheadLogTests {
     private let directory: TemporaryDirectory
 

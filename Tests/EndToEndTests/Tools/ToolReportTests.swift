@@ -1,0 +1,16 @@
+import TestSupport
+import Testing
+
+@Suite("The tools report what they could not read", .serialized, .throttled, .tags(.long))
+struct ToolReportTests {
+    @Test("policies, stopped and retired services, and work in progress", .broker)
+    func oneNode() async throws {
+        try await Scenario.run("one_node")
+    }
+
+    /// `Config/laboratory cluster` runs the other faults.
+    @Test("on three nodes, the first is drained or down, and then the majority", .brokerInstalled, .tags(.onDisk))
+    func cluster() async throws {
+        try await Scenario.run("cluster", "-k", "first_node", "-k", "no_leader")
+    }
+}
