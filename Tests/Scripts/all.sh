@@ -1,29 +1,53 @@
 # shellcheck shell=bash
 # The checks of `Config/test all`.
 
-# This machine has the packages of all tests, so a gap in the everyday list would not be noticed on it.
-everyday_on_fresh_debian() {
+# All compilers run before or after the tests with servers, whose timeouts and rates need the cores.
+everything() {
   step 'build, lint on a fresh Debian' together build fresh_debian install_rabbitmq_4
-  if [ -e "${logs:?}/no-fresh-debian" ]; then
-    leave_out 'the everyday checks on a fresh Debian, which is not available on this machine. They ran without it'
-    step 'ruff' install_ruff
-    everyday
+  step 'release build, other checks' together release static_checks
+  if has_passed release; then
+    use_release_programs
   else
-    SERVERS=Config/fresh-debian everyday_tests
+    leave_out 'the release programs; the tests have used those of the debug build'
   fi
+  step 'everyday tests' everyday_on_fresh_debian
+  step 'tests with servers' tests_with_servers
+  step 'a service in its own package, the Debian package' together outside_package check_release
+  step 'every test has run' every_test_has_run
 }
 
-fresh_debian() {
+# prepare SCRIPT DESCRIPTION: creates the root file system of the script, for later steps that ask `has_passed SCRIPT`.
+prepare() {
   local status=0
-  Config/fresh-debian true || status=$?
-  if [ "$status" -eq 75 ] && [ "${CI:-}" != true ]; then
-    touch "$logs/no-fresh-debian"
-    return 0
+  "$1" true || status=$?
+  case $status in
+    0) echo "$1" >>"${logs:?}/passed" ;;
+    75) cannot_run "$2" ;;
+    *) return 1 ;;
+  esac
+}
+
+install_rabbitmq_4() { prepare Config/rabbitmq-4 'the tests on RabbitMQ 4, which is not available on this machine'; }
+
+# This machine has the packages of all tests, so a gap in the everyday list would not be noticed on it.
+fresh_debian() {
+  local status=0 check
+  prepare Config/fresh-debian 'a fresh Debian, which is not available on this machine. The everyday checks ran without it' ||
+    status=1
+  if ! has_passed Config/fresh-debian; then
+    each lint_swift lint_shell lint_python && return "$status"
+    return 1
   fi
-  [ "$status" -eq 0 ] && no_enabled_servers || return 1
+  no_enabled_servers || status=1
   # Ruff is installed in the root, because its installation needs packages too.
-  RUFF_PARENT=/opt Config/fresh-debian bash -c 'set -euo pipefail; source Tests/Scripts/lint.sh
-    install_ruff && lint_swift && lint_shell && lint_python'
+  for check in lint_swift lint_shell 'install_ruff && lint_python'; do
+    RUFF_PARENT=/opt Config/fresh-debian bash -c "set -euo pipefail; source Tests/Scripts/lint.sh; $check" || status=1
+  done
+  return "$status"
+}
+
+everyday_on_fresh_debian() {
+  if has_passed Config/fresh-debian; then SERVERS=Config/fresh-debian everyday_tests; else everyday_tests; fi
 }
 
 no_enabled_servers() {
@@ -32,16 +56,13 @@ no_enabled_servers() {
   ! grep -E 'rabbitmq|epmd' <<<"$links" || { echo 'Config/install has left these enabled at boot.' >&2 && return 1; }
 }
 
-everything_else() {
-  step 'sample data' sample_data
-  step 'API reference' Config/api-reference
-  step 'compose file' compose
-  step 'alert rules' alerts
-  step 'Python types' .build/test-python/bin/python -m mypy --strict --cache-dir=/dev/null --exclude shipping.py Sources
-  step 'JavaScript lint' env NODE_PATH=/usr/share/nodejs /usr/bin/eslint --format unix Config/dashboard
-  step 'RabbitMQ version' ls /usr/lib/rabbitmq/lib
-  step 'tests with servers, release build' together suites serial_checks other_builds
-}
+static_checks() { each interfaces api_reference sample_data compose alerts python_types lint_javascript; }
+
+api_reference() { needs build && Config/api-reference; }
+
+python_types() { .build/test-python/bin/python -m mypy --strict --cache-dir=/dev/null --exclude shipping.py Sources; }
+
+lint_javascript() { NODE_PATH=/usr/share/nodejs /usr/bin/eslint --format unix Config/dashboard; }
 
 # The release build contains the catalog, and the manual shows its products.
 sample_data() {
@@ -57,67 +78,86 @@ compose() {
   [ "$builds" -eq 1 ] || { echo "$builds services of compose.yaml build the image; only one may" >&2 && return 1; }
 }
 
-# If this fails, `on_rabbitmq_4` tries again and reports the reason.
-install_rabbitmq_4() { Config/rabbitmq-4 true || true; }
-
-# Each test process runs three suites at a time; see `ThrottleTrait`.
-suites() {
-  local status=0
-  TEST_SUITES=others tests --filter "$WITH_SERVERS" || status=1
-  suites_on_postgresql && return "$status"
-}
-
-serial_checks() { on_rabbitmq_4 && libraries_on_postgresql && timed Config/commands && timed soak; }
-
-# Both builds use the folder .build, so they cannot run at the same time.
-other_builds() { timed release && TEST_SUITES=package tests --filter "$WITH_SERVERS"; }
-
-soak() { .build/debug/Laboratory soak --minutes 1; }
-
 # Each alert fires and resolves.
 alerts() {
   promtool test rules Config/prometheus/alerts_test.yml
 }
 
-# The version of the official container image. It handles permissions and redeliveries differently from the version in
-# Debian 12.
-on_rabbitmq_4() {
-  local status=0
-  Config/rabbitmq-4 true || status=$?
-  if [ "$status" -eq 75 ] && [ "${CI:-}" != true ]; then
-    leave_out 'the tests on RabbitMQ 4, which is not available on this machine'
-    return 0
-  fi
-  [ "$status" -eq 0 ] || return "$status"
-  TEST_SUITES=rabbitmq-4 SERVERS=Config/rabbitmq-4 tests --no-parallel --filter "$WITH_SERVERS"
+# All lanes share the machine's limit; see `ThrottleTrait`.
+tests_with_servers() {
+  ls /usr/lib/rabbitmq/lib
+  needs build && together on_sqlite on_postgresql on_postgresql_on_disk on_rabbitmq_4 single_checks
 }
+
+on_sqlite() { TEST_SUITES=others tests --filter "$WITH_SERVERS"; }
+
+on_postgresql() { TEST_SUITES=postgresql SERVERS=Config/postgresql tests --filter "$WITH_SERVERS"; }
 
 # The fault scripts run two instances of each service here. Of the scripts that concern only the broker, wire-cut is
 # enough: it delivers an event to one instance while the other may still be handling it.
-suites_on_postgresql() {
+on_postgresql_on_disk() {
   local scripts=workers-crash,copies-crash,order-service-crashes,everything-restarted,wire-cut
-  FAULT_SCRIPTS=${FAULT_SCRIPTS:-$scripts} TEST_SUITES=postgresql SERVERS=Config/postgresql tests --filter "$WITH_SERVERS"
+  FAULT_SCRIPTS=${FAULT_SCRIPTS:-$scripts} TEST_MEMORY='' TEST_SUITES=postgresql-on-disk SERVERS=Config/postgresql \
+    tests --filter "$WITH_SERVERS"
 }
+
+# The version of the official container image. It differs from that of Debian 12 in how it counts redeliveries, checks
+# permissions and stores its definitions, so these are the fault scripts.
+on_rabbitmq_4() {
+  local scripts=workers-crash,copies-crash,permissions-revoked,queue-deleted,broker-killed
+  # Otherwise, `prepare` has reported the reason.
+  has_passed Config/rabbitmq-4 || return 0
+  FAULT_SCRIPTS=${FAULT_SCRIPTS:-$scripts} TEST_SUITES=rabbitmq-4 SERVERS=Config/rabbitmq-4 tests --filter "$WITH_SERVERS"
+}
+
+single_checks() { with_turn each libraries_on_postgresql commands soak; }
 
 libraries_on_postgresql() {
   TEST_SUITES=postgresql SERVERS=Config/postgresql tests --no-parallel \
-    --filter '^(ServiceKit|Worker|OrderService|Operations|Dashboard|LocalSystem|OrderCtl)Tests'
+    --filter '^(ServiceKit|Worker|OrderService|Operations)Tests'
 }
 
-release() {
-  local programs
-  programs=$(mktemp -d)
-  echo 'Building the programs as in the container image …'
-  # With a low priority, because the tests in the other lanes have timeouts.
-  nice env -u ORDER_EVENTS_CRASH_POINTS Config/container/build "$programs" && "$programs/order-service" --version &&
-    no_crash_points "$programs" && debian_package "$programs" && rm -rf "$programs"
+commands() { timed Config/commands; }
+
+# It starts the programs of the folder through which it is called.
+soak() { timed "${TEST_PROGRAMS:-.build/debug}/Laboratory" soak --minutes 1; }
+
+outside_package() { needs build && TEST_SUITES=package tests --filter "$WITH_SERVERS"; }
+
+# A test that is skipped on one server must run on another, so that a wrong tag cannot remove it from all of them.
+every_test_has_run() {
+  local missing
+  needs build || return 1
+  missing=$(LC_ALL=C comm -23 \
+    <(grep -ahv 'Config/laboratory' "$logs"/*.skipped | sed -E 's/^➜ Test (.*) (skipped|was cancelled).*/\1/' | LC_ALL=C sort -u) \
+    <(sed -nE 's/ with [0-9]+ test cases? / /; s/^(✔|✘) Test (.*) (passed|failed) after .*/\2/p' "$logs"/*.tests | LC_ALL=C sort -u))
+  [ -z "$missing" ] || cannot_run "these tests, which have run on no server:"$'\n'"$missing"
 }
+
+release_programs=$PWD/.build/release-programs
+
+release() {
+  rm -rf "$release_programs"
+  echo 'Building the programs as in the container image …'
+  env -u ORDER_EVENTS_CRASH_POINTS Config/container/build "$release_programs" || return 1
+  "$release_programs/order-service" --version
+}
+
+# From here on, the tests start the programs that users run. The tests' own programs exist only in the debug build.
+use_release_programs() {
+  export TEST_PROGRAMS=$PWD/.build/test-programs
+  rm -rf "$TEST_PROGRAMS"
+  cp -a "$release_programs" "$TEST_PROGRAMS"
+  ln -s "$PWD"/.build/debug/{Examples,JobWorker,Laboratory,ReadmeService???????} "$TEST_PROGRAMS"
+}
+
+check_release() { needs release && each no_crash_points debian_package; }
 
 # Packages the release build, and checks the unpacked files.
 debian_package() {
   local root program size
   root=$(mktemp -d)
-  PROGRAMS=$1 Config/package "$root" && dpkg-deb --extract "$root"/*.deb "$root" || return 1
+  PROGRAMS=$release_programs Config/package "$root" && dpkg-deb --extract "$root"/*.deb "$root" || return 1
   size=$(dpkg-deb --field "$root"/*.deb Installed-Size)
   echo "Installed size: $size KiB"
   [ "$size" -le $((200 * 1000 * 1000 / 1024)) ] || { echo 'The package is larger than 200 MB.' >&2 && return 1; }
@@ -145,7 +185,7 @@ verify_units() {
 # An environment variable must not be able to end a program that users run.
 no_crash_points() {
   local found
-  found=$(grep -l CRASH_AT "$1"/*) || return 0
+  found=$(grep -rl CRASH_AT "$release_programs") || return 0
   printf 'built with crash points: %s\n' "$found" >&2
   return 1
 }

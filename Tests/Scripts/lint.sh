@@ -2,17 +2,19 @@
 # The checks of Config/test that need no build. They find new files by themselves.
 
 lint_swift() {
-  swift format lint --strict --recursive --parallel Sources Tests Package.swift && Config/gates
+  local status=0
+  swift format lint --strict --recursive --parallel Sources Tests Package.swift || status=1
+  Config/gates && return "$status"
 }
 
 lint_shell() {
-  local script commands libraries
+  local script commands libraries status=0
   mapfile -t commands < <(grep -rlIE '^#!.*\b(ba)?sh$' --exclude='*.swift' --exclude='*.sh' Config .ci Tests)
   mapfile -t libraries < <(find Config Tests -name '*.sh')
   for script in "${commands[@]}"; do
-    [ -x "$script" ] || { echo "$script is not executable" >&2 && return 1; }
+    [ -x "$script" ] || { echo "$script is not executable" >&2 && status=1; }
   done
-  shellcheck --external-sources "${commands[@]}" "${libraries[@]}"
+  shellcheck --external-sources "${commands[@]}" "${libraries[@]}" && return "$status"
 }
 
 # Debian 12 has no package of Ruff.
@@ -28,6 +30,6 @@ lint_python() {
   if install_ruff; then
     "$ruff/bin/ruff" check --quiet --no-cache Config Config/layers Sources Tests
   else
-    leave_out 'the Python lint, because Ruff could not be installed from PyPI'
+    cannot_run 'the Python lint, because Ruff could not be installed from PyPI'
   fi
 }
