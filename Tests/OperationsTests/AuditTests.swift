@@ -6,7 +6,7 @@ import Testing
 @testable import Operations
 @testable import OrderCtl
 
-@Suite("orderctl audit")
+@Suite("orderctl audit", .withoutDatabase)
 struct AuditTests {
     @Test("the client's record has ids or JSON in each line; a line without an id is an error")
     func record() throws {

@@ -6,7 +6,7 @@ import Testing
 
 @testable import Operations
 
-@Suite("The topology according to a service's settings")
+@Suite("The topology according to a service's settings", .withoutDatabase)
 struct ConfiguredTopologyTests {
     private let directory: TemporaryDirectory
 

@@ -1,8 +1,9 @@
+import TestSupport
 import Testing
 
 @testable import Operations
 
-@Suite("What doctor reports about database errors")
+@Suite("What doctor reports about database errors", .withoutDatabase)
 struct DoctorDatabaseTests {
     private func findings(_ ages: [String: Double], check: String = "inventory") -> [Finding] {
         let lines = ages.map { "database_last_error_age_seconds{kind=\"\($0.key)\"} \($0.value)\n" }

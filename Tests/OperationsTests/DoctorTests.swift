@@ -1,12 +1,13 @@
 import OrderEvents
 import RabbitMQ
 import ServiceKit
+import TestSupport
 import Testing
 
 @testable import Operations
 @testable import OrderCtl
 
-@Suite("orderctl doctor")
+@Suite("orderctl doctor", .withoutDatabase)
 struct DoctorTests {
     private let topology =
         Topology.sharedExchanges + ServiceTopology("inventory").topology(retry: .standard)

@@ -1,10 +1,11 @@
 import RabbitMQ
 import ServiceKit
+import TestSupport
 import Testing
 
 @testable import Operations
 
-@Suite("Policies that drop or redirect messages")
+@Suite("Policies that drop or redirect messages", .withoutDatabase)
 struct PolicyTests {
     private let topology =
         Topology.sharedExchanges + ServiceTopology("inventory").topology(retry: .standard)

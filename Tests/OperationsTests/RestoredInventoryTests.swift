@@ -1,9 +1,10 @@
 import OrderEvents
+import TestSupport
 import Testing
 
 @testable import Operations
 
-@Suite("The shortages of a rejection that a restore creates again")
+@Suite("The shortages of a rejection that a restore creates again", .withoutDatabase)
 struct RestoredInventoryTests {
     @Test(
         "each product that the reason names is found",

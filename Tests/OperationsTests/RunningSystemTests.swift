@@ -6,7 +6,7 @@ import Testing
 @testable import Operations
 @testable import ServiceKit
 
-@Suite("How a worker finds a running system")
+@Suite("How a worker finds a running system", .withoutDatabase)
 struct RunningSystemTests {
     private let directory: TemporaryDirectory
 

@@ -1,11 +1,12 @@
 import FoundationEssentials
 import RabbitMQ
 import ServiceKit
+import TestSupport
 import Testing
 
 @testable import Operations
 
-@Suite("orderctl topology check")
+@Suite("orderctl topology check", .withoutDatabase)
 struct TopologyCheckTests {
     private let expected =
         Topology.orderService(retry: .standard) + ServiceTopology("inventory").topology(retry: .standard)

@@ -1,10 +1,11 @@
 import OrderEvents
+import TestSupport
 import Testing
 
 @testable import OrderService
 @testable import ServiceKit
 
-@Suite("Validation of orders")
+@Suite("Validation of orders", .withoutDatabase)
 struct OrderRequestTests {
     private func errors(_ json: String) throws -> [String] {
         var errors: [HTTPProblem.InvalidField] = []

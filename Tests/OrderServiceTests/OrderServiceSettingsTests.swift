@@ -4,7 +4,7 @@ import Testing
 @testable import OrderService
 @testable import ServiceKit
 
-@Suite("The order service's settings")
+@Suite("The order service's settings", .withoutDatabase)
 struct OrderServiceSettingsTests {
     private func read(_ environment: [String: String], _ folder: String) throws -> OrderServiceSettings {
         let arguments = ["--config-directory", folder]

@@ -1,7 +1,8 @@
 import ServiceKit
+import TestSupport
 import Testing
 
-@Suite("Message digests")
+@Suite("Message digests", .withoutDatabase)
 struct DigestTests {
     @Test(
         "SHA-256 as in FIPS 180-4",

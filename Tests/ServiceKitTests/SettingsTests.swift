@@ -263,7 +263,7 @@ struct SettingsTests {
     }
 }
 
-@Suite("Durations as text")
+@Suite("Durations as text", .withoutDatabase)
 struct DurationTextTests {
     @Test(
         "a duration is a whole number and a unit",

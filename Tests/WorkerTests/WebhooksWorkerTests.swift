@@ -2,12 +2,13 @@ import Foundation
 import OrderEvents
 import RabbitMQ
 import ServiceKitTesting
+import TestSupport
 import Testing
 
 @testable import ServiceKit
 @testable import WebhooksWorker
 
-@Suite("The requests and settings of webhooks-worker")
+@Suite("The requests and settings of webhooks-worker", .withoutDatabase)
 struct WebhooksWorkerTests {
     private static let secret = "whsec_" + Data(repeating: 7, count: 32).base64EncodedString()
 

@@ -7,7 +7,7 @@ import Testing
 
 @testable import ServiceKit
 
-@Suite("Circuit breaker", .timeLimit(.minutes(1)))
+@Suite("Circuit breaker", .timeLimit(.minutes(1)), .withoutDatabase)
 struct CircuitBreakerTests {
     private let log = InMemoryLogHandler()
     private let metrics = PrometheusRegistry()
@@ -119,7 +119,7 @@ struct CircuitBreakerTests {
     }
 }
 
-@Suite("The states of a circuit breaker")
+@Suite("The states of a circuit breaker", .withoutDatabase)
 struct BreakerStateTests {
     private var scheduler = CallScheduler(BreakerPolicy(failures: 2, pause: .seconds(5), maxPause: .seconds(15)))
 
@@ -221,7 +221,7 @@ struct BreakerStateTests {
     }
 }
 
-@Suite("Database guard", .timeLimit(.minutes(1)))
+@Suite("Database guard", .timeLimit(.minutes(1)), .withoutDatabase)
 struct DatabaseGuardTests {
     private let log = InMemoryLogHandler()
     private let metrics = PrometheusRegistry()
@@ -269,7 +269,7 @@ struct DatabaseGuardTests {
     }
 }
 
-@Suite("Outage log")
+@Suite("Outage log", .withoutDatabase)
 struct OutageLogTests {
     @Test("one line when the outage begins and one when it is over, whatever succeeds in between")
     func once() async throws {

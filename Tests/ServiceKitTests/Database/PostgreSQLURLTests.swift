@@ -1,8 +1,9 @@
+import TestSupport
 import Testing
 
 @testable import ServiceKit
 
-@Suite("PostgreSQL URLs")
+@Suite("PostgreSQL URLs", .withoutDatabase)
 struct PostgreSQLURLTests {
     @Test("an unknown parameter is named, without the password", arguments: ["schema", "connection_limit"])
     func unknownParameter(name: String) throws {

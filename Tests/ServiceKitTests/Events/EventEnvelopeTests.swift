@@ -1,11 +1,12 @@
 import FoundationEssentials
 import OrderEvents
 import RabbitMQ
+import TestSupport
 import Testing
 
 @testable import ServiceKit
 
-@Suite("Event envelopes")
+@Suite("Event envelopes", .withoutDatabase)
 struct EventEnvelopeTests {
     @Test("an event is published as a CloudEvent and can be read back")
     func roundTrip() throws {
@@ -162,7 +163,7 @@ private struct Ping: EventPayload, Codable {
     let number: Int
 }
 
-@Suite("Event handlers")
+@Suite("Event handlers", .withoutDatabase)
 struct EventHandlerTests {
     private func handle(_ version: FieldValue? = nil, type: String = "ping", body: String) async throws -> HandlerResult
     {

@@ -198,7 +198,7 @@ struct EventFilterTests {
     }
 }
 
-@Suite("A filter with a mistake")
+@Suite("A filter with a mistake", .withoutDatabase)
 struct EventFilterErrorTests {
     @Test(
         "is refused with the column, what was expected there, and a suggestion",
@@ -329,7 +329,7 @@ struct EventFilterErrorTests {
     }
 }
 
-@Suite("The setting worker.filter")
+@Suite("The setting worker.filter", .withoutDatabase)
 struct FilterSettingTests {
     private func read(
         _ environment: [String: String]

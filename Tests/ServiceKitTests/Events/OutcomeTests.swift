@@ -1,9 +1,10 @@
 import OrderEvents
+import TestSupport
 import Testing
 
 @testable import ServiceKit
 
-@Suite("Outcomes")
+@Suite("Outcomes", .withoutDatabase)
 struct OutcomeTests {
     @Test("a batch reads back as it was written")
     func roundTrip() throws {

@@ -1,8 +1,9 @@
+import TestSupport
 import Testing
 
 @testable import ServiceKit
 
-@Suite("The setting http.keys")
+@Suite("The setting http.keys", .withoutDatabase)
 struct APIKeysTests {
     private static let digest = String(repeating: "0", count: 64)
 
@@ -62,7 +63,7 @@ struct APIKeysTests {
     }
 }
 
-@Suite("The rate limit")
+@Suite("The rate limit", .withoutDatabase)
 struct RateLimiterTests {
     private typealias Instant = ContinuousClock.Instant
     private let start = ContinuousClock.now

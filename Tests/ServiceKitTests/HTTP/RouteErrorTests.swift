@@ -9,7 +9,7 @@ import Testing
 
 @testable import ServiceKit
 
-@Suite("Errors of a service's routes", .timeLimit(.minutes(1)))
+@Suite("Errors of a service's routes", .timeLimit(.minutes(1)), .withoutDatabase)
 struct RouteErrorTests {
     private struct Broken: Error {}
 

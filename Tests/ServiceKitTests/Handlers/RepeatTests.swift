@@ -2,11 +2,12 @@ import OrderEvents
 import RabbitMQ
 import ServiceKitTesting
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import ServiceKit
 
-@Suite("Events that an operator sends with --again")
+@Suite("Events that an operator sends with --again", .withoutDatabase)
 struct RepeatTests {
     private struct Call: EventPayload, Codable { static let eventType: String = "test.call" }
     private struct Write: EventPayload, Codable { static let eventType: String = "test.write" }

@@ -6,7 +6,7 @@ import ServiceLifecycle
 import TestSupport
 import Testing
 
-@Suite("Handlers of a worker that is stopping", .timeLimit(.minutes(1)))
+@Suite("Handlers of a worker that is stopping", .timeLimit(.minutes(1)), .withoutDatabase)
 struct ShutdownTests {
     private struct LateDelivery: Service {
         let worker: TestWorker

@@ -4,7 +4,7 @@ import Testing
 
 @testable import ServiceKit
 
-@Suite("Health")
+@Suite("Health", .withoutDatabase)
 struct HealthTests {
     private func text(_ report: HealthReport) -> String { String(decoding: report.json, as: UTF8.self) }
 

@@ -1,9 +1,10 @@
 import CoreMetrics
+import TestSupport
 import Testing
 
 @testable import ServiceKit
 
-@Suite("Metrics as Prometheus text")
+@Suite("Metrics as Prometheus text", .withoutDatabase)
 struct MetricsTests {
     private let registry = PrometheusRegistry()
 

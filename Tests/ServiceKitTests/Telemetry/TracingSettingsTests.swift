@@ -4,7 +4,7 @@ import Testing
 
 @testable import ServiceKit
 
-@Suite("The settings of tracing")
+@Suite("The settings of tracing", .withoutDatabase)
 struct TracingSettingsTests {
     private func read(_ variables: [String: String], yaml: String = "") throws -> (TracingSettings, warnings: [String])
     {

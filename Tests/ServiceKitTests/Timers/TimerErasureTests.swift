@@ -1,11 +1,12 @@
 import OrderEvents
 import ServiceKitTesting
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import ServiceKit
 
-@Suite("Erasing personal data in timers")
+@Suite("Erasing personal data in timers", .withoutDatabase)
 struct TimerErasureTests {
     private struct Reminder: EventPayload, Codable, Equatable {
         struct Address: Codable, Equatable {

@@ -1,7 +1,8 @@
 import ProductCatalog
+import TestSupport
 import Testing
 
-@Suite("The texts of inventory")
+@Suite("The texts of inventory", .withoutDatabase)
 struct InventoryMessageTests {
     @Test(
         "each text stays as released, and is read back",

@@ -154,7 +154,7 @@ struct MailTests {
     }
 }
 
-@Suite("Maildir")
+@Suite("Maildir", .withoutDatabase)
 struct FileTransportTests {
     private let directory: TemporaryDirectory
     private let transport: FileTransport

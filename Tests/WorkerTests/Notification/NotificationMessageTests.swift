@@ -158,7 +158,7 @@ struct TemplateTests {
     }
 }
 
-@Suite("Customer directory")
+@Suite("Customer directory", .withoutDatabase)
 struct CustomerDirectoryTests {
     private func directory(_ lines: String) throws -> CustomerDirectory {
         let directory = try TemporaryDirectory()

@@ -5,7 +5,7 @@ import Testing
 @testable import SMTP
 @testable import ServiceKit
 
-@Suite("Settings of the notification worker")
+@Suite("Settings of the notification worker", .withoutDatabase)
 struct NotificationSettingsTests {
     private func read(_ environment: [String: String]) throws(SettingsError) -> NotificationSettings {
         let arguments = ["--config-directory", "/nowhere"]
