@@ -3,6 +3,7 @@
 
 # All compilers run before or after the tests with servers, whose timeouts and rates need the cores.
 everything() {
+  unset TEST_PROGRAMS
   step 'build, lint on a fresh Debian' together build fresh_debian install_rabbitmq_4
   step 'release build, other checks' together release static_checks
   if has_passed release; then

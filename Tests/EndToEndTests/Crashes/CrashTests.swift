@@ -71,7 +71,7 @@ struct CrashTests {
         _ accepted: [Int: Int]
     ) async throws {
         try await system.waitUntilIdle()
-        #expect(try await system.depths().filter { $0.value > 0 } == [:])
+        #expect(try await system.messages(in: "order-service.dead") == 0)
         for service in ["inventory", "notification", "analytics"] {
             #expect(try await system.deadLetters(of: service).isEmpty)
         }

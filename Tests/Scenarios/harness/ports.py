@@ -5,6 +5,7 @@ As a program, it prints a port. With --hold, the port stays reserved until the r
 
 import random
 import select
+import signal
 import socket
 import sys
 
@@ -29,6 +30,7 @@ def reserve():
 if __name__ == "__main__":
     print(reserve(), flush=True)
     if sys.argv[1:] == ["--hold"]:
+        signal.signal(signal.SIGINT, signal.SIG_DFL)
         pipe = select.poll()
         pipe.register(sys.stdout, select.POLLERR)
         pipe.poll()

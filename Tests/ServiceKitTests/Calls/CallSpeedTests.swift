@@ -109,7 +109,7 @@ struct CallSpeedTests {
     }
 
     /// The limits are the results of release 1.1.0.
-    @Test("a receiver that takes one request at a time gets all", arguments: [(2, 114), (3, 243), (6, 372)])
+    @Test("a simulated receiver that takes one request at a time gets all", arguments: [(2, 114), (3, 243), (6, 372)])
     func serial(latency: Int, repeats: Int) {
         let server = CallSimulation.Server(latency: .seconds(latency), serialTimeout: .seconds(15))
         let events = run(server, backlog(200), for: 20_000).events
