@@ -129,10 +129,17 @@ outside_package() { needs build && TEST_SUITES=package tests --filter "$WITH_SER
 every_test_has_run() {
   local missing
   needs build || return 1
-  missing=$(LC_ALL=C comm -23 \
-    <(grep -ahv 'Config/laboratory' "$logs"/*.skipped | sed -E 's/^➜ Test (.*) (skipped|was cancelled).*/\1/' | LC_ALL=C sort -u) \
-    <(sed -nE 's/ with [0-9]+ test cases? / /; s/^(✔|✘) Test (.*) (passed|failed) after .*/\2/p' "$logs"/*.tests | LC_ALL=C sort -u))
+  missing=$(LC_ALL=C comm -23 <(test_names "$logs"/*.skipped) <({
+    grep -ahE '^(✔|✘) Test .* (passed|failed) after' "$logs"/*.tests
+    # That command runs the tests with a cluster.
+    grep -ah Config/laboratory "$logs"/*.skipped
+  } | test_names))
   [ -z "$missing" ] || cannot_run "these tests, which have run on no server:"$'\n'"$missing"
+}
+
+test_names() {
+  sed -E 's/^[^ ]+ Test //; s/( with [0-9]+ test cases?)? ((passed|failed) after [0-9]|skipped(\.$|: ")|was cancelled).*//' "$@" |
+    LC_ALL=C sort -u
 }
 
 release_programs=$PWD/.build/release-programs
