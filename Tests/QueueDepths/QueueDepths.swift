@@ -64,9 +64,9 @@ package struct QueueDepths: Sendable {
         ignoring ignored: [String] = [],
         eventsInOutboxes: () async throws -> Int
     ) async throws -> QueueDepths {
-        let before: QueueDepths = try await QueueDepths(node: node, virtualHost: virtualHost)
+        let before = try await QueueDepths(node: node, virtualHost: virtualHost)
         let unpublished: Int = try await eventsInOutboxes()
-        let after: QueueDepths = try await QueueDepths(node: node, virtualHost: virtualHost)
+        let after = try await QueueDepths(node: node, virtualHost: virtualHost)
         let busy: [String: Int] = after.queues
             .filter { name, _ in !name.hasSuffix(".dead") && !ignored.contains(name) }
             .filter { name, queue in queue.total > 0 || queue.logIndex != before.queues[name]?.logIndex }

@@ -120,7 +120,7 @@ libraries_on_postgresql() {
 
 commands() { timed Config/commands; }
 
-# It starts the programs of the folder through which it is called.
+# Laboratory starts the programs in the folder of its own path, without following links.
 soak() { timed "${TEST_PROGRAMS:-.build/debug}/Laboratory" soak --minutes 1; }
 
 outside_package() { needs build && TEST_SUITES=package tests --filter "$WITH_SERVERS"; }
@@ -131,7 +131,7 @@ every_test_has_run() {
   needs build || return 1
   missing=$(LC_ALL=C comm -23 <(test_names "$logs"/*.skipped) <({
     grep -ahE '^(✔|✘) Test .* (passed|failed) after' "$logs"/*.tests
-    # That command runs the tests with a cluster.
+    # The cluster tests are exempt, because Config/laboratory runs them.
     grep -ah Config/laboratory "$logs"/*.skipped
   } | test_names))
   [ -z "$missing" ] || cannot_run "these tests, which have run on no server:"$'\n'"$missing"

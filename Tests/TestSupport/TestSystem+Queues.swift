@@ -52,7 +52,7 @@ extension TestSystem {
 
     private func depth(of name: String) async throws -> QueueDepths.Queue {
         guard let queue = try await queueDepths().queues[name] else {
-            throw TestFailure(description: "there is no queue \(name)")
+            throw TestFailure(description: "queue \(name) not found")
         }
         return queue
     }

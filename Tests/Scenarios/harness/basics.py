@@ -18,7 +18,7 @@ OPENER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
 
 def eventually(description, read, expected=None, *, timeout=TIMEOUT, pause=0.2, ignoring=()):
-    """Waits until `read` returns the expected value, or by default any true value, or raises other than `ignoring`."""
+    """Waits until `read` returns the expected value, by default any true one. Errors in `ignoring` are retried."""
     deadline = time.monotonic() + timeout
     while True:
         try:
