@@ -6,11 +6,22 @@
 struct CallScheduler: Sendable {
     /// The place of one delivery, from its arrival until it leaves the worker.
     struct Ticket: Sendable {
+        ///     enter ──▶ waiting ──▶ starting ──▶ calling ──▶ comparing ──▶ starting …
+        ///
+        /// A ticket can also be removed in each phase, for example because the worker stops.
         fileprivate enum Phase: Equatable {
-            case waiting, comparing
-            /// It has the permission to call, and waits for its rate limit.
+            /// It waits for its turn. `next` makes it `starting` if it is the `candidate`, or lets it leave: for another
+            /// instance, or to make room for other events.
+            case waiting
+            /// It has the permission to call, and waits for its rate limit. `start` makes it `calling`, or `waiting` if
+            /// the breaker has opened in the meantime.
             case starting
+            /// Its call runs. After `accepted`, it leaves. After `failed`, it leaves, or is `waiting` or `comparing`, as
+            /// the ``CallVerdict`` says.
             case calling(followsAcceptance: Bool)
+            /// It was refused, and waits for the responses to other events. After an acceptance, `next` makes it
+            /// `starting` in its turn. If no other event follows, or if there is an outage, it leaves.
+            case comparing
         }
 
         let id: Int
@@ -61,6 +72,33 @@ struct CallScheduler: Sendable {
         var comparisonTime: Duration = .seconds(6)
     }
 
+    private enum Time {
+        /// Earlier than any reading of the clock.
+        static let beforeStart: Duration = .seconds(-1)
+        /// Only enough tickets for this time wait for a rate limit, so that their order is still decided here.
+        static let rateLimitLead: Duration = .milliseconds(100)
+        /// How long a refusal other than an event's first waits for the next event.
+        static let shortComparison: Duration = .seconds(1)
+        /// How often an acceptance is written to the record while nothing fails.
+        static let recordInterval: Duration = .seconds(1)
+        /// How long an acceptance at another instance shows that the server works there.
+        static let recentAcceptance: Duration = .seconds(10)
+        /// How long an event stays behind an open breaker if the server works at another instance.
+        static let stayIfWorksElsewhere: Duration = .seconds(1)
+        /// The same if the queue is empty, so that the other instances have no event with which to try.
+        static let stayIfQueueIsEmpty: Duration = .seconds(15)
+        /// How long a handler is free after a failure, until the next event arrives.
+        static let nextDelivery: Duration = .milliseconds(500)
+        /// How long an event waits for its turn before it makes room for others.
+        static let stayIfFull: Duration = .milliseconds(250)
+        /// The least value of that time while new events would have to wait, too.
+        static let stayIfAllWait: Duration = .seconds(1)
+        /// The least delay of an event that has made room.
+        static let shortDelay: Duration = .seconds(1)
+        /// Its delay if the rate limit needs at least this long for the events in the worker.
+        static let longDelay: Duration = .seconds(5)
+    }
+
     var limits: Limits = Limits()
     /// The latest known state of the row that all instances share.
     var record: ServerRecord = ServerRecord() {
@@ -82,7 +120,9 @@ struct CallScheduler: Sendable {
     private var lastID: Int = 0
     private var newInARow: Int = 0
     /// When the latest accepted call began, when the latest one in the record began, and when the latest failure ended.
-    private var latest: (accepted: Duration, shared: Duration, failed: Duration) = (.zero, .seconds(-1), .seconds(-1))
+    private var latest: (accepted: Duration, shared: Duration, failed: Duration) = (
+        .zero, Time.beforeStart, Time.beforeStart
+    )
 
     init(_ policy: BreakerPolicy) {
         breaker = BreakerState(policy)
@@ -102,6 +142,8 @@ struct CallScheduler: Sendable {
     }
 
     private var handlers: Int { isOpen && limits.sharesOutages ? limits.handlers / 2 : limits.handlers }
+
+    private var occupied: Int { admitted.count + waiting.count }
 
     // MARK: - Waiting
 
@@ -162,10 +204,9 @@ struct CallScheduler: Sendable {
                 !ticket.isComparing || record.hasAcceptance(since: ticket.history),
                 !ticket.isRefused || admitted.values.count(where: \.isRefused) < maxRetries
             else { return false }
-            // Only enough tickets for 100 ms wait for a rate limit, so that the order is still decided here.
             return ticket.spacing == .zero
                 || ticket.spacing * admitted.values.count { $0.phase == .starting && $0.spacing == ticket.spacing }
-                    <= .milliseconds(100)
+                    <= Time.rateLimitLead
         }
         // The newest event is the best probe. Otherwise, events that have failed get every fifth call.
         let preferred: Ticket? =
@@ -187,43 +228,54 @@ struct CallScheduler: Sendable {
     private func endOfComparison(_ ticket: Ticket, at now: Duration) -> HandlerResult? {
         guard !record.hasAcceptance(since: ticket.history) else { return isOpen ? reasonToLeave(ticket, at: now) : nil }
         let isFirst: Bool = !record.isOutage && !ticket.arrivedRefused && ticket.refusals == 1
-        let minimum: Duration = isFirst ? limits.comparisonTime : min(limits.comparisonTime, .seconds(1))
+        let minimum: Duration = isFirst ? limits.comparisonTime : min(limits.comparisonTime, Time.shortComparison)
         let othersFollow: Bool = waiting.contains(where: \.isNew) || admitted.values.contains(where: \.isNew)
         guard record.isOutage && isOpen || !othersFollow && now >= ticket.since + minimum else { return nil }
         let isRepeated: Bool = ticket.refusals > 1 && ticket.failure?.kind == .permanent
         return ticket.failure?.result(record.isOutage ? .postpone : isRepeated ? .deadLetter : .attempt)
     }
 
-    /// Events wait in the worker, and so leave the backlog in its queue, unless another instance may be able to call, or
-    /// they block events that can succeed.
+    /// Without one of these two reasons, an event waits in the worker, and so leaves the backlog in its queue.
     private func reasonToLeave(_ ticket: Ticket, at now: Duration) -> HandlerResult? {
         guard ticket.mayMakeRoom, limits.handlers < .max else { return nil }
-        let (occupied, waited): (Int, Duration) = (admitted.count + waiting.count, now - ticket.since)
-        if let pause = breaker.pause {
-            let worksElsewhere: Bool = pause.elsewhere != nil && record.time < record.acceptedAt + .seconds(10)
-            // Other instances may then have had no event with which to try. A handler is also free just after a failure.
-            let isQueueEmpty: Bool = occupied < handlers && now >= latest.failed + .milliseconds(500)
-            let maxStay: Duration? = worksElsewhere ? .seconds(1) : isQueueEmpty ? .seconds(15) : nil
-            if let maxStay, now >= ticket.arrival + maxStay { return .release }
+        if mayPassElsewhere(ticket, at: now) { return .release }
+        return blocksOthers(ticket, at: now) ? postponement(of: ticket, at: now) : nil
+    }
+
+    /// Whether the breaker is open, and another instance may be able to make the call.
+    private func mayPassElsewhere(_ ticket: Ticket, at now: Duration) -> Bool {
+        guard let pause = breaker.pause else { return false }
+        if pause.elsewhere != nil, record.time < record.acceptedAt + Time.recentAcceptance {
+            return now >= ticket.arrival + Time.stayIfWorksElsewhere
         }
-        guard occupied >= handlers else { return nil }
-        // A new event may be behind a refused one. If that would have to wait, too, it is enough to move slowly.
-        let movesSlowly: Bool = ticket.isRefused && breaker.holdsNewEvents && occupied == handlers
-        if ticket.isRefused {
-            guard waited >= (movesSlowly ? max(breaker.policy.pause, .seconds(1)) : .milliseconds(250)) else {
-                return nil
-            }
-        } else {
+        let isQueueEmpty: Bool = occupied < handlers && now >= latest.failed + Time.nextDelivery
+        return isQueueEmpty && now >= ticket.arrival + Time.stayIfQueueIsEmpty
+    }
+
+    /// Whether the event occupies a handler that an event in the queue could use successfully.
+    private func blocksOthers(_ ticket: Ticket, at now: Duration) -> Bool {
+        guard occupied >= handlers else { return false }
+        let waited: Duration = now - ticket.since
+        guard ticket.isRefused else {
             let ahead: Int = admitted.count + waiting.prefix { $0.id != ticket.id }.count { !$0.isRefused }
-            guard ahead >= handlers, isOpen || waited >= .milliseconds(250) else { return nil }
+            return ahead >= handlers && (isOpen || waited >= Time.stayIfFull)
         }
-        // The longer an outage or a backlog lasts, the less often its events circulate.
+        return waited >= (movesSlowly(ticket) ? max(breaker.policy.pause, Time.stayIfAllWait) : Time.stayIfFull)
+    }
+
+    /// A new event may be behind a refused one. If that would have to wait, too, it is enough to make room slowly.
+    private func movesSlowly(_ ticket: Ticket) -> Bool {
+        ticket.isRefused && breaker.holdsNewEvents && occupied == handlers
+    }
+
+    /// The longer an outage or a backlog lasts, the less often its events circulate.
+    private func postponement(of ticket: Ticket, at now: Duration) -> HandlerResult {
         guard let pause = breaker.pause else {
-            let isSlow: Bool = ticket.spacing * handlers >= .seconds(5)
-            return .postpone("waiting behind other calls", after: .seconds(isSlow ? 5 : 1))
+            let isSlow: Bool = ticket.spacing * handlers >= Time.longDelay
+            return .postpone("waiting behind other calls", after: isSlow ? Time.longDelay : Time.shortDelay)
         }
-        let delay: Duration = movesSlowly ? .zero : min((now - pause.openedAt) / 10, breaker.policy.maxPause)
-        return .postpone(lastFailure.summary, after: max(delay, .seconds(1)))
+        let delay: Duration = movesSlowly(ticket) ? .zero : min((now - pause.openedAt) / 10, breaker.policy.maxPause)
+        return .postpone(lastFailure.summary, after: max(delay, Time.shortDelay))
     }
 
     // MARK: - Calling
@@ -242,7 +294,9 @@ struct CallScheduler: Sendable {
     /// Returns when an accepted call began, if the record needs that: once per second, and after each failure.
     mutating func acceptanceToShare(_ ticket: Ticket) -> Duration? {
         let followsFailure: Bool = latest.shared < latest.failed && latest.failed <= ticket.since
-        guard followsFailure || record.isOutage || ticket.since >= latest.shared + .seconds(1) else { return nil }
+        guard followsFailure || record.isOutage || ticket.since >= latest.shared + Time.recordInterval else {
+            return nil
+        }
         latest.shared = max(latest.shared, ticket.since)
         return ticket.since
     }
