@@ -81,76 +81,76 @@ final class Notifier: Sendable {
         if message.address == nil, message.customerID == nil || outlet.transport.needsAddress {
             return try await withClaim(eventID, for: event) { try await finishWithoutAddress(message, $0) }
         }
-        return try await repeatWhileClaimed { try await send(message, about: event, context, through: outlet) }
+        return try await repeatWhileClaimed {
+            try await send(message, about: event, context, through: outlet)
+        } then: {
+            await finish(message, $0, through: outlet)
+        }
     }
 
+    /// The result of claiming an event, and of sending its message.
+    private enum Progress {
+        /// This worker holds the claim, and must complete or release it.
+        case claimed(NotificationClaims.Claim)
+        case claimedElsewhere(remaining: Duration)
+        case ended(HandlerReport)
+    }
+
+    /// Returns the claim if the server has accepted the message.
+    ///
     /// Nothing is claimed while the event waits for the server, so another instance can send the message.
     private func send(
         _ message: Message,
         about event: CustomerEvent,
         _ context: EventContext,
         through outlet: Outlet
-    ) async throws -> Ending {
-        let call: GuardedResult<Sending> = try await outlet.breaker.call(for: context, limits: outlet.rates) {
-            if Task.isShuttingDownGracefully { return .inconclusive(.notSent(.result(.release))) }
-            switch try await claim(message.eventID, for: event) {
-            case .refused(let ending): return .inconclusive(.notSent(ending))
-            case .granted(let claim) where Task.isShuttingDownGracefully:
-                try await claims.release(claim, mayHaveBeenSent: false)
-            case .granted(let claim):
-                let (claim, failure) = await deliver(message, claim, through: outlet)
-                guard let failure else { return .accepted(.sent(claim)) }
-                count(.failed)
-                // If this fails, too, the claim expires.
-                try? await claims.release(claim, mayHaveBeenSent: failure.mayHaveTakenEffect)
-                // After the drain timeout, the failure says nothing about the server.
-                if !Task.isCancelled { return .failed(failure) }
+    ) async throws -> Progress {
+        let released: CallOutcome<Progress> = .inconclusive(.ended(HandlerReport(.release)))
+        let call: GuardedResult<Progress> = try await outlet.breaker.call(for: context, limits: outlet.rates) {
+            if Task.isShuttingDownGracefully { return released }
+            let progress: Progress = try await claim(message.eventID, for: event)
+            guard case .claimed(let granted) = progress else { return .inconclusive(progress) }
+            if Task.isShuttingDownGracefully {
+                try await claims.release(granted, mayHaveBeenSent: false)
+                return released
             }
-            return .inconclusive(.notSent(.result(.release)))
+            let (claim, failure) = await deliver(message, granted, through: outlet)
+            guard let failure else { return .accepted(.claimed(claim)) }
+            count(.failed)
+            // If this fails, too, the claim expires.
+            try? await claims.release(claim, mayHaveBeenSent: failure.mayHaveTakenEffect)
+            // After the drain timeout, the failure says nothing about the server.
+            return Task.isCancelled ? released : .failed(failure)
         }
         return switch call {
-        case .returned(.sent(let claim)): .result(await finish(message, claim, through: outlet))
-        case .returned(.notSent(let ending)): ending
-        case .gaveUp(let report): .breakerGaveUp(report)
+        case .returned(let progress): progress
+        case .gaveUp(let report): .ended(report)
         }
     }
 
-    private enum Sending {
-        case sent(NotificationClaims.Claim)
-        case notSent(Ending)
-    }
-
-    private enum Ending {
-        case result(HandlerResult)
-        case breakerGaveUp(HandlerReport)
-        case claimedElsewhere(remaining: Duration)
-    }
-
-    private enum Permission {
-        case granted(NotificationClaims.Claim)
-        case refused(Ending)
-    }
-
-    private func claim(_ eventID: String, for event: CustomerEvent) async throws -> Permission {
+    private func claim(_ eventID: String, for event: CustomerEvent) async throws -> Progress {
         switch try await claims.claim(eventID, for: event) {
-        case .granted(let claim): return .granted(claim)
+        case .granted(let claim): return .claimed(claim)
         case .handled(let result):
             count(.duplicate)
-            return .refused(.result(result))
+            return .ended(HandlerReport(result))
         case .superseded(let result):
             count(.skipped)
-            return .refused(.result(result))
-        case .claimedElsewhere(let remaining): return .refused(.claimedElsewhere(remaining: remaining))
+            return .ended(HandlerReport(result))
+        case .claimedElsewhere(let remaining): return .claimedElsewhere(remaining: remaining)
         }
     }
 
     /// The other delivery of this event, or the confirmation of this order, is usually finished within a second.
-    private func repeatWhileClaimed(_ work: () async throws -> Ending) async rethrows -> HandlerReport {
+    private func repeatWhileClaimed(
+        _ work: () async throws -> Progress,
+        then finish: (NotificationClaims.Claim) async throws -> HandlerResult
+    ) async throws -> HandlerReport {
         var pauses: [Int] = [750, 200, 50]
         while true {
             switch try await work() {
-            case .result(let result): return HandlerReport(result)
-            case .breakerGaveUp(let report): return report
+            case .claimed(let claim): return HandlerReport(try await finish(claim))
+            case .ended(let report): return report
             case .claimedElsewhere(let remaining):
                 guard let pause = pauses.popLast() else {
                     return HandlerReport(.postpone("a message about this order is being sent", after: remaining))
@@ -165,12 +165,7 @@ final class Notifier: Sendable {
         for event: CustomerEvent,
         _ work: (NotificationClaims.Claim) async throws -> HandlerResult
     ) async throws -> HandlerReport {
-        try await repeatWhileClaimed {
-            switch try await claim(eventID, for: event) {
-            case .granted(let claim): .result(try await work(claim))
-            case .refused(let ending): ending
-            }
-        }
+        try await repeatWhileClaimed({ try await claim(eventID, for: event) }, then: work)
     }
 
     private func skip(_ claim: NotificationClaims.Claim, because reason: String) async throws -> HandlerResult {
