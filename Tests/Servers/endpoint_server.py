@@ -7,7 +7,8 @@ DIRECTORY/control.json is read for each other request:
 {"status": 503, "headers": {"Retry-After": "1"}, "body": "text", "delay": 2, "only": "text"}. Status 0 closes the connection
 without a response; `only` limits all this to the ids that contain the text. With {"concurrent": 2}, a third request at a
 time gets 429; with {"serial": true}, it waits for its turn. {"cut": true} closes the connection in the middle of the body.
-{"share": 0.1} limits the status to this share of the requests, at random. DIRECTORY/log.jsonl has a line for each request.
+{"share": 0.1} limits the status to this share of the requests, at random. {"fails_once": "text"} returns 500
+to the first request whose id contains the text. DIRECTORY/log.jsonl has a line for each request.
 
 For bookings of invented orders, /orders reports each one as reserved and paid, and accepts its shipment without a log line.
 """
@@ -30,7 +31,7 @@ parser.add_argument("--port", type=int, default=0)
 options = parser.parse_args()
 lock, turn = threading.Lock(), threading.Lock()
 chance = random.Random(1)
-in_progress = set()
+in_progress, failed_once = set(), set()
 
 
 def control(event_id):
@@ -71,6 +72,9 @@ class Handler(BaseHTTPRequestHandler):
             else:
                 in_progress.add(self)
         status = answer.get("status", 200) if chance.random() < answer.get("share", 1) else 200
+        if "fails_once" in answer and answer["fails_once"] in event_id and event_id not in failed_once:
+            failed_once.add(event_id)
+            status = 500
         line = {
             "id": event_id,
             "type": payload and payload["type"],

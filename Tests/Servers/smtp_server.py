@@ -9,6 +9,7 @@ or {"MAIL": "550 5.7.1 Not your address"}, a reply to that command; likewise "RC
 {"delay": 0.5} takes that many seconds for each email; {"late": 3} stores it first, and replies after that time.
 {"hold": true} stores it, and replies when the control file has changed.
 {"concurrent": 3} refuses a fourth email at a time, and {"connections": 2} a third connection.
+{"greylist": 20} defers each address for that many seconds. {"quota": 5} takes five emails per second, like Amazon SES.
 {"phases": [{"seconds": 2, …}, …]} behaves as each of these in turn from the first connection on, and then accepts.
 Recipients that begin with `unknown` do not exist, and those with `gone`, `nodomain`, `spam` and `full` are always refused.
 `times` counts the refusals down to 0, then emails are accepted. `hang` stores no email and never replies, `keep` stores
@@ -68,6 +69,8 @@ def log(event, **facts):
 class Handler:
     count = 0
     in_progress = 0
+    first_seen = {}
+    accepted_at = []
 
     async def handle_MAIL(self, server, session, envelope, address, mail_options):
         if reply := control().get("MAIL"):
@@ -80,6 +83,8 @@ class Handler:
         if (reply := control().get("RCPT")) and control().get("only", "") in address:
             log("declined", recipients=[address])
             return reply.replace("<>", f"<{address}>")
+        if time.monotonic() < Handler.first_seen.setdefault(address, time.monotonic()) + control().get("greylist", -1):
+            return "450 4.2.0 Greylisted"
         if address.startswith(("unknown", "gone")):
             return "550 5.1.1 No such user" if address.startswith("unknown") else "550 No such user"
         if address.startswith("nodomain"):
@@ -99,6 +104,11 @@ class Handler:
         reply = control().get("DATA")
         if not reply and Handler.in_progress >= control().get("concurrent", sys.maxsize):
             reply = "432 4.3.2 Concurrent connections limit exceeded"
+        if not reply and "quota" in control():
+            if sum(at > time.monotonic() - 1 for at in Handler.accepted_at) < control()["quota"]:
+                Handler.accepted_at.append(time.monotonic())
+            else:
+                reply = "454 Throttling failure: Maximum sending rate exceeded."
         if not reply and recipient.startswith(("spam", "full")):
             reply = "554 5.7.1 Looks like spam" if recipient.startswith("spam") else "452 4.2.2 Mailbox is full"
         if reply:

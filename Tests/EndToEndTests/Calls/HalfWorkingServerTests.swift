@@ -94,6 +94,24 @@ struct HalfWorkingServerTests {
         }
     }
 
+    @Test("a webhook that has failed once is repeated although the queue never empties")
+    func endlessBacklog() async throws {
+        try await withWebhooks(#"{"serial": true, "delay": 0.8, "fails_once": "-0bad-"}"#) { caller in
+            try await worker(caller, ["WORKER_DRAIN": "0s"]) { _ in
+                let once = Caller.ids(0..<1, "0bad")
+                try await caller.publish(once)
+                var count = 0
+                try await eventually(within: .seconds(50), "it is repeated") {
+                    while try await caller.system.waiting(in: "webhooks") < 3 {
+                        try await caller.publish(Caller.ids(count..<count + 3))
+                        count += 3
+                    }
+                    return try caller.accepted().contains(once[0])
+                }
+            }
+        }
+    }
+
     @Test("Retry-After does not shorten the delay of an attempt")
     func retryAfter() async throws {
         try await withWebhooks(#"{"status": 503, "headers": {"Retry-After": "1"}, "only": "-0bad-"}"#) { caller in

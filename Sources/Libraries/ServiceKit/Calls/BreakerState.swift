@@ -91,7 +91,9 @@ struct BreakerState: Sendable {
         let heldNewEvents: Bool = holdsNewEvents
         // A handler that reports an outage, or a server that asks for a pause, has ruled out the event as the cause.
         let isExplicit: Bool = failure.isDeclaredOutage || isNew && failure.retryAfter != nil
-        failures = (failures.all + 1, failures.new + (isExplicit ? 2 : isNew ? 1 : 0))
+        // A reply that names the recipient says nothing about the next one.
+        let concernsNewEvents: Bool = isNew && failure.kind != .recipientDeferred
+        failures = (failures.all + 1, failures.new + (isExplicit ? 2 : concernsNewEvents ? 1 : 0))
         let begins: Bool = pause == nil ? mayOpen && failures.all >= policy.failures : holdsNewEvents != heldNewEvents
         guard begins || isProbe else { return nil }
 

@@ -87,8 +87,6 @@ struct CallScheduler: Sendable {
         static let stayIfWorksElsewhere: Duration = .seconds(1)
         /// The same if the queue is empty, so that the other instances have no event with which to try.
         static let stayIfQueueIsEmpty: Duration = .seconds(15)
-        /// How long a handler is free after a failure, until the next event arrives.
-        static let nextDelivery: Duration = .milliseconds(500)
         /// How long an event waits for its turn before it makes room for others.
         static let stayIfFull: Duration = .milliseconds(250)
         /// The least value of that time while new events would have to wait, too.
@@ -119,6 +117,8 @@ struct CallScheduler: Sendable {
     private var admitted: [Int: Ticket] = [:]
     private var lastID: Int = 0
     private var newInARow: Int = 0
+    /// When all handlers were last seen occupied.
+    private var fullAt: Duration = Time.beforeStart
     /// When the latest accepted call began, when the latest one in the record began, and when the latest failure ended.
     private var latest: (accepted: Duration, shared: Duration, failed: Duration) = (
         .zero, Time.beforeStart, Time.beforeStart
@@ -137,8 +137,8 @@ struct CallScheduler: Sendable {
     var room: Int {
         let waitingCount: Int = waiting.count { !$0.isRefused }
         let free: Int = max(1, handlers) - admitted.count - waitingCount
-        // The rest is for events that return from a retry queue. An open breaker needs a choice of probes.
-        return max(0, isOpen ? free : min(free, max(1, handlers / 2) - waitingCount))
+        // The rest is for events that return from a retry queue.
+        return max(0, min(free, max(1, handlers / 2) - waitingCount))
     }
 
     private var handlers: Int { isOpen && limits.sharesOutages ? limits.handlers / 2 : limits.handlers }
@@ -167,6 +167,7 @@ struct CallScheduler: Sendable {
     }
 
     mutating func next(_ ticket: inout Ticket, at now: Duration) -> Step {
+        if occupied >= handlers { fullAt = now }
         if isHeld(ticket), !isOpen {
             breaker.open(at: now)
             notices.append(.opened(pause: .zero))
@@ -212,6 +213,10 @@ struct CallScheduler: Sendable {
         let preferred: Ticket? =
             isOpen
             ? waiting.last { $0.isNew && isReady($0) } : waiting.first { $0.isNew == (newInARow < 4) && isReady($0) }
+        // Events that return from a queue can arrive in the same order before each probe, so not only the first may call.
+        if preferred == nil, isOpen, finishedCalls.isMultiple(of: 2) {
+            return waiting.filter(isReady).min { $0.history.failures < $1.history.failures }?.id
+        }
         return (preferred ?? waiting.first(where: isReady))?.id
     }
 
@@ -248,8 +253,8 @@ struct CallScheduler: Sendable {
         if pause.elsewhere != nil, record.time < record.acceptedAt + Time.recentAcceptance {
             return now >= ticket.arrival + Time.stayIfWorksElsewhere
         }
-        let isQueueEmpty: Bool = occupied < handlers && now >= latest.failed + Time.nextDelivery
-        return isQueueEmpty && now >= ticket.arrival + Time.stayIfQueueIsEmpty
+        // Only a handler that stays free shows that the queue is empty, because the broker can be slow to deliver.
+        return now >= max(ticket.arrival, fullAt) + Time.stayIfQueueIsEmpty
     }
 
     /// Whether the event occupies a handler that an event in the queue could use successfully.
@@ -260,7 +265,14 @@ struct CallScheduler: Sendable {
             let ahead: Int = admitted.count + waiting.prefix { $0.id != ticket.id }.count { !$0.isRefused }
             return ahead >= handlers && (isOpen || waited >= Time.stayIfFull)
         }
+        if keepsPlace(ticket) { return false }
         return waited >= (movesSlowly(ticket) ? max(breaker.policy.pause, Time.stayIfAllWait) : Time.stayIfFull)
+    }
+
+    /// While other events wait anyway, the first refused ones stay. Otherwise, a backlog would never give them a turn.
+    private func keepsPlace(_ ticket: Ticket) -> Bool {
+        waiting.contains { !$0.isRefused }
+            && waiting.filter(\.isRefused).prefix(max(1, handlers / 4)).contains { $0.id == ticket.id }
     }
 
     /// A new event may be behind a refused one. If that would have to wait, too, it is enough to make room slowly.
