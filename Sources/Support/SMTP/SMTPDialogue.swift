@@ -86,8 +86,10 @@ final class SMTPDialogue {
             return SMTPError(.unavailable, "the mail server refused the sender\(replyStatus)")
         case 500...599 where isAboutAddress:
             return SMTPError(.unknownAddress, "the mail server refused a recipient (\(replyCodes))")
+        // Amazon SES reports its rate limit and its quota without an enhanced status code.
+        case 454 where !isAboutRecipient && replyStatus.lowercased().contains(/throttl|quota/):
+            return SMTPError(.unavailable, "the mail server is congested, or the quota is used up\(replyStatus)")
         case 400...499:
-            let isAboutRecipient: Bool = statusDetail?.prefixMatch(of: /[12]\./) != nil
             return SMTPError(
                 isAboutRecipient ? .recipientDeferred : .deferred,
                 "the mail server refused \(refused) temporarily\(replyStatus)"
@@ -106,6 +108,8 @@ final class SMTPDialogue {
 
     /// The enhanced status code without its class: `4.5` for `550 5.4.5`.
     private var statusDetail: Substring? { lastReply.prefixMatch(of: /[0-9]{3}[ -][45]\.([0-9]+\.[0-9]+)/)?.1 }
+
+    private var isAboutRecipient: Bool { statusDetail?.prefixMatch(of: /[12]\./) != nil }
 
     /// Whether the reply has a status for a bad destination (RFC 3463, section 3.2, and RFC 7505). A bare 550 does not
     /// count, because Exim gives it to every recipient if the login is missing.

@@ -150,6 +150,36 @@ struct MailPushbackTests {
         }
     }
 
+    @Test("if a server greylists every address, all emails are sent soon after it accepts them")
+    func greylisting() async throws {
+        let addresses = Self.addresses(40)
+        let settings = ["RETRY_DELAYS": "1s,5s,30s", "BREAKER_PAUSE": "2s"]
+        try await withBacklog(addresses, server: #"{"greylist": 8}"#, settings) { server, rig in
+            try await rig.worker { _ in
+                try await eventually(within: .seconds(50), "all are sent") { try received(server).count == 40 }
+            }
+        }
+    }
+
+    @Test("thirty deferred recipients in a row do not delay the emails behind them")
+    func deferredRecipients() async throws {
+        let valid = Self.addresses(5)
+        try await withBacklog(Self.addresses(30, "nodomain") + valid, server: "{}", [:]) { server, rig in
+            try await rig.worker { _ in
+                try await eventually(within: .seconds(25), "the valid ones are sent") { try received(server) == valid }
+            }
+        }
+    }
+
+    @Test("emails wait at a rolling quota, but another 454 uses up attempts")
+    func rollingQuota() async throws {
+        let (refused, valid) = (Self.addresses(1, "refused"), Self.addresses(40))
+        let control = #"{"quota": 5, "RCPT": "454 4.7.1 Relay access denied", "only": "refused"}"#
+        try await withBacklog(refused + valid, server: control) { server, rig in
+            try await rig.worker { _ in try await expect(sent: valid, dead: refused, server, rig) }
+        }
+    }
+
     @Test("emails that have opened the circuit breaker do not keep it open for a valid one")
     func probeOrder() async throws {
         let settings = ["BREAKER_PAUSE": "3s", "BREAKER_LIMIT": "3s"]
