@@ -6,7 +6,7 @@
 package struct SharedValue: Hashable, Sendable {
     let exchange: ExchangeDeclaration
     /// What a consumer with another value logs and reports as its status.
-    let conflict: String
+    package let conflict: String
 
     /// - Parameter name: The exchange. The login needs all permissions for the names that begin with it.
     package init(_ value: String, name: String, conflict: String) {

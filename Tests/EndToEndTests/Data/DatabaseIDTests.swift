@@ -48,6 +48,25 @@ struct DatabaseIDTests {
         }
     }
 
+    @Test("a refused worker answers no command about data", .sqliteOnly)
+    func commands() async throws {
+        try await Terminals.run { shop in
+            try await shop.startReady("order-service")
+            let right = try await shop.startReady("inventory-worker")
+            let other = ["DATABASE_URL": "sqlite:\(shop.directory.text(of: "unused.db"))"]
+            let wrong = try await shop.start("inventory-worker", other)
+            _ = try await wrong.line(containing: "Not consuming")
+            // The configured address is tried first.
+            let first = ["INVENTORY_URL": try await wrong.address()]
+            #expect(try await shop.orderctl("stock", "2", "--set", "777", settings: first).exit == .code(0))
+            #expect(try await shop.stock(of: "2") == 777)
+
+            await right.stop()
+            let refused = try await shop.orderctl("stock", "2", "--set", "888")
+            #expect(refused.exit == .code(69) && refused.error.contains("another database"), "\(refused)")
+        }
+    }
+
     @Test("a worker reconnects although another database has taken its place")
     func reconnection() async throws {
         struct Connection: Decodable {

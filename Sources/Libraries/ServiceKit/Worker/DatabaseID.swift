@@ -13,8 +13,9 @@ extension Migration {
 extension WorkerSetup {
     /// Prevents this worker from taking events if the running workers of its service use another database.
     ///
-    /// It then logs the reason, and is not ready until it is started again. The broker compares a random id that is stored
-    /// in the database, so a copy of a database counts as the same one. It needs `Migration.databaseID`.
+    /// It then logs the reason, and until it is started again, it is not ready, and its routes return `421`. The broker
+    /// compares a random id that is stored in the database, so a copy of a database counts as the same one. It needs
+    /// `Migration.databaseID`.
     ///
     /// - Throws: `DatabaseError` if the id cannot be read or stored.
     public func requireSharedDatabase() async throws {

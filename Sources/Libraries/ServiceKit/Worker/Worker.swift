@@ -42,6 +42,9 @@ package final class Worker: Service {
     /// False after the broker has not confirmed a copy during the shutdown, so that an outage delays it only once.
     private let returnsCopies: Atomic<Bool> = Atomic(true)
     let inProgress: Mutex<[DeliveryTag: Delivery]> = Mutex([:])
+    /// Events whose copies the broker has refused; see `replace`.
+    private let keptEvents: Mutex<[DeliveryTag: Delivery]> = Mutex([:])
+    private let databaseID: SharedValue?
     let logger: Logger
 
     /// - Parameters:
@@ -70,7 +73,7 @@ package final class Worker: Service {
     ) {
         self.service = ServiceTopology(service)
         self.settings = settings
-        (self.record, self.database, self.origins) = (record, database, origins)
+        (self.record, self.database, self.databaseID, self.origins) = (record, database, databaseID, origins)
         self.logger = logger
         self.handlers = Dictionary(uniqueKeysWithValues: handlers.map { ($0.eventType, $0) })
         let topology = self.service.topology(exchange: settings.exchange, retry: settings.retry) + topology
@@ -116,6 +119,12 @@ package final class Worker: Service {
 
     /// The state of the connections: that of the consumer, or that of the publisher if the consumer is connected.
     package var status: ConnectionStatus { consumer.status.isOpen ? publisher.status : consumer.status }
+
+    /// The reason if this worker never consumes, because the others use another database.
+    var databaseConflict: String? {
+        guard case .waiting(let error) = consumer.status, error.detail == databaseID?.conflict else { return nil }
+        return error.detail
+    }
 
     /// Runs until a graceful shutdown or cancellation.
     ///
@@ -165,6 +174,11 @@ package final class Worker: Service {
                     // After the drain timeout, the consumer still has events that were prefetched.
                     while !Task.isCancelled, let delivery = await consumer.next() {
                         await process(delivery.restartingRetries())
+                        while let kept = keptEvents.withLock({ $0.removeValue(forKey: delivery.tag) }),
+                            !Task.isShuttingDownGracefully, !Task.isCancelled
+                        {
+                            await process(kept)
+                        }
                     }
                     return .handlerStopped
                 }
@@ -404,7 +418,7 @@ package final class Worker: Service {
             error: error,
             at: now.text
         )
-        guard await replace(delivery, event, with: copy) else { return false }
+        guard await replace(delivery, event, with: copy, dueIn: delay) else { return false }
         report(event, .retrying, at: now, after: delay ?? .zero, detail: error)
         return true
     }
@@ -427,7 +441,7 @@ package final class Worker: Service {
             try? await cancelWhenGracefulShutdown { try await Task.sleep(for: pause) }
         }
         let copy = delivery.copy(exchange: service.failures, routingKey: ServiceTopology.retryKey(delay))
-        guard await replace(delivery, event, with: copy) else { return }
+        guard await replace(delivery, event, with: copy, dueIn: delay) else { return }
         metrics.count(.postponed)
         report(
             event,
@@ -475,9 +489,19 @@ package final class Worker: Service {
 
     /// Publishes a copy until the broker confirms it, then acks the original.
     ///
+    /// A full queue refuses the copy, and only this service's handlers can make room in it. So if the copy is still refused
+    /// when it is due, the worker keeps the message, and handles it again as if it were the copy. A dead letter has to wait.
+    ///
+    /// - Parameter delay: That of the copy's retry queue.
     /// - Returns: False if the original returns to the queue because the connection was lost or the worker is stopping,
     ///   or if the copy cannot be sent and the broker dead-letters the original.
-    func replace(_ delivery: Delivery, _ event: EventEnvelope?, with copy: OutgoingMessage) async -> Bool {
+    func replace(
+        _ delivery: Delivery,
+        _ event: EventEnvelope?,
+        with copy: OutgoingMessage,
+        dueIn delay: Duration? = nil
+    ) async -> Bool {
+        let due: ContinuousClock.Instant = .now + max(delay ?? .zero, .seconds(1))
         var attempt = 0
         while !Task.isCancelled, !consumer.isStale(delivery.tag) {
             let outcome = await publisher.publish(copy, within: .seconds(10))
@@ -499,6 +523,11 @@ package final class Worker: Service {
                 )
                 return false
             case .unroutable: publisher.redeclareTopology()
+            case .refused where .now >= due && copy.routingKey != ServiceTopology.deadKey:
+                var kept: Delivery = delivery
+                kept.properties = copy.properties
+                keptEvents.withLock { [kept] in $0[delivery.tag] = kept }
+                return true
             case .refused, .unknown, .notSent: break
             }
             attempt += 1

@@ -190,6 +190,7 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
             logger: logger
         )
         addHealthChecks(worker, outbox, setup)
+        setup.conflictCheck.conflict.withLock { $0 = { worker.databaseConflict } }
         let admin = AdminServer(
             settings.admin,
             router: setup.routes,

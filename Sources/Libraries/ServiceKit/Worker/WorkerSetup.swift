@@ -32,6 +32,7 @@ public final class WorkerSetup {
     var isOffline: Bool = false
     /// Set by ``requireSharedDatabase()``.
     var databaseID: SharedValue?
+    let conflictCheck = DatabaseConflictMiddleware()
 
     var service: String { transactional.service }
     var watchdog: HandlerWatchdog { transactional.watchdog }
@@ -74,6 +75,7 @@ public final class WorkerSetup {
     ) {
         attempts = RunningAttempts(deadline: deadline)
         routes = Router(keys: keys, metrics: context.metrics)
+        routes.add(middleware: conflictCheck)
         self.database = database
         logger = context.logger
         metrics = context.metrics

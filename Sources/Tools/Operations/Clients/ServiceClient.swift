@@ -103,7 +103,7 @@ package struct ServiceClient: Sendable {
         _ = try await send("GET", "/health/live", to: service)
     }
 
-    /// Sends a request to the first instance that responds.
+    /// Sends a request to the first instance that responds, unless that one reports that it has the wrong database.
     func send(
         _ method: String,
         _ path: String,
@@ -121,15 +121,19 @@ package struct ServiceClient: Sendable {
             throw .unavailable("No worker of \(service) is running; start one with `orderctl scale \(service)=1`.")
         }
         var reason = ""
+        var misdirected: HTTPResponse?
         for address in addresses {
             request.url = address + path
             do {
-                return try await http.send(request)
+                let response: HTTPResponse = try await http.send(request)
+                guard response.status == 421 else { return response }
+                misdirected = response
             } catch {
                 guard error.kind != .badRequest, error.kind != .tooLarge else { throw .settings("\(error)") }
                 reason = " (\(error))"
             }
         }
+        if let misdirected { return misdirected }
         let problem =
             addresses.isEmpty
             ? "The address of \(service) is unknown"
@@ -191,7 +195,7 @@ package struct ServiceClient: Sendable {
         return switch response.status {
         case 401, 403:
             .settings("\(service) requires an API key that permits this: set ORDER_SERVICE_KEY. (\(text))")
-        case 429, 500...: .unavailable("\(service): \(text)")
+        case 421, 429, 500...: .unavailable("\(service): \(text)")
         default: .negativeResult("\(service): \(text)")
         }
     }
