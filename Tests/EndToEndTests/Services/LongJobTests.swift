@@ -40,6 +40,16 @@ struct LongJobTests {
         }
     }
 
+    @Test("a concurrency above the default prefetch needs no other setting", arguments: ["external", "database"])
+    func highConcurrency(handler: String) async throws {
+        try await Terminals.run { shop in
+            try await shop.startReady("order-service")
+            try await shop.startReady("JobWorker", ["WORKER_CONCURRENCY": "300", "JOBS_HANDLER": handler])
+            try await shop.order("quick")
+            try await eventually("it is done") { try await shop.count("event_receipts", of: "jobs") == 1 }
+        }
+    }
+
     @Test("blocked handlers delay neither other events nor probes, and their retries wait for them")
     func blocked() async throws {
         try await Terminals.run { shop in

@@ -56,7 +56,7 @@ extension WorkerSettings {
             "events handled at the same time"
         )
         self.init(
-            prefetch: prefetch,
+            prefetch: max(prefetch, concurrency),
             concurrency: concurrency,
             drain: Self.drain(reading: &reader),
             retry: RetrySchedule(reading: &reader),
@@ -71,7 +71,7 @@ extension WorkerSettings {
             }
             return duration
         }
-        if prefetch < concurrency {
+        if prefetch < concurrency, reader.isSet("worker.prefetch") {
             reader.refuse("worker.prefetch", because: "must be at least worker.concurrency, \(concurrency)")
         }
     }
