@@ -9,9 +9,9 @@ enum MainQueues {
     /// Empty once an order has been published, so that a queue that an operator has removed does not come back.
     ///
     /// Each worker adds the retry queues of its own settings.
-    static func topology(ifNew database: Database) async throws -> Topology {
+    static func topologies(ifNew database: Database) async throws -> [Topology] {
         // `orderctl up` has declared the queues of exactly the services that it runs.
-        guard ProcessInfo.processInfo.environment[RunningSystem.processVariable] == nil else { return Topology() }
+        guard ProcessInfo.processInfo.environment[RunningSystem.processVariable] == nil else { return [] }
         let (isUsed, retired): (Bool, [String]) = try await database.read(timeout: .seconds(10)) { tx in
             let published: [Row] = try tx.query(
                 sql: """
@@ -24,6 +24,11 @@ enum MainQueues {
         }
         let services: [String] = [StandardService.inventory, .notification].map(\.name).filter { !retired.contains($0) }
         let noRetries: RetrySchedule = try RetrySchedule(delays: [])
-        return isUsed ? Topology() : services.reduce(Topology()) { $0 + ServiceTopology($1).topology(retry: noRetries) }
+        return (isUsed ? [] : services)
+            .map { service in
+                let all: Topology = ServiceTopology(service).topology(retry: noRetries)
+                // If another application has this name, no `.dead` queue may make the tools take its queue for ours.
+                return Topology(queues: all.queues.filter { $0.name == service }) + all
+            }
     }
 }

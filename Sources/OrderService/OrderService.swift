@@ -110,7 +110,7 @@ enum OrderService {
     ) async throws -> Outbox {
         let logger: Logger = context.logger
         var broker: BrokerSettings = settings.broker
-        broker.optionalTopology = try await MainQueues.topology(ifNew: database)
+        broker.optionalTopologies = try await MainQueues.topologies(ifNew: database)
         let outbox = Outbox(
             database,
             broker: broker,

@@ -23,8 +23,8 @@ public struct BrokerSettings: Hashable, Sendable {
     package var instanceName: String?
     /// Compared with the other connections before the first one opens. After a conflict, the client never connects.
     package var sharedValue: SharedValue?
-    /// Declared before the first connection opens, as far as the broker permits it.
-    package var optionalTopology: Topology = Topology()
+    /// Declared before the first connection opens, each up to the first declaration that the broker refuses.
+    package var optionalTopologies: [Topology] = []
 
     /// Creates settings with at least one endpoint.
     public init(

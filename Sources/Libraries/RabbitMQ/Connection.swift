@@ -198,10 +198,7 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
     private mutating func declareTopology() throws(RabbitMQError) {
         let declarations = handle.topology.declarations(renewingBindingsOf: deletedExchanges, renewalID: renewalID)
         for method in declarations { try declare(method) }
-        for method in hasOpened ? [] : handle.settings.optionalTopology.declarations {
-            // After a refused queue, its binding would be refused, too. One line in the broker's log is enough.
-            if try refusal(of: method)?.code == .accessRefused { break }
-        }
+        if !hasOpened { try declareOptionalTopologies() }
         if let value = handle.settings.sharedValue { try compare(value) }
         for method in channel.setup { try declare(method) }
         deletedExchanges = []
@@ -213,6 +210,22 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
         channel.opened()
         handle.status = blockReason.map(ConnectionStatus.blocked) ?? .open
         handle.logger.info("Broker connection established", metadata: description)
+    }
+
+    /// An object that exists with other arguments may belong to another application, so it must not be bound.
+    private mutating func declareOptionalTopologies() throws(RabbitMQError) {
+        for topology in handle.settings.optionalTopologies {
+            for method in topology.declarations {
+                guard let (code, text) = try refusal(of: method) else { continue }
+                // The others would be refused, too. One line in the broker's log is enough.
+                if code == .accessRefused { return }
+                handle.logger.warning(
+                    "Declaration for another service refused: its queue is not bound until its worker starts",
+                    metadata: ["object": "\(method.subject)", "reason": "\(text)"]
+                )
+                break
+            }
+        }
     }
 
     private mutating func declare(_ method: OutboundMethod) throws(RabbitMQError) {
