@@ -15,6 +15,8 @@ package struct ErasureReport: Encodable {
     package var waitingEvents: Int = 0
     /// The services in whose queues they are.
     package var waitingFor: [String] = []
+    /// Those of them whose workers have never run.
+    package var neverStarted: [String] = []
     /// Steps that a repetition can complete.
     package var failures: [String] = []
     package var notReached: [String] = [

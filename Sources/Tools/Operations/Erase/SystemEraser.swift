@@ -44,6 +44,8 @@ package struct SystemEraser {
         let waiting = try await countWaitingEvents(of: found.orders + mentions.filter { UUIDv7($0) != nil })
         let known: KnownServices = await KnownServices(client)
         if let error = known.errors.records { throw error }
+        report.neverStarted = try await WaitingEvents(client: client)
+            .neverStarted(report.waitingFor, known, orders: found.orders)
         if let error = known.errors.queues {
             report.notReached.append(
                 "Dead letters of services that are neither configured nor announced. \(error)"

@@ -33,6 +33,23 @@ struct WaitingEvents {
         return open
     }
 
+    /// Those of the services that have never registered or reported, so that waiting for them is useless.
+    ///
+    /// A worker that does not register has reported at least about the oldest order, which was first in its queue.
+    func neverStarted(_ services: [String], _ known: KnownServices, orders: [String]) async throws -> [String] {
+        // `up` declares the retry queues itself, so they do not show that a worker has run.
+        var silent: Set<String> =
+            client.location.isUp ? Set(StandardService.names).subtracting(known.records.keys) : known.neverStarted
+        silent = silent.intersection(services).filter { client.addresses(of: $0).isEmpty }
+        guard !silent.isEmpty else { return [] }
+        let oldest: [LoggedEvent] = try await client.events(EventQuery(), after: nil, limit: 1).events
+        for order in oldest.map(\.subject) + orders.prefix(100) where UUIDv7(order) != nil {
+            guard let json = try await client.json("/orders/\(order)") else { continue }
+            silent.subtract(Journey(json).entries.map(\.service))
+        }
+        return silent.sorted()
+    }
+
     private func unfinished(_ orders: Set<String>) async throws -> [Entry] {
         var open: [Entry] = []
         for order in orders {

@@ -40,9 +40,16 @@ struct EraseCommand: AsyncParsableCommand {
             )
         }
         guard dryRun || report.waitingEvents == 0 else {
+            let advice: [String] = report.neverStarted.map {
+                "\($0) has never run. Start \($0)-worker, or run `orderctl services retire \($0) --force`, which "
+                    + "deletes its queues with the waiting events of all customers, so that \($0) never handles them."
+            }
+            let remedy: String =
+                advice.isEmpty
+                ? " Run it again after they are handled." : "\n\(advice.joined(separator: "\n"))\nThen run it again."
             throw CommandError.unavailable(
                 "The erasure is incomplete: events in queues cannot be changed, and can still cause a message or a "
-                    + "dead letter. Run it again after they are handled."
+                    + "dead letter.\(remedy)"
             )
         }
     }
