@@ -58,6 +58,52 @@ struct StartedByHandTests {
         }
     }
 
+    @Test("a new order service does not bind another application's queue, but a worker binds its own")
+    func foreignQueue() async throws {
+        try await Terminals.run { shop in
+            try await shop.host.manage("PUT", "queues/{vhost}/notification", #"{"durable":true}"#)
+            let service = try await shop.startReady("order-service")
+            try await shop.order()
+            _ = try await service.line(containing: "Published to")
+            #expect(try await shop.waiting(in: "inventory") == 1)
+            let bindings = try await shop.host.manage("GET", "queues/{vhost}/notification/bindings")
+            #expect(!bindings.contains("orders.events"))
+            #expect(service.count("is not bound") == 1, "\(service.transcript)")
+
+            let worker = try await shop.startReady("notification-worker")
+            try await shop.order()
+            _ = try await worker.line(containing: "Sending email")
+        }
+    }
+
+    @Test("erase says what to do about a service that has never run")
+    func eraseWithoutNotification() async throws {
+        try await Terminals.run { shop in
+            try await shop.startReady("order-service")
+            try await shop.startReady("inventory-worker")
+            try await shop.order()
+            let first = try await shop.orderctl("erase", "--email", "ann@example.com")
+            #expect(first.exit == .code(69))
+            for text in ["Start notification-worker", "services retire notification --force", "all customers"] {
+                #expect(first.error.contains(text), "\(first.error)")
+            }
+            #expect(try await shop.orderctl("services", "retire", "notification", "--force").exit == .code(0))
+            #expect(try await shop.orderctl("erase", "--email", "ann@example.com").exit == .code(0))
+        }
+    }
+
+    @Test("without RABBITMQ_URL, orderctl uses the broker of the programs that it has found")
+    func brokerOfFolder() async throws {
+        try await Terminals.run { shop in
+            try await shop.startReady("order-service")
+            let unset = ["RABBITMQ_URL": "", "MANAGEMENT_URL": ""]
+            let result = try await shop.orderctl("dead-letters", "list", "inventory", settings: unset)
+            let port = try #require(shop.host.url.firstMatch(of: /@[^\/]+(:[0-9]+)/)?.1)
+            #expect(result.exit == .code(69), "\(result)")
+            #expect(result.error.contains(port) && result.error.contains("RABBITMQ_URL"), "\(result)")
+        }
+    }
+
     @Test("orderctl finds the programs of its folder, and does not miss a service that has never run")
     func tools() async throws {
         try await Terminals.run { shop in

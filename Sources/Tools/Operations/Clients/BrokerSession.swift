@@ -49,7 +49,7 @@ package enum BrokerSession {
                 if let reason = await failure(of: settings, status) {
                     let address = settings.endpoints.map(\.description).joined(separator: ", ")
                     let isUnreachable = [.unreachable, .deadlineExceeded].contains(reason.kind)
-                    let hint = isUnreachable ? "; is it running?" : ""
+                    let hint = isUnreachable ? "; is it running?" : "; check RABBITMQ_URL."
                     throw CommandError.unavailable(
                         "No connection to the broker at \(address)\(hint) (\(reason))"
                     )

@@ -13,7 +13,7 @@ package struct SystemLocation: Sendable {
     /// The API key for the order service and the workers, a secret.
     package var key: String?
     package var broker: BrokerSettings
-    /// The base URL of the management API, which accepts the login of the broker's URL.
+    /// The base URL of the management API, which accepts the login of the broker's URL; empty if it is unknown.
     package var management: String
     var retry: RetrySchedule
     package var dashboard: DashboardSettings
@@ -32,6 +32,7 @@ package struct SystemLocation: Sendable {
 
     /// If ``management`` is on one of the broker's hosts, the same address on each of the others follows.
     var managementURLs: [String] {
+        guard !management.isEmpty else { return [] }
         let hosts: [String] = broker.endpoints.map { $0.host.contains(":") ? "[\($0.host)]" : $0.host }
         guard let parts = management.wholeMatch(of: /(\w+:\/\/)(\[.*\]|[^:\/]+)(.*)/), hosts.contains(String(parts.2))
         else { return [management] }
@@ -179,7 +180,7 @@ extension SystemLocation {
             location.processes = up.processes
             location.scalableServices = up.scalableServices ?? []
         } else {
-            let isFound: Bool = location.addPrograms(in: InstanceFolder(in: directory.string), settings: reader)
+            let isFound: Bool = try location.addPrograms(in: InstanceFolder(in: directory.string), settings: reader)
             let isNamed = UpDirectory.isNamed(named, environment: environment)
             try UpDirectory.checkSettingsFallback(in: directory, isNamed: isNamed && !isFound)
         }
@@ -188,11 +189,18 @@ extension SystemLocation {
     }
 
     /// Adds the programs that run without `up`, unless the settings name another system. Returns whether there are any.
-    private mutating func addPrograms(in folder: InstanceFolder, settings: SettingsReader) -> Bool {
+    private mutating func addPrograms(in folder: InstanceFolder, settings: SettingsReader) throws(CommandError) -> Bool
+    {
         let all: [InstanceFolder.Instance] = folder.instances.filter { !$0.hasJoinedUp }
         // A folder can have several systems, which their brokers distinguish.
         var programs: [InstanceFolder.Instance] = all.filter { $0.uses(broker) }
-        if programs.isEmpty, !settings.isSet("rabbitmq.url"), Set(all.map(\.brokers)).count == 1 { programs = all }
+        var otherBroker: Set<String>?
+        if programs.isEmpty, !settings.isSet("rabbitmq.url") {
+            let brokers: Set<Set<String>> = Set(all.map(\.brokers))
+            otherBroker =
+                brokers.count == 1 ? brokers.first : all.first { $0.admin == Self.numeric(orderService) }?.brokers
+            programs = all.filter { $0.brokers == otherBroker }
+        }
         let addresses: [String] = programs.filter { $0.service == Topology.orderServiceName }.map(\.admin)
         if !addresses.contains(Self.numeric(orderService)) {
             guard !settings.isSet("order.service.url") else { return false }
@@ -201,7 +209,21 @@ extension SystemLocation {
         guard !programs.isEmpty else { return false }
         startedByHand = programs.filter { $0.service != Topology.orderServiceName }
         if orderServiceLogin == nil { key = key ?? folder.key }
+        if let otherBroker { try useBroker(at: otherBroker, hasManagement: settings.isSet("management.url")) }
         return true
+    }
+
+    /// Replaces the default broker, which would belong to another system. The folder has no login, so the default remains.
+    private mutating func useBroker(at nodes: Set<String>, hasManagement: Bool) throws(CommandError) {
+        let urls: String = nodes.sorted()
+            // The folder has IPv6 addresses without brackets.
+            .map { "amqp://" + $0.replacing(/^(.*:.*)(?=:[0-9]+\/)/) { "[\($0.1)]" } }.joined(separator: ",")
+        guard let endpoints = try? Endpoint.parseList(urls) else {
+            throw .settings("The programs of this folder do not use the default broker; set RABBITMQ_URL.")
+        }
+        broker.endpoints = endpoints
+        guard !hasManagement else { return }
+        management = endpoints[0].port == 5_672 ? Self.managementURL(of: endpoints[0]) : ""
     }
 }
 
