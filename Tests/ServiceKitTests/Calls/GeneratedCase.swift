@@ -124,7 +124,8 @@ struct GeneratedCase: CustomStringConvertible {
 
     /// How long an event may wait once the server would accept it; `Calls.md` explains the terms.
     var limit: Duration {
-        let failing = server.refuses.count { $0.value != .final } + server.refusesOnce.count
+        let greylisted = server.greylists.count { $0.value > policy.maxPause }
+        let failing = server.refuses.count { $0.value != .final } + server.refusesOnce.count + greylisted
         return longestWait * (3 + 2 * failing) + drainTime * 5
     }
 

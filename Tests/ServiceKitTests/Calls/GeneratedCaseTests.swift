@@ -21,6 +21,7 @@ struct GeneratedCaseTests {
         arguments: [
             (287, "greylisting"), (145, "deferred recipients before good ones"), (142, "one failure in a backlog"),
             (102_848, "a good event among bad ones that return in the same order"),
+            (1_572, "the same after many failures"),
         ] as [(UInt64, String)]
     )
     func known(seed: UInt64, name: String) {

@@ -209,15 +209,16 @@ struct CallScheduler: Sendable {
                 || ticket.spacing * admitted.values.count { $0.phase == .starting && $0.spacing == ticket.spacing }
                     <= Time.rateLimitLead
         }
-        // The newest event is the best probe. Otherwise, events that have failed get every fifth call.
-        let preferred: Ticket? =
-            isOpen
-            ? waiting.last { $0.isNew && isReady($0) } : waiting.first { $0.isNew == (newInARow < 4) && isReady($0) }
-        // Events that return from a queue can arrive in the same order before each probe, so not only the first may call.
-        if preferred == nil, isOpen, finishedCalls.isMultiple(of: 2) {
-            return waiting.filter(isReady).min { $0.history.failures < $1.history.failures }?.id
+        guard isOpen else {
+            // Events that have failed get every fifth call.
+            return (waiting.first { $0.isNew == (newInARow < 4) && isReady($0) } ?? waiting.first(where: isReady))?.id
         }
-        return (preferred ?? waiting.first(where: isReady))?.id
+        // The newest event is the best probe.
+        if let newest = waiting.last(where: { $0.isNew && isReady($0) }) { return newest.id }
+        // The others take turns. In the order of their arrival, the same one could be the first before each probe.
+        let failed: [Ticket] = waiting.filter(isReady)
+            .sorted { $0.history.refusedAt ?? .zero < $1.history.refusedAt ?? .zero }
+        return failed.isEmpty ? nil : failed[finishedCalls % failed.count].id
     }
 
     /// An event that may have arrived has only one repeat, which a server that fails for all events would waste.
