@@ -86,8 +86,7 @@ final class SMTPDialogue {
             return SMTPError(.unavailable, "the mail server refused the sender\(replyStatus)")
         case 500...599 where isAboutAddress:
             return SMTPError(.unknownAddress, "the mail server refused a recipient (\(replyCodes))")
-        // Amazon SES reports its rate limit and its quota without an enhanced status code.
-        case 454 where !isAboutRecipient && replyStatus.lowercased().contains(/throttl|quota/):
+        case 454 where !isAboutRecipient && namesSendingLimit:
             return SMTPError(.unavailable, "the mail server is congested, or the quota is used up\(replyStatus)")
         case 400...499:
             return SMTPError(
@@ -110,6 +109,12 @@ final class SMTPDialogue {
     private var statusDetail: Substring? { lastReply.prefixMatch(of: /[0-9]{3}[ -][45]\.([0-9]+\.[0-9]+)/)?.1 }
 
     private var isAboutRecipient: Bool { statusDetail?.prefixMatch(of: /[12]\./) != nil }
+
+    /// Amazon SES reports its rate limit and its quota only in words. The quota of a mailbox concerns one email.
+    private var namesSendingLimit: Bool {
+        let text: String = replyStatus.lowercased()
+        return text.contains("throttl") || text.contains("quota") && !text.contains(/mailbox|recipient|over quota/)
+    }
 
     /// Whether the reply has a status for a bad destination (RFC 3463, section 3.2, and RFC 7505). A bare 550 does not
     /// count, because Exim gives it to every recipient if the login is missing.

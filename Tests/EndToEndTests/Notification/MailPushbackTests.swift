@@ -174,7 +174,7 @@ struct MailPushbackTests {
     @Test("emails wait at a rolling quota, but another 454 uses up attempts")
     func rollingQuota() async throws {
         let (refused, valid) = (Self.addresses(1, "refused"), Self.addresses(40))
-        let control = #"{"quota": 5, "RCPT": "454 4.7.1 Relay access denied", "only": "refused"}"#
+        let control = #"{"quota": 5, "RCPT": "454 4.7.0 Mailbox is over quota", "only": "refused"}"#
         try await withBacklog(refused + valid, server: control) { server, rig in
             try await rig.worker { _ in try await expect(sent: valid, dead: refused, server, rig) }
         }
