@@ -31,7 +31,7 @@ struct FullQueueTests {
 
     @Test("all events are sent, although the broker pauses during a probe")
     func pausedBroker() async throws {
-        let control = #"{"status": 503, "headers": {"Retry-After": "16"}, "delay": 1}"#
+        let control = #"{"status": 503, "headers": {"Retry-After": "20"}, "delay": 1}"#
         try await withFullQueue(endpoint: control, ["RETRY_DELAYS": "20s"]) { endpoint, worker in
             _ = try await worker.line(containing: "Circuit breaker opened")
             let start = ContinuousClock.now
@@ -46,14 +46,18 @@ struct FullQueueTests {
             let frozen = ContinuousClock.now
             try await eventually("the broker has paused for 3 s") { .now > frozen + .seconds(3) }
             await broker.node.resume()
+            // Workers return their events after 15 s if they take the queue for empty.
+            try await eventually("the outage has lasted longer than that") { .now > frozen + .seconds(20) }
         }
     }
 
     @Test("a handler keeps an event whose copy the queue refuses")
     func refusedCopy() async throws {
-        try await withFullQueue(endpoint: #"{"status": 500}"#, ["RETRY_DELAYS": "none"]) { _, worker in
+        let settings = ["RETRY_DELAYS": "none", "WORKER_CONCURRENCY": "1"]
+        try await withFullQueue(endpoint: #"{"status": 500}"#, settings) { endpoint, worker in
             _ = try await worker.line(containing: "Publishing to a retry or dead-letter queue failed")
-            _ = try await worker.line(containing: "Circuit breaker stays open")
+            let calls = try endpoint.deliveries().count
+            try await eventually("it tries again") { try endpoint.deliveries().count > calls }
         }
     }
 }
