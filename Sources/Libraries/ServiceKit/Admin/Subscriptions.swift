@@ -25,7 +25,11 @@ package struct Subscriptions: Sendable {
     func addRoute(to routes: Router<ServiceRequestContext>, database: Database, permitsRepeats: Bool) {
         routes.get("/event-types") { _, _ in
             let rows = try await database.read(timeout: .seconds(10)) {
-                try $0.query(sql: "SELECT type, since_ms FROM event_subscriptions", as: (String, Timestamp).self)
+                let isHandled: SQLStatement = "type \(in: handled) OR \(sql: HandlerLeases.isRenewed(in: $0))"
+                return try $0.query(
+                    sql: "SELECT type, since_ms FROM event_subscriptions WHERE \(sql: isHandled)",
+                    as: (String, Timestamp).self
+                )
             }
             return Response.json { json in
                 json.member("handled", JSONValue.array(handled.map { .string($0) }))
@@ -38,13 +42,16 @@ package struct Subscriptions: Sendable {
 
     /// Lets the audit and a restore expect only the events that arrived while the service had a handler for them. It
     /// writes only if the types have changed.
-    func store(in database: Database) async throws {
+    ///
+    /// - Parameter others: The types that other workers handle.
+    func store(in database: Database, keeping others: [String] = []) async throws {
         let stored = try await database.read(timeout: .seconds(10)) {
             try $0.query(sql: "SELECT type FROM event_subscriptions", as: String.self)
         }
-        guard stored.sorted() != handled else { return }
+        let removed: [String] = stored.filter { !handled.contains($0) && !others.contains($0) }
+        guard !removed.isEmpty || !handled.allSatisfy(stored.contains) else { return }
         try await database.write(timeout: .seconds(30)) { transaction in
-            try transaction.enqueue(sql: "DELETE FROM event_subscriptions WHERE NOT (type \(in: handled))")
+            try transaction.enqueue(sql: "DELETE FROM event_subscriptions WHERE type \(in: removed)")
             let now = Timestamp.now
             for type in handled {
                 try transaction.enqueue(

@@ -36,6 +36,7 @@ package final class Worker: Service {
     private let timers: TimerRelay?
     private let record: ServiceRecord?
     private let origins: OriginCheck?
+    private let isHandledElsewhere: @Sendable (_ type: String) async -> Bool?
     private let database: Database
     let metrics: WorkerMetrics
     private let copyFailures: OutageLog
@@ -49,11 +50,12 @@ package final class Worker: Service {
 
     /// - Parameters:
     ///   - service: Names the queue.
-    ///   - handlers: One for each type of event. The worker acks events of other types.
+    ///   - handlers: One for each type of event. The worker acks events of types that no worker handles.
     ///   - database: The service's database, which records the possible poison message that is being handled.
     ///   - topology: Declared together with the service's own exchanges and queues.
     ///   - hasTimers: Whether the database has their table.
     ///   - databaseID: If the running workers have another one, this worker never consumes.
+    ///   - isHandledElsewhere: Whether another worker has a handler for a type; nil if that is unknown.
     ///   - origins: Refuses events because of the exchange that they were published to.
     package init(
         service: String,
@@ -67,6 +69,7 @@ package final class Worker: Service {
         repeatingTimers: [RepeatingTimer] = [],
         record: ServiceRecord? = nil,
         databaseID: SharedValue? = nil,
+        isHandledElsewhere: @escaping @Sendable (_ type: String) async -> Bool? = { _ in false },
         origins: OriginCheck? = nil,
         metrics: PrometheusRegistry,
         logger: Logger
@@ -74,6 +77,7 @@ package final class Worker: Service {
         self.service = ServiceTopology(service)
         self.settings = settings
         (self.record, self.database, self.databaseID, self.origins) = (record, database, databaseID, origins)
+        self.isHandledElsewhere = isHandledElsewhere
         self.logger = logger
         self.handlers = Dictionary(uniqueKeysWithValues: handlers.map { ($0.eventType, $0) })
         let topology = self.service.topology(exchange: settings.exchange, retry: settings.retry) + topology
@@ -195,7 +199,7 @@ package final class Worker: Service {
                     running -= 1
                     continue
                 }
-                if !Task.isCancelled { logger.warning("Drain timeout: unfinished events return to the queue") }
+                if !Task.isCancelled { logDrainTimeout() }
                 break
             }
             group.cancelAll()
@@ -206,6 +210,14 @@ package final class Worker: Service {
         }
         // A copy would hide the exchange of its original.
         await returnToQueue(prefetched.filter { (try? needsOriginCheck($0, EventEnvelope($0))) == false })
+    }
+
+    private func logDrainTimeout() {
+        let ids: [String] = inProgress.withLock { Array($0.values) }.compactMap { try? EventEnvelope($0).id }.sorted()
+        logger.warning(
+            "Drain timeout: unfinished events return to the queue",
+            metadata: ["count": "\(ids.count)", "events": "\(ids.prefix(100).joined(separator: ","))"]
+        )
     }
 
     /// Replaces messages with copies while the worker stops. The broker would count a requeued message as returned, like
@@ -293,6 +305,8 @@ package final class Worker: Service {
         case returned(HandlerResult, CallNote? = nil)
         case undecodable(String)
         case unknownType
+        /// A worker of another version may have the handler.
+        case otherWorker
         /// The connection was lost while the event waited. The broker delivers it again.
         case stale
     }
@@ -302,7 +316,8 @@ package final class Worker: Service {
         CrashPoint.reached(.deliveryReceived)
         guard let handler = handlers[event.type] ?? handlers[EventHandler.anyType] else {
             // During an upgrade, another instance may have the handler.
-            return event.isTimer ? .returned(.retry("the worker has no handler for \(event.type)")) : .unknownType
+            if event.isTimer { return .returned(.retry("the worker has no handler for \(event.type)")) }
+            return await isHandledElsewhere(event.type) == false ? .unknownType : .otherWorker
         }
         let start = ContinuousClock.now
         do throws(UndecodableEvent) {
@@ -344,6 +359,7 @@ package final class Worker: Service {
         case .unknownType:
             consumer.settle(delivery.tag, .acknowledge)
             metrics.count(.unknownType)
+        case .otherWorker: await passOn(delivery, event)
         case .stale: break
         }
     }
@@ -381,6 +397,18 @@ package final class Worker: Service {
         metrics.count(state == .rejected ? .rejected : .done)
         metrics.recordAge(delivery)
         report(event, state, detail: detail)
+    }
+
+    /// It reports no outcome, because none would follow if the handler has been removed.
+    private func passOn(_ delivery: Delivery, _ event: EventEnvelope) async {
+        let delay: Duration? = settings.retry.delay(roundingUp: .zero)
+        // Without a retry queue, the event would circulate as fast as the broker delivers it.
+        if delay == nil { try? await Task.sleep(for: .milliseconds(100)) }
+        let copy: OutgoingMessage = delivery.copy(
+            exchange: service.failures,
+            routingKey: ServiceTopology.retryKey(delay)
+        )
+        if await replace(delivery, event, with: copy, dueIn: delay) { metrics.count(.postponed) }
     }
 
     // MARK: - Failures

@@ -2,6 +2,7 @@ internal import Hummingbird
 public import Logging
 package import RabbitMQ
 internal import ServiceLifecycle
+internal import Synchronization
 
 /// A complete worker program: it consumes the queue of one service and applies each event once.
 ///
@@ -101,7 +102,8 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
 
     var allMigrations: [Migration] {
         EventReceipts.migrations + [PoisonMessages.migration] + Outbox.migrations + Timers.migrations
-            + [RateLimit.migration, Subscriptions.migration, ServerRecord.migration] + migrations
+            + [RateLimit.migration, Subscriptions.migration, ServerRecord.migration, HandlerLeases.migration]
+            + migrations
     }
 
     func runSetUp(
@@ -171,7 +173,8 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
         var keys: APIKeys = settings.admin.keys
         if settings.system == nil, settings.admin.port != nil { folder?.addKey(to: &keys, host: settings.admin.host) }
         let setup = try await runSetUp(settings, database: database, outbox: outbox, keys: keys, context: context)
-        try await setup.subscriptions.store(in: database)
+        let leases = HandlerLeases(setup.subscriptions, database: database, logger: logger)
+        try await leases.acquire()
         broker.clientProperties[BrokerSettings.awaitedTypesProperty] =
             .string(setup.subscriptions.awaited.joined(separator: ","))
         setup.shareHandlers(settings.worker(for: setup).concurrency)
@@ -186,6 +189,7 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
             repeatingTimers: setup.repeatingTimers,
             record: setup.record,
             databaseID: setup.databaseID,
+            isHandledElsewhere: { await leases.isHandled($0) },
             metrics: context.metrics,
             logger: logger
         )
@@ -214,7 +218,7 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
         )
         let recovery: RecoveryService = RecoveryService(breakers: setup.breakers)
         // They stop in the reverse order.
-        return [DatabaseService(database: database), retention, recovery, admin, outbox, deadline, worker]
+        return [DatabaseService(database: database), retention, recovery, leases, admin, outbox, deadline, worker]
     }
 
     private func addHealthChecks(_ worker: Worker, _ outbox: Outbox, _ setup: WorkerSetup) {

@@ -1,0 +1,124 @@
+import Logging
+import OrderEvents
+import ServiceLifecycle
+import Synchronization
+
+/// The types of events that any worker of the service handles, so that during a deploy, a worker without a handler passes
+/// an event on instead of skipping it.
+///
+/// Each worker renews a row of `handler_leases` for each of its types. A type counts as handled for as long as its row
+/// exists, and the workers delete the rows that are no longer renewed.
+final class HandlerLeases: Service {
+    static let migration: Migration = Migration(
+        "handler-leases-1",
+        sql: "CREATE TABLE handler_leases (type TEXT PRIMARY KEY, renewed_ms BIGINT NOT NULL) WITHOUT ROWID"
+    )
+
+    /// Longer than a restart after a crash, for which `orderctl up` waits up to 30 s.
+    private static let lifetime: Duration = .seconds(60)
+    private static let renewalInterval: Duration = .seconds(10)
+    /// How long a worker uses the types that it has read.
+    private static let cacheTime: Duration = .milliseconds(200)
+
+    private let subscriptions: Subscriptions
+    private let database: Database
+    private let logger: Logger
+    private let lastRead: Mutex<(start: ContinuousClock.Instant, types: Task<Set<String>?, Never>)?> = Mutex(nil)
+
+    init(_ subscriptions: Subscriptions, database: Database, logger: Logger) {
+        (self.subscriptions, self.database, self.logger) = (subscriptions, database, logger)
+    }
+
+    /// Returns when no other worker skips this one's types any longer. It writes only if one of them is new.
+    func acquire() async throws {
+        let (leased, subscribed): ([String], [String]) = try await database.read(timeout: .seconds(10)) {
+            (try Self.types(in: $0), try $0.query(sql: "SELECT type FROM event_subscriptions", as: String.self))
+        }
+        guard !Set(leased).intersection(subscribed).isSuperset(of: subscriptions.handled) else { return }
+        let hasOthers: Bool = try await database.write(timeout: .seconds(30)) { tx in
+            let hasOthers: Bool = try !Self.types(in: tx).isEmpty
+            try self.renew(in: tx)
+            return hasOthers
+        }
+        if hasOthers { try await Task.sleep(for: Self.cacheTime) }
+        try await storeSubscriptions()
+    }
+
+    /// Whether a worker handles the type; nil if the database does not respond.
+    func isHandled(_ type: String) async -> Bool? {
+        let read: Task<Set<String>?, Never> = lastRead.withLock { last in
+            if let last, .now < last.start + Self.cacheTime { return last.types }
+            let start: ContinuousClock.Instant = .now
+            // Unstructured because all events that arrive in the meantime share this read.
+            let read: Task<Set<String>?, Never> = Task { [database] in
+                try? await database.read(timeout: .seconds(5)) { Set(try Self.types(in: $0)) }
+            }
+            last = (start, read)
+            return read
+        }
+        return await read.value.map { $0.contains(type) || $0.contains(EventHandler.anyType) }
+    }
+
+    func run() async {
+        await cancelWhenGracefulShutdown {
+            var renewedAt: ContinuousClock.Instant?
+            while !Task.isCancelled {
+                // The write's own timeout would count as a database error, although it may only wait for a long handler.
+                let isRenewed: Bool? = await withTimeout(Self.renewalInterval) {
+                    (try? await self.database.write(lock: .none) { try self.renew(in: $0) }) != nil
+                }
+                // After an outage of the database, the other workers need time to renew their rows.
+                if isRenewed == true, let renewedAt, .now < renewedAt + Self.renewalInterval * 2 {
+                    _ = await withTimeout(Self.renewalInterval) { try? await self.deleteExpired() }
+                }
+                if isRenewed == true { try? await self.storeSubscriptions() }
+                renewedAt = isRenewed == true ? .now : nil
+                try? await Task.sleep(for: isRenewed == true ? Self.renewalInterval : .seconds(1))
+            }
+        }
+    }
+
+    /// The condition for a row of `event_subscriptions` whose type has a running worker. The audit must not expect the
+    /// events of a type whose lease is about to expire.
+    static func isRenewed(in tx: Transaction) -> SQLStatement {
+        "type IN (SELECT type FROM handler_leases WHERE \(sql: age(in: tx)) < \((lifetime / 2).milliseconds))"
+    }
+
+    /// ABS also expires rows that were written before the clock was set back.
+    private static func age(in tx: Transaction) -> SQLStatement { "ABS(renewed_ms - \(unescaped: tx.currentTime))" }
+
+    private static func types(in tx: Transaction) throws -> [String] {
+        try tx.query(sql: "SELECT type FROM handler_leases", as: String.self)
+    }
+
+    private func renew(in tx: Transaction) throws {
+        for type in subscriptions.handled {
+            try tx.enqueue(
+                sql: """
+                    INSERT INTO handler_leases VALUES (\(type), \(unescaped: tx.currentTime))
+                    ON CONFLICT (type) DO UPDATE SET renewed_ms = excluded.renewed_ms
+                    """
+            )
+        }
+    }
+
+    private func deleteExpired() async throws {
+        let expired: [String] = try await database.write(lock: .none) { tx in
+            let isExpired: SQLStatement = "\(sql: Self.age(in: tx)) > \(Self.lifetime.milliseconds)"
+            let types: [String] = try tx.query(
+                sql: "DELETE FROM handler_leases WHERE \(sql: isExpired) RETURNING type",
+                as: String.self
+            )
+            if !types.isEmpty { try tx.enqueue(sql: "DELETE FROM event_subscriptions WHERE type \(in: types)") }
+            return types
+        }
+        for type in expired {
+            logger.info("No worker handles this type any longer; its events are skipped", metadata: ["type": "\(type)"])
+        }
+    }
+
+    private func storeSubscriptions() async throws {
+        let leased: [String] = try await database.read(timeout: .seconds(10)) { try Self.types(in: $0) }
+        try await subscriptions.store(in: database, keeping: leased)
+    }
+}
