@@ -13,7 +13,7 @@ import Tracing
 /// compose ▶ wait for the breaker, a connection and the rate limit ▶ claim ▶ send ▶ announce ▶ write the receipt
 /// ```
 ///
-/// A message is sent twice only if the program crashes, or its database fails, between the last steps, or if the server
+/// A message is sent twice only if the program crashes, or its database is down for minutes, between the last steps, or if the server
 /// does not respond, or a webhook returns `5xx`, after it has received the message. Both copies have the same id: the email's `Message-ID`, the
 /// webhook's `Idempotency-Key`, the name of the file.
 final class Notifier: Sendable {
@@ -205,7 +205,7 @@ final class Notifier: Sendable {
 
         let result = HandlerResult.done(outlet.transport.successNote)
         do {
-            try await claims.complete(claim, result)
+            try await databaseGuard.record { try await claims.complete(claim, result) }
         } catch {
             // This uses up an attempt, because the message is sent again each time.
             return .retry("\(error)")

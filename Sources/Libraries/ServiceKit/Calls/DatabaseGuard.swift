@@ -33,6 +33,22 @@ public final class DatabaseGuard: Sendable {
         await value(of: work).result
     }
 
+    /// Repeats the write that records an effect outside the database, for up to 5 minutes of an outage, and also while the
+    /// worker drains. If the event left the worker instead, its effect would be repeated.
+    package func record<Value>(_ write: () async throws -> Value) async throws -> Value {
+        let deadline: ContinuousClock.Instant = .now + .seconds(300)
+        while true {
+            do {
+                let value: Value = try await write()
+                outage.succeeded()
+                return value
+            } catch let error as DatabaseError where error.isOutage && .now < deadline {
+                outage.failed(["error": "\(error)"])
+                guard (try? await Task.sleep(for: .seconds(1))) != nil else { throw error }
+            }
+        }
+    }
+
     /// Like ``run(_:)``, for work that returns something other than the result of its event.
     package func value<Value>(of work: @Sendable () async throws -> Value) async -> GuardedResult<Value> {
         let call: GuardedResult<Result<Value, any Error>> = await breaker.call(for: nil, limits: []) {

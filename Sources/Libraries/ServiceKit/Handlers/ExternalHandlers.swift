@@ -77,13 +77,17 @@ struct ExternalHandlers: Sendable {
         let (writes, usesTables) = external.state.withLock { ($0.writes, $0.usesTables) }
         let context = external.event
         let lock: WriteLock = usesTables ? .exclusive : .keys([context.eventID])
-        return await transactional.databaseGuard.run {
-            let stored = try await transactional.applyOnce(event, context, lock: lock) {
-                for write in writes { try write($0) }
-                return result
+        do {
+            let stored: HandlerResult = try await transactional.databaseGuard.record {
+                try await transactional.applyOnce(event, context, lock: lock) {
+                    for write in writes { try write($0) }
+                    return result
+                }
             }
             CrashPoint.reached(.effectCommitted)
             return stored
+        } catch {
+            return .failure(error)
         }
     }
 }
