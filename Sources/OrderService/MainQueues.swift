@@ -6,29 +6,21 @@ import ServiceKit
 /// The queues of inventory and notification. An event that is published before a queue is bound never reaches it, and in
 /// a new system, the order service may start first.
 enum MainQueues {
-    /// Empty once an order has been published, so that a queue that an operator has removed does not come back.
+    /// Call it only until an order has been published, so that a queue that an operator has removed does not come back.
     ///
     /// Each worker adds the retry queues of its own settings.
-    static func topologies(ifNew database: Database) async throws -> [Topology] {
+    static func topologies(_ database: Database) async throws -> [Topology] {
         // `orderctl up` has declared the queues of exactly the services that it runs.
         guard ProcessInfo.processInfo.environment[RunningSystem.processVariable] == nil else { return [] }
-        let (isUsed, retired): (Bool, [String]) = try await database.read(timeout: .seconds(10)) { tx in
-            let published: [Row] = try tx.query(
-                sql: """
-                    SELECT 1 FROM orders WHERE NOT EXISTS (SELECT 1 FROM outbox WHERE outbox.event_id = orders.event_id)
-                    LIMIT 1
-                    """
-            )
-            let retired: [String] = try tx.query(sql: "SELECT name FROM services WHERE record IS NULL", as: String.self)
-            return (!published.isEmpty, retired)
+        let retired: [String] = try await database.read(timeout: .seconds(10)) {
+            try $0.query(sql: "SELECT name FROM services WHERE record IS NULL", as: String.self)
         }
         let services: [String] = [StandardService.inventory, .notification].map(\.name).filter { !retired.contains($0) }
         let noRetries: RetrySchedule = try RetrySchedule(delays: [])
-        return (isUsed ? [] : services)
-            .map { service in
-                let all: Topology = ServiceTopology(service).topology(retry: noRetries)
-                // If another application has this name, no `.dead` queue may make the tools take its queue for ours.
-                return Topology(queues: all.queues.filter { $0.name == service }) + all
-            }
+        return services.map { service in
+            let all: Topology = ServiceTopology(service).topology(retry: noRetries)
+            // If another application has this name, no `.dead` queue may make the tools take its queue for ours.
+            return Topology(queues: all.queues.filter { $0.name == service }) + all
+        }
     }
 }

@@ -40,7 +40,18 @@ enum OrderService {
             context.metrics.addPaymentMetrics(database)
         }
         let databaseHealth = DatabaseHealth(logger: logger)
-        let outbox = try await openOutbox(settings, database: database, health: databaseHealth, context)
+        let isUsed: Bool = try await hasPublished(database)
+        let loss = BrokerLoss(database: database, hasPublished: isUsed, logger: logger)
+        var settings: OrderServiceSettings = settings
+        settings.broker.queueWatch = loss.watch
+        let outbox = try await openOutbox(
+            settings,
+            declaring: isUsed ? [] : MainQueues.topologies(database),
+            database: database,
+            health: databaseHealth,
+            loss: loss,
+            context
+        )
         context.health.addOrderChecks(outbox: outbox, database: database, health: databaseHealth)
         context.metrics.addOrderMetrics(outbox: outbox, limit: settings.outboxLimit)
         database.addMetrics(to: context.metrics)
@@ -77,7 +88,9 @@ enum OrderService {
             portKey: "http.port",
             limits: settings.limits,
             logger: logger,
-            onListening: { folder?.register(Topology.orderServiceName, host: settings.host, port: $0, logger: logger) }
+            onListening: { [host = settings.host] in
+                folder?.register(Topology.orderServiceName, host: host, port: $0, logger: logger)
+            }
         )
         let consumer: Worker = OutcomeConsumer(database: database, outbox: outbox, journeys: journeys)
             .worker(settings, context)
@@ -102,15 +115,24 @@ enum OrderService {
         ]
     }
 
+    private static func hasPublished(_ database: Database) async throws -> Bool {
+        try await database.read(timeout: .seconds(10)) { tx in
+            let unpublished: SQLStatement = "SELECT 1 FROM outbox WHERE outbox.event_id = orders.event_id"
+            return try !tx.query(sql: "SELECT 1 FROM orders WHERE NOT EXISTS (\(sql: unpublished)) LIMIT 1").isEmpty
+        }
+    }
+
     private static func openOutbox(
         _ settings: OrderServiceSettings,
+        declaring mainQueues: [Topology],
         database: Database,
         health: DatabaseHealth,
+        loss: BrokerLoss,
         _ context: ProgramContext
     ) async throws -> Outbox {
         let logger: Logger = context.logger
         var broker: BrokerSettings = settings.broker
-        broker.optionalTopologies = try await MainQueues.topologies(ifNew: database)
+        broker.optionalTopologies = mainQueues
         let outbox = Outbox(
             database,
             broker: broker,
@@ -121,7 +143,11 @@ enum OrderService {
             keepsHistory: true,
             metrics: context.metrics,
             logger: logger,
-            onPublished: { logPublished($0, logger) },
+            isHeld: { await loss.holdsOutbox() },
+            onPublished: {
+                loss.watch.markUsed()
+                logPublished($0, logger)
+            },
             onDatabaseResult: health.checked
         )
         do {

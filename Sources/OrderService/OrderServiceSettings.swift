@@ -20,7 +20,7 @@ struct OrderServiceSettings: Sendable {
     /// Nil keeps all orders.
     let dataRetention: Duration?
     let retry: RetrySchedule
-    let broker: BrokerSettings
+    var broker: BrokerSettings
 
     init(reading reader: inout SettingsReader) {
         host = reader.text("http.host", default: "127.0.0.1", "address to accept orders on")

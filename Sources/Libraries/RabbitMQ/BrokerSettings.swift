@@ -23,8 +23,10 @@ public struct BrokerSettings: Hashable, Sendable {
     package var instanceName: String?
     /// Compared with the other connections before the first one opens. After a conflict, the client never connects.
     package var sharedValue: SharedValue?
-    /// Declared before the first connection opens, each up to the first declaration that the broker refuses.
+    /// Declared before the first connection opens, as far as the broker permits it. Each ends if its first queue is refused.
     package var optionalTopologies: [Topology] = []
+    /// Consulted before each connection declares its topology.
+    package var queueWatch: QueueWatch?
 
     /// Creates settings with at least one endpoint.
     public init(

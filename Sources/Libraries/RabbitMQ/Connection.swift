@@ -197,7 +197,10 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
     /// timeout on every attempt.
     private mutating func declareTopology() throws(RabbitMQError) {
         let declarations = handle.topology.declarations(renewingBindingsOf: deletedExchanges, renewalID: renewalID)
+        let watch: QueueWatch? = handle.settings.queueWatch
+        if let watch { try check(watch) }
         for method in declarations { try declare(method) }
+        if let watch, handle.topology.queues.contains(where: { $0.name == watch.queue }) { watch.markDeclared() }
         if !hasOpened { try declareOptionalTopologies() }
         if let value = handle.settings.sharedValue { try compare(value) }
         for method in channel.setup { try declare(method) }
@@ -212,13 +215,27 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
         handle.logger.info("Broker connection established", metadata: description)
     }
 
-    /// An object that exists with other arguments may belong to another application, so it must not be bound.
+    private mutating func check(_ watch: QueueWatch) throws(RabbitMQError) {
+        let probe: OutboundMethod = .queueDeclare(QueueDeclaration(watch.queue), isPassive: true)
+        // The broker also returns 404 for a queue whose node is down.
+        if watch.expectsQueue, let (code, text) = try refusal(of: probe), code == .notFound, text.contains("no queue") {
+            watch.markMissing()
+        }
+        guard let end = watch.lostAt?.advanced(by: QueueWatch.delay) else { return }
+        limit(to: QueueWatch.delay * 2)
+        while !end.isPast(at: .now) { try turn(until: end) }
+        // The publishes that wait for this connection were requested before the loss was known.
+        channel.closed(RabbitMQError(.refused(.notFound), during: .declare, "the queue \(watch.queue) was missing"))
+    }
+
+    /// A queue that exists with other arguments may belong to another application, so it must not be bound.
     private mutating func declareOptionalTopologies() throws(RabbitMQError) {
         for topology in handle.settings.optionalTopologies {
             for method in topology.declarations {
                 guard let (code, text) = try refusal(of: method) else { continue }
                 // The others would be refused, too. One line in the broker's log is enough.
                 if code == .accessRefused { return }
+                guard case .queueDeclare(topology.queues.first, _) = method else { continue }
                 handle.logger.warning(
                     "Declaration for another service refused: its queue is not bound until its worker starts",
                     metadata: ["object": "\(method.subject)", "reason": "\(text)"]

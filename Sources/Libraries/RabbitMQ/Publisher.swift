@@ -109,7 +109,17 @@ public final class Publisher: Service {
         case .full: request.complete(.notSent("too many publishes are waiting"))
         case .closed: request.complete(.notSent("the publisher has stopped"))
         }
-        return await reply.wait() ?? messages.map { _ in .unknown("the caller was cancelled") }
+        let outcomes: [PublishOutcome] =
+            await reply.wait() ?? messages.map { _ in .unknown("the caller was cancelled") }
+        guard outcomes.last?.isConfirmed == false, case .blocked(let alarm) = status else { return outcomes }
+        let cause: String = ", because an alarm of the broker blocks publishing: \(alarm)"
+        return outcomes.map { outcome in
+            switch outcome {
+            case .unknown("timed out"): .unknown("timed out\(cause)")
+            case .notSent("timed out"): .notSent("timed out\(cause)")
+            default: outcome
+            }
+        }
     }
 
     /// Like ``publish(contentsOf:within:)``, but if the broker closes the channel because a message is too large, the

@@ -62,6 +62,7 @@ struct StartedByHandTests {
     func foreignQueue() async throws {
         try await Terminals.run { shop in
             try await shop.host.manage("PUT", "queues/{vhost}/notification", #"{"durable":true}"#)
+            try await shop.host.manage("PUT", "queues/{vhost}/inventory.dead", #"{"durable":true}"#)
             let service = try await shop.startReady("order-service")
             try await shop.order()
             _ = try await service.line(containing: "Published to")

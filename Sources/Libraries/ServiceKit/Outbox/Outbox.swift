@@ -47,6 +47,7 @@ package final class Outbox: Service {
     private let oversized: OversizedEvents
     private let limit: Int
     private let keepsHistory: Bool
+    private let isHeld: @Sendable () async -> Bool
     private let onPublished: @Sendable ([StoredEvent]) -> Void
     private let onDatabaseResult: @Sendable (DatabaseError?) -> Void
     private let logger: Logger
@@ -57,6 +58,7 @@ package final class Outbox: Service {
     ///   - keepsHistory: Whether published events stay in the table `events`. If true, the outbox also writes to the
     ///     database every second, which shows whether the database accepts writes. If false, it connects to the broker
     ///     only when an event is stored.
+    ///   - isHeld: While it returns true, events are stored, but not published.
     ///   - onPublished: Called with the events that the broker has confirmed.
     ///   - onDatabaseResult: Called about every second with the error of the outbox's own writes, or nil.
     package init(
@@ -67,12 +69,14 @@ package final class Outbox: Service {
         keepsHistory: Bool = false,
         metrics: PrometheusRegistry,
         logger: Logger,
+        isHeld: @escaping @Sendable () async -> Bool = { false },
         onPublished: @escaping @Sendable ([StoredEvent]) -> Void = { _ in },
         onDatabaseResult: @escaping @Sendable (DatabaseError?) -> Void = { _ in }
     ) {
         self.database = database
         self.limit = limit
         self.keepsHistory = keepsHistory
+        self.isHeld = isHeld
         self.onPublished = onPublished
         self.onDatabaseResult = onDatabaseResult
         self.logger = logger
@@ -213,6 +217,7 @@ package final class Outbox: Service {
                 }
                 await withGracefulShutdownHandler {
                     await relay.run(
+                        isHeld: isHeld,
                         onPublished: onPublished,
                         onRemoved: { count in state.withLock { $0.used = max(0, $0.used - count) } },
                         onDatabaseError: onDatabaseResult

@@ -93,6 +93,7 @@ final class OutboxRelay: Sendable {
     ///
     /// - Parameter onRemoved: Called with the number of confirmed events that were deleted from the outbox.
     func run(
+        isHeld: () async -> Bool,
         onPublished: ([StoredEvent]) -> Void,
         onRemoved: (Int) -> Void,
         onDatabaseError: (DatabaseError?) -> Void
@@ -109,6 +110,12 @@ final class OutboxRelay: Sendable {
                     report(nil)
                     guard !isStopping else { return }
                     _ = await wakeUps.next()
+                    continue
+                }
+                if await isHeld() {
+                    report(nil)
+                    guard !isStopping else { return }
+                    try? await Task.sleep(for: .seconds(1))
                     continue
                 }
                 let messages = batch.map { $0.message(exchange: OrderEvents.exchange) }

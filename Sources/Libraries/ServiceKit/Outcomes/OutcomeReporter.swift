@@ -96,12 +96,13 @@ final class OutcomeReporter: Sendable {
         }
     }
 
-    /// Announces the service when it starts, when it gets its first timer, and each minute, until it is canceled.
+    /// Announces the service when it connects, when it gets its first timer, and each minute, until it is canceled.
     ///
     /// - Parameter isReady: Whether the worker consumes, which shows that the exchanges exist.
     func announce(_ record: ServiceRecord, database: Database, isReady: () -> Bool) async {
         var (record, next): (ServiceRecord, ContinuousClock.Instant) = (record, .now)
         repeat {
+            if !isReady() { next = .now }
             while !isReady(), !Task.isCancelled { try? await Task.sleep(for: .milliseconds(50)) }
             if !record.hasTimers, await Timers.exist(in: database) { (record.hasTimers, next) = (true, .now) }
             guard .now >= next else { continue }

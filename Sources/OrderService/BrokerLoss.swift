@@ -1,0 +1,51 @@
+import Logging
+import OrderEvents
+import RabbitMQ
+import ServiceKit
+
+/// Holds the outbox after the broker has lost its queues, so that the workers can bind theirs again. Otherwise, only the
+/// first of them would get the waiting events.
+struct BrokerLoss: Sendable {
+    private static let maxHold: Duration = .seconds(60)
+    /// Time for consumers that do not register, such as those in other languages.
+    private static let minHold: Duration = .seconds(20)
+
+    /// For all connections of the order service. Its own queue is the only one that its login may check.
+    let watch: QueueWatch
+    private let database: Database
+    private let logger: Logger
+
+    init(database: Database, hasPublished: Bool, logger: Logger) {
+        (self.database, self.logger) = (database, logger)
+        watch = QueueWatch(queue: Topology.orderServiceName, isUsed: hasPublished) {
+            logger.error(
+                "The queue order-service is gone, so the broker may have lost its data; holding the outbox for the workers",
+                metadata: [
+                    "limit": "\(Self.maxHold.text)", "remedy": "run `orderctl audit`, and replay the missing events",
+                ]
+            )
+        }
+    }
+
+    func holdsOutbox() async -> Bool {
+        guard let age = watch.lostAt?.duration(to: .now) else { return false }
+        if age < Self.minHold { return true }
+        let absent: [String]? = await servicesWithoutWorker(since: .now + (.zero - age))
+        if absent?.isEmpty != true, age < Self.maxHold { return true }
+        watch.reset()
+        logger.info(
+            "Publishing the events that were held",
+            metadata: ["services_without_worker": "\(absent?.joined(separator: ",") ?? "unknown")"]
+        )
+        return false
+    }
+
+    /// A worker registers again when it has reconnected. Nil if the services are unknown.
+    private func servicesWithoutWorker(since loss: Timestamp) async -> [String]? {
+        let rows: [(String, Timestamp)]? = try? await database.read(timeout: .seconds(5)) {
+            try $0.query(sql: "SELECT name, at_ms FROM services WHERE record IS NOT NULL", as: (String, Timestamp).self)
+        }
+        guard let rows, !rows.isEmpty else { return nil }
+        return rows.filter { $0.1 < loss }.map(\.0).sorted()
+    }
+}
