@@ -19,14 +19,20 @@ enum JobWorker {
     }
 
     static func main() async {
-        let isBroken = ProcessInfo.processInfo.environment["JOBS_BROKEN_WHILE"].map(FileManager.default.fileExists)
-        let table = isBroken == true ? "CREATE TABEL jobs" : "CREATE TABLE jobs (id TEXT)"
+        let isBroken = exists("JOBS_BROKEN_WHILE")
+        let table = isBroken ? "CREATE TABEL jobs" : "CREATE TABLE jobs (id TEXT)"
         await WorkerProgram(
             service: "jobs",
             summary: "runs jobs",
-            migrations: [Migration("jobs-1", sql: table)],
+            migrations: [Migration("jobs-1", sql: table)] + (isBroken ? [Migration("jobs-2", sql: table)] : []),
             settings: { $0.choice("jobs.handler", default: Handler.external, "kind of handler") },
             setUp: { handler, worker in
+                if exists("JOBS_CANCELS_WHILE") {
+                    worker.on(Order.Canceled.self) { order, tx in
+                        try tx.execute(sql: "INSERT INTO jobs VALUES (\("canceled \(order.id)"))")
+                        return .done
+                    }
+                }
                 switch handler {
                 case .external, .limited:
                     let limit = handler == .limited ? worker.rateLimit("printer", perSecond: 1) : nil
@@ -42,6 +48,11 @@ enum JobWorker {
             }
         )
         .main()
+    }
+
+    /// The file that a variable names stands for another version of this program.
+    private static func exists(_ variable: String) -> Bool {
+        ProcessInfo.processInfo.environment[variable].map(FileManager.default.fileExists) ?? false
     }
 
     private static func run(_ order: Order.Created, attempt: Int) async throws -> HandlerResult {

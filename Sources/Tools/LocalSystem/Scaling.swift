@@ -76,14 +76,11 @@ package struct Scaling {
     }
 
     private func runningSystem() throws(CommandError) -> UpFile {
-        if let file = try UpFile.running(in: directory) { return file }
-        try UpDirectory.checkSettingsFallback(in: directory, isNamed: false)
-        guard ProcessInfo.processInfo.isContainer else {
-            throw .unavailable("No system is running in \(directory); start `orderctl up`, or set --directory.")
-        }
         let flags = requests.map { "--scale \($0.service)-worker=\($0.count)" }.joined(separator: " ")
-        throw .unavailable(
-            "Docker Compose runs the workers of this system. On the host, run `docker compose up --detach "
+        return try UpFile.required(
+            in: directory,
+            byHand: "To add a worker, start it in another terminal; to remove one, press Ctrl-C there.",
+            inContainers: "On the host, run `docker compose up --detach "
                 + "\(flags.isEmpty ? "--scale inventory-worker=3" : flags)`."
         )
     }
@@ -99,6 +96,7 @@ package struct Scaling {
         let deadline = ContinuousClock.now + .seconds(timeout)
         let http = HTTPClient(connections: 1)
         var settled = Set(staying.map(\.pid))
+        var reasons: [String: String] = [:]
         while true {
             let file = try runningSystem()
             var pending: [String] = []
@@ -109,7 +107,9 @@ package struct Scaling {
                 let names = WorkerCount.names(of: request.service, count: request.count)
                 let running = file.processes.filter { $0.service == request.service }
                 for process in running where !settled.contains(process.pid) && .now < deadline {
-                    if await http.readiness(at: process.admin ?? "")?.status == 200 { settled.insert(process.pid) }
+                    guard let response = await http.readiness(at: process.admin ?? "") else { continue }
+                    if response.status == 200 { settled.insert(process.pid) }
+                    reasons[process.name] = " (\(response.failingChecks))"
                 }
                 let ready = running.filter { settled.contains($0.pid) }.map(\.name)
                 for name in names where !ready.contains(name) {
@@ -118,7 +118,7 @@ package struct Scaling {
                         "\(name) cannot start: \(failure.reason)\n`orderctl up` keeps trying; see its log."
                     )
                 }
-                pending += names.filter { !ready.contains($0) }.map { "\($0) is not ready" }
+                pending += names.filter { !ready.contains($0) }.map { "\($0) is not ready\(reasons[$0] ?? "")" }
                 pending += running.filter { !names.contains($0.name) }.map { "\($0.name) has not ended" }
             }
             if pending.isEmpty { return file }

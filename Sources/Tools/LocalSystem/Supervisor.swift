@@ -13,7 +13,7 @@ import UnixSignals
 /// Runs the system: starts the broker, declares exchanges and queues, starts the programs, restarts them if they end,
 /// changes the number of workers, and stops everything.
 package actor Supervisor {
-    private struct Running {
+    struct Running {
         var process: ChildProcess
         var program: UpPlan.Program
         var port: UInt16
@@ -22,20 +22,24 @@ package actor Supervisor {
         var stopTimeout: Duration
         /// When a surplus worker received SIGTERM.
         var drainingSince: ContinuousClock.Instant?
+        /// Returns the last error that it has printed.
+        let lastError: @Sendable () -> String
     }
 
-    private let plan: UpPlan
-    private let printer: LogPrinter
+    let plan: UpPlan
+    let printer: LogPrinter
     /// Called once, when all programs are ready, or when it is clear that only some will be.
     private let announce: @Sendable (UpFile, _ missing: [String]) async -> Void
     private let node: RabbitMQNode?
-    private let http = HTTPClient(connections: 1)
-    private var programs: [String: Running] = [:]
+    let http = HTTPClient(connections: 1)
+    var programs: [String: Running] = [:]
     /// The programs that run or wait for a restart.
-    private var supervised: Set<String>
+    var supervised: Set<String>
     /// The workers that `orderctl scale` has removed, until they have ended.
-    private var surplus: Set<String> = []
-    private var failures: StartFailures = StartFailures()
+    var surplus: Set<String> = []
+    /// The services that `orderctl restart` is replacing.
+    var restarting: Set<String> = []
+    var failures: StartFailures = StartFailures()
     private var brokerPID: Int32?
     private var isAnnounced = false
     private var isFileOutdated = false
@@ -67,6 +71,7 @@ package actor Supervisor {
         // An `up` that was killed leaves its file behind. While the lock is held, other commands would use that file.
         UpFile.remove(in: directory)
         ScaleRequests(in: directory).removeAll()
+        RestartRequests(in: directory).removeAll()
         let orphans = await OrphanedProcesses.end(in: directory)
         try RestoredDirectory(directory).prepareStart()
 
@@ -176,6 +181,7 @@ package actor Supervisor {
             group.addTask { try await self.superviseOrderServiceAndDashboard() }
             group.addTask {
                 try await self.announceWhenReady()
+                async let _ = self.followRestartRequests()
                 await self.followScaleRequests()
             }
             group.addTask { await self.repeatFailedWrites() }
@@ -273,10 +279,10 @@ package actor Supervisor {
                 printer.print("\(problem) Restarting it.")
             }
             reported = problem
-            // `orderctl scale` ends the delay, so that it need not wait after a repair.
+            // `orderctl scale` ends the delay, so that it need not wait after a repair; so does `orderctl restart`.
             let (end, requests) = (ContinuousClock.now + delay.next(after: duration), ScaleRequests(in: plan.directory))
             let request: Date? = service.flatMap(requests.time)
-            while .now < end, !Task.isCancelled, service.flatMap(requests.time) == request {
+            while .now < end, !Task.isCancelled, service.flatMap(requests.time) == request, programs[name] == nil {
                 try? await Task.sleep(until: min(end, .now + .milliseconds(200)))
             }
         }
@@ -296,14 +302,40 @@ package actor Supervisor {
     }
 
     private func run(_ program: UpPlan.Program) async throws -> ChildProcess.Exit? {
-        guard !surplus.contains(program.name) else { return nil }
+        if programs[program.name] == nil {
+            guard !surplus.contains(program.name) else { return nil }
+            let running: Running = try await start(program)
+            // `orderctl restart` may have been faster.
+            if programs[program.name] == nil { programs[program.name] = running } else { await running.process.kill() }
+            saveFile()
+        }
+        // It can also replace the process at any time.
+        while let running = programs[program.name], !Task.isCancelled {
+            guard let exit = await running.process.waitForExit(within: .milliseconds(500)),
+                programs[program.name]?.process === running.process
+            else { continue }
+            programs[program.name] = nil
+            let (pid, port): (Int32, UInt16) = (running.process.pid, running.port)
+            failures.record(program.name, pid: pid, exit, startedAt: running.start, error: running.lastError())
+            saveFile()
+            guard !surplus.contains(program.name) else { return nil }
+            // A restart does not fix invalid settings. A worker whose port is taken ends with the same code, but gets
+            // another port.
+            if exit == .code(ExitCode.settings.rawValue), !isAnnounced, !program.isWorker || FreePort.isFree(port) {
+                throw CommandError.settings("\(program.name) cannot start; see its message above.")
+            }
+            return exit
+        }
+        return nil
+    }
+
+    func start(_ program: UpPlan.Program) async throws -> Running {
         var (port, environment) = (program.port, program.environment)
         if program.isWorker, !FreePort.isFree(port) {
             // Another program has taken the port of a worker that ended.
             port = try FreePort.reserve()
             environment["ADMIN_PORT"] = "\(port)"
         }
-        let start: ContinuousClock.Instant = .now
         let lastLine: Mutex<String> = Mutex("")
         let process = try await ChildProcess.start(
             ChildCommand(
@@ -321,19 +353,9 @@ package actor Supervisor {
             )
         )
         let stopTimeout: Duration = .stopTimeout(of: program.service, environment: environment)
-        programs[program.name] = Running(process: process, program: program, port: port, stopTimeout: stopTimeout)
-        saveFile()
-        guard let exit = await process.waitForExit() else { return nil }
-        programs[program.name] = nil
-        failures.record(program.name, pid: process.pid, exit, startedAt: start, error: lastLine.withLock { $0 })
-        saveFile()
-        guard !surplus.contains(program.name) else { return nil }
-        // A restart does not fix invalid settings. A worker whose port is taken ends with the same code, but gets
-        // another port.
-        if exit == .code(ExitCode.settings.rawValue), !isAnnounced, !program.isWorker || FreePort.isFree(port) {
-            throw CommandError.settings("\(program.name) cannot start; see its message above.")
+        return Running(process: process, program: program, port: port, stopTimeout: stopTimeout) {
+            lastLine.withLock { $0 }
         }
-        return exit
     }
 
     private func announceWhenReady() async throws {
@@ -451,6 +473,7 @@ package actor Supervisor {
             settings: plan.workerSettings,
             environments: plan.sharedEnvironments
         )
+        file.restartsWorkers = true
         if !failures.all.isEmpty { file.failures = failures.all }
         return file
     }
@@ -458,7 +481,7 @@ package actor Supervisor {
     /// Updates `up.json`, which exists from the moment when the system is ready.
     ///
     /// If that fails, for example because the disk is full, the system keeps running.
-    private func saveFile() {
+    func saveFile() {
         guard isAnnounced else { return }
         do {
             // The directory may have been deleted.
@@ -483,12 +506,12 @@ package actor Supervisor {
         }
     }
 
-    private static func killNote(_ running: Running) -> String {
+    static func killNote(_ running: Running) -> String {
         "Killing \(running.program.name), which has not stopped within \(running.stopTimeout.text). "
             + "Its events in progress are delivered again."
     }
 
-    private static func text(_ error: any Error, starting name: String) -> String {
+    static func text(_ error: any Error, starting name: String) -> String {
         let problem = "Cannot start \(name): \(error)."
         guard (error as? NodeError)?.kind == .incompatibleData else { return problem }
         return """
@@ -507,11 +530,5 @@ struct RestartDelay {
     mutating func next(after run: Duration, jitter: Double = .random(in: 0..<1)) -> Duration {
         failures = run >= Self.healthyDuration ? 1 : failures + 1
         return Backoff(base: .milliseconds(500), limit: .seconds(30)).delay(attempt: failures, jitter: jitter)
-    }
-}
-
-extension HTTPClient {
-    func readiness(at address: String) async -> HTTPResponse? {
-        try? await send(HTTPRequest("GET", "\(address)/health/ready", timeout: .seconds(1)))
     }
 }

@@ -25,8 +25,8 @@ struct OrderCtl: AsyncParsableCommand {
             CommandGroup(
                 name: "Run the system",
                 subcommands: [
-                    UpCommand.self, ScaleCommand.self, ServicesCommand.self, DashboardCommand.self, InitCommand.self,
-                    KeyCommand.self, BrokerCommand.self, BenchCommand.self, SoakCommand.self,
+                    UpCommand.self, ScaleCommand.self, RestartCommand.self, ServicesCommand.self, DashboardCommand.self,
+                    InitCommand.self, KeyCommand.self, BrokerCommand.self, BenchCommand.self, SoakCommand.self,
                 ]
             ),
             CommandGroup(

@@ -52,8 +52,7 @@ package struct Doctor {
             for address in client.addresses(of: service) {
                 let request = HTTPRequest("GET", "\(address)/health/ready", timeout: .seconds(5))
                 guard let response = try? await http.send(request) else {
-                    let remedy = "orderctl up  # or set \(ServiceClient.setting(of: service))"
-                    findings.problem(check, "no response at \(address)", remedy)
+                    findings.append(noResponse(of: service, at: address, check: check))
                     continue
                 }
                 if response.status != 200 {
@@ -70,6 +69,18 @@ package struct Doctor {
             }
         }
         return findings + (workers > 0 ? [.ok("workers", "\(workers) ready")] : [])
+    }
+
+    private func noResponse(of service: String, at address: String, check: String) -> Finding {
+        guard let (name, pid, isSupervised) = location.process(of: service, at: address) else {
+            let start: String = location.isUp ? "orderctl scale  # shows the workers that run;" : "orderctl up  #"
+            return .problem(check, "no response at \(address)", "\(start) or set \(ServiceClient.setting(of: service))")
+        }
+        return .problem(
+            check,
+            "no response at \(address): \(name) (process \(pid)) is frozen, or still starting",
+            "kill -KILL \(pid)  # if it stays so; \(isSupervised ? "it is restarted" : "then start it again")"
+        )
     }
 
     /// `services` reports an order service that does not respond or refuses the key.

@@ -63,7 +63,8 @@ struct BrokerChecks {
                 )
             }
             if node.memAlarm == true {
-                let remedy = "rabbitmqctl set_vm_memory_high_watermark 0.7  # or start more workers"
+                let remedy =
+                    "rabbitmqctl set_vm_memory_high_watermark 0.7  # if the machine has that much memory to spare"
                 findings.problem(check, "memory alarm: publishing is blocked", remedy)
             }
             if node.diskFreeAlarm == true {

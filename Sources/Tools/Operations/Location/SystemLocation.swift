@@ -26,9 +26,16 @@ package struct SystemLocation: Sendable {
     package var isUp = false
     /// The services that `orderctl scale` accepts.
     var scalableServices: [String] = []
+    /// The variables that `up` gives to the workers of each of them.
+    private(set) var workerEnvironments: [String: [String: String]] = [:]
     private var workers: [String: [String]] = [:]
     private var processes: [UpFile.Process] = []
+    private var supervisedOrderService: String?
+    /// All programs that were started by hand in the directory, and the workers among them that belong to this system.
+    private var instances: [InstanceFolder.Instance] = []
     private(set) var startedByHand: [InstanceFolder.Instance] = []
+    /// The setting `other.services`.
+    private(set) var otherServices: [String] = []
 
     /// If ``management`` is on one of the broker's hosts, the same address on each of the others follows.
     var managementURLs: [String] {
@@ -60,6 +67,16 @@ package struct SystemLocation: Sendable {
             processes.first { $0.admin == address }?.name
             ?? startedByHand.first { $0.admin == address }.map { "\(service)-worker (process \($0.pid))" }
         return "\(name ?? service) at \(address)"
+    }
+
+    /// The running process behind a base URL, if it is on this machine.
+    func process(of service: String, at address: String) -> (name: String, pid: Int32, isSupervised: Bool)? {
+        let isOrderService: Bool = address == supervisedOrderService
+        if let process = processes.first(where: { isOrderService ? $0.name == service : $0.admin == address }) {
+            return (process.name, process.pid, true)
+        }
+        return instances.first { $0.admin == Self.numeric(address) }
+            .map { (service == Topology.orderServiceName ? service : "\(service)-worker", $0.pid, false) }
     }
 
     /// The page of a queue in the management UI, for a browser.
@@ -114,8 +131,10 @@ package struct SystemLocation: Sendable {
             "time limit for the backup or restore of one PostgreSQL database"
         )
         publishers = reader.publishers()
-        let others: [String] = reader.otherServices()
-        let services = Set(["analytics", "inventory", "notification"] + ProgramFolder.own.builtServices() + others)
+        otherServices = reader.otherServices()
+        let services = Set(
+            ["analytics", "inventory", "notification"] + ProgramFolder.own.builtServices() + otherServices
+        )
         for service in services where !reader.keys.contains("\(service).url") {
             workers[service] = reader.value(
                 "\(service).url",
@@ -171,14 +190,16 @@ extension SystemLocation {
         var reader = SettingsReader(sources)
         var location = SystemLocation(reading: &reader)
         try reader.finish()
+        location.instances = InstanceFolder(in: directory.string).instances
         if let up {
-            location.isUp = true
+            (location.isUp, location.supervisedOrderService) = (true, up.orderService)
             let names: [String] = (up.environments?.values.first?["PERSONAL_NAMES"] ?? "").listElements
             location.personalData = PersonalData(adding: location.personalData.addedNames + names)
             location.workers.merge(up.workers.filter { $0.key != "analytics" || analyticsURL == nil }) { $1 }
-            location.startedByHand = InstanceFolder(in: directory.string).instances.filter(\.hasJoinedUp)
+            location.startedByHand = location.instances.filter(\.hasJoinedUp)
             location.processes = up.processes
             location.scalableServices = up.scalableServices ?? []
+            location.workerEnvironments = up.environments ?? [:]
         } else {
             let isFound: Bool = try location.addPrograms(in: InstanceFolder(in: directory.string), settings: reader)
             let isNamed = UpDirectory.isNamed(named, environment: environment)
@@ -191,7 +212,7 @@ extension SystemLocation {
     /// Adds the programs that run without `up`, unless the settings name another system. Returns whether there are any.
     private mutating func addPrograms(in folder: InstanceFolder, settings: SettingsReader) throws(CommandError) -> Bool
     {
-        let all: [InstanceFolder.Instance] = folder.instances.filter { !$0.hasJoinedUp }
+        let all: [InstanceFolder.Instance] = instances.filter { !$0.hasJoinedUp }
         // A folder can have several systems, which their brokers distinguish.
         var programs: [InstanceFolder.Instance] = all.filter { $0.uses(broker) }
         var otherBroker: Set<String>?

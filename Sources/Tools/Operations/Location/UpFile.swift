@@ -47,6 +47,8 @@ package struct UpFile: Codable, Equatable, Sendable {
     package var environments: [String: [String: String]]?
     /// By the name of the process.
     package var failures: [String: StartFailure]?
+    /// Nil if this version of `up` does not support `orderctl restart`.
+    package var restartsWorkers: Bool?
 
     package init(
         orderService: String,
@@ -65,6 +67,7 @@ package struct UpFile: Codable, Equatable, Sendable {
 
     enum CodingKeys: String, CodingKey {
         case orderService = "order_service"
+        case restartsWorkers = "restarts_workers"
         case rabbitmq, management, dashboard, key, processes, settings, environments, failures
     }
 

@@ -1,6 +1,9 @@
 import Curl
+import DefaultFiles
+import FoundationEssentials
 import RabbitMQ
 import ServiceKit
+import SystemPackage
 
 /// The removal of a service with its queues. It can be repeated after an interruption.
 package struct Retirement: Encodable, Sendable {
@@ -47,5 +50,29 @@ package struct Retirement: Encodable, Sendable {
             try await reader.broker.deleteExchange(ServiceTopology(service).failures, within: .seconds(30))
             return Retirement(service: service, deletedQueues: known.queues(of: service), deletedMessages: messages)
         }
+    }
+
+    /// What would bring the service back, with the way to prevent it.
+    package func advice(at location: SystemLocation) -> [String] {
+        let environment: [String: String] = ProcessInfo.processInfo.environment
+            .merging(location.workerEnvironments[service] ?? [:]) { $1 }
+        let listed: [String] = location.otherServices.contains(service) ? ["Remove it from other.services."] : []
+        let programs: ProgramFolder = .own
+        guard programs.builtServices().contains(service) else {
+            let isAdded: Bool = location.scalableServices.contains(service)
+            return listed + (isAdded ? ["Remove its --program from `orderctl up`, which would start it again."] : [])
+        }
+        guard let folder = try? programs.configuration(environment: environment),
+            programs.services(configuredIn: folder, environment: environment).contains(service)
+        else { return listed }
+        let remedy: String =
+            if service == ProgramFolder.webhooks {
+                "Remove its setting endpoint.url"
+            } else if ProgramFolder.isFullCopy(folder) || DefaultFiles.all["\(service)-worker.yaml"] == nil {
+                "Delete \(folder.appending("\(service)-worker.yaml"))"
+            } else {
+                "Run `orderctl init`, and delete the worker's settings file"
+            }
+        return listed + ["\(remedy), or `orderctl up` starts it again."]
     }
 }

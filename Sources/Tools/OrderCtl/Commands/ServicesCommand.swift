@@ -64,13 +64,12 @@ struct ServicesCommand: AsyncParsableCommand {
             let known: KnownServices = await KnownServices(ServiceClient(system))
             let result: Retirement = try await Retirement.run(service, force: force, known, at: system)
             guard !location.json else { return try Console.json(result) }
-            Console.line(
-                """
-                \(service) is retired: deleted \(counted(result.deletedQueues.count, "queue")) with \(counted(result.deletedMessages, "message")).
-                Remove it from other.services. Delete \(service)-worker.yaml, or `orderctl up` starts it again.
-                Its database stays, but backup and erase no longer include it.
-                """
+            let (queues, messages): (String, String) = (
+                counted(result.deletedQueues.count, "queue"), counted(result.deletedMessages, "message")
             )
+            Console.line("\(service) is retired: deleted \(queues) with \(messages).")
+            for line in result.advice(at: system) { Console.line(line) }
+            Console.line("Its database stays, but backup and erase no longer include it.")
             if known.records[service]?.hasTimers == true {
                 Console.line("Its timers do not fire until a worker starts again, and those in its queues are lost.")
             }

@@ -1,0 +1,84 @@
+package import Operations
+import OrderEvents
+import ServiceKit
+package import SystemPackage
+
+/// Asks the running `up` to replace the workers of services, and waits until it has.
+package struct Restart {
+    package struct Row: Encodable {
+        package var service: String
+        package var replaced: Int
+        /// These are not replaced.
+        package var startedByHand: Int
+    }
+
+    private let services: [String]
+    private let directory: FilePath
+    /// In seconds, for each new worker.
+    private let timeout: Int
+
+    package init(_ services: [String], in directory: FilePath, timeout: Int) {
+        (self.services, self.directory, self.timeout) = (services, directory, timeout)
+    }
+
+    /// Restarts one service after the other, up to the first failure.
+    package func run() async throws -> [Row] {
+        let file: UpFile = try runningSystem()
+        guard file.restartsWorkers == true, let known = file.scalableServices else {
+            throw CommandError.unavailable(
+                "An older `orderctl up` runs in \(directory), which cannot replace workers; they keep running. "
+                    + "Stop it, and start this version."
+            )
+        }
+        for service in services where !known.contains(service) {
+            throw CommandError.usage(
+                "unknown service \(service); the system in \(directory) has workers of \(known.joined(separator: ", "))"
+            )
+        }
+        let others: [String] = InstanceFolder(in: directory.string).instances.filter(\.hasJoinedUp).map(\.service)
+        var rows: [Row] = []
+        for service in services {
+            let result: RestartRequests.Result = try await restart(service, file)
+            rows.append(Row(service: service, replaced: result.replaced, startedByHand: others.count { $0 == service }))
+            guard let failure = result.failure else { continue }
+            let done: [String] = rows.filter { $0.replaced > 0 }.map { "\($0.replaced) of \($0.service)" }
+            let rest: String =
+                done.isEmpty ? "The old workers" : "Replaced: \(done.joined(separator: ", ")). The other workers"
+            throw CommandError.unavailable("\(failure)\n\(rest) keep running.")
+        }
+        return rows
+    }
+
+    /// Names the services that now wait for a type of event that the order service does not list.
+    package func warnings() async -> [Finding] {
+        guard let location = try? SystemLocation.find(directory: directory.string) else { return [] }
+        return await AwaitedTypes(at: location).findings(for: services)
+    }
+
+    private func restart(_ service: String, _ file: UpFile) async throws -> RestartRequests.Result {
+        let (requests, id): (RestartRequests, String) = (RestartRequests(in: directory), UUIDv7.next().description)
+        do {
+            try requests.save(RestartRequests.Request(service: service, timeout: timeout), as: id)
+        } catch {
+            throw CommandError.unavailable("Cannot write to \(directory): \(error).")
+        }
+        let stop: Duration = .stopTimeout(of: service, environment: file.environments?[service] ?? [:])
+        let workers: Int = file.workers[service]?.count ?? 0
+        let deadline: ContinuousClock.Instant = .now + (.seconds(timeout) + stop) * (workers + 1)
+        while .now < deadline {
+            if let result = requests.takeResult(of: id) { return result }
+            _ = try runningSystem()
+            try await Task.sleep(for: .milliseconds(100))
+        }
+        _ = requests.takeRequest(id)
+        throw CommandError.unavailable("The result for \(service) is unknown; see the log of `orderctl up`.")
+    }
+
+    private func runningSystem() throws(CommandError) -> UpFile {
+        try UpFile.required(
+            in: directory,
+            byHand: "Start the new worker in another terminal. When it is ready, press Ctrl-C in that of the old one.",
+            inContainers: "The guide Deploying has the steps."
+        )
+    }
+}
