@@ -66,11 +66,12 @@ def log(event, **facts):
         file.write(json.dumps({"event": event, **facts}) + "\n")
 
 
+first_seen, accepted_at = {}, []
+
+
 class Handler:
     count = 0
     in_progress = 0
-    first_seen = {}
-    accepted_at = []
 
     async def handle_MAIL(self, server, session, envelope, address, mail_options):
         if reply := control().get("MAIL"):
@@ -83,7 +84,7 @@ class Handler:
         if (reply := control().get("RCPT")) and control().get("only", "") in address:
             log("declined", recipients=[address])
             return reply.replace("<>", f"<{address}>")
-        if time.monotonic() < Handler.first_seen.setdefault(address, time.monotonic()) + control().get("greylist", -1):
+        if time.monotonic() < first_seen.setdefault(address, time.monotonic()) + control().get("greylist", -1):
             return "450 4.2.0 Greylisted"
         if address.startswith(("unknown", "gone")):
             return "550 5.1.1 No such user" if address.startswith("unknown") else "550 No such user"
@@ -105,8 +106,8 @@ class Handler:
         if not reply and Handler.in_progress >= control().get("concurrent", sys.maxsize):
             reply = "432 4.3.2 Concurrent connections limit exceeded"
         if not reply and "quota" in control():
-            if sum(at > time.monotonic() - 1 for at in Handler.accepted_at) < control()["quota"]:
-                Handler.accepted_at.append(time.monotonic())
+            if sum(at > time.monotonic() - 1 for at in accepted_at) < control()["quota"]:
+                accepted_at.append(time.monotonic())
             else:
                 reply = "454 Throttling failure: Maximum sending rate exceeded."
         if not reply and recipient.startswith(("spam", "full")):
