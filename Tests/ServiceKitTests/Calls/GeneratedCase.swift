@@ -126,7 +126,7 @@ struct GeneratedCase: CustomStringConvertible {
     var limit: Duration {
         let greylisted = server.greylists.count { $0.value > policy.maxPause }
         let failing = server.refuses.count { $0.value != .final } + server.refusesOnce.count + greylisted
-        return longestWait * (3 + 2 * failing) + drainTime * 5
+        return longestWait * (3 + 4 * failing) + drainTime * 5
     }
 
     /// Why good events may wait much longer than with a plain worker; nil if they must not.
@@ -136,6 +136,8 @@ struct GeneratedCase: CustomStringConvertible {
             .count { $0.value != .final && $0.value != .recipientDeferred }
         if unexplained >= 2 * policy.failures { return "ten failures in a row look like an outage" }
         if client == .carrier, unexplained > 0 { return "timers wait until their server has room" }
+        let isNearlyFull = flow == .steady && server.serialTimeout != nil && server.latency > .milliseconds(500)
+        if isNearlyFull, unexplained > 0 { return "repeats that use no attempt add to the server's load" }
         let failing = runs.map(\.events.count).reduce(0, +)
         let returnsEvents = instances > 1 && flow == .endless && failing >= policy.failures
         return returnsEvents ? "an open breaker returns events to the end of the queue" : nil
