@@ -1,8 +1,10 @@
 import BrokerNode
 import Curl
+import FoundationEssentials
 import Glibc
 import Operations
 import ServiceKit
+import SystemPackage
 
 /// Replaces workers with the program that is now on disk, one at a time. While both processes of a worker run, the one
 /// that does not have its name is listed as `<name>-new` or `<name>-old`.
@@ -44,6 +46,12 @@ extension Supervisor {
 
     private func replace(_ program: UpPlan.Program, within timeout: Int) async throws {
         let name: String = program.name
+        // Starting it may fail with only an exit code.
+        guard FileManager.default.isExecutableFile(atPath: program.executable.string) else {
+            throw CommandError.unavailable(
+                "The new \(name) cannot start: \(program.executable) is not an executable file."
+            )
+        }
         printer.print("Starting a new \(name).")
         let new: Running
         do {

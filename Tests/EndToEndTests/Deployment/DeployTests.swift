@@ -152,7 +152,7 @@ struct DeployTests {
 
                 try FileManager.default.removeItem(atPath: program)
                 try Data("text".utf8).write(to: URL(filePath: program))
-                try await expectFailure("Cannot start the new jobs-worker-1")
+                try await expectFailure("JobWorker is not an executable file")
                 try install()
 
                 try await system.host.manage("PUT", "vhost-limits/{vhost}/max-connections", #"{"value":0}"#)
