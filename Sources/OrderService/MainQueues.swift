@@ -19,7 +19,8 @@ enum MainQueues {
         let noRetries: RetrySchedule = try RetrySchedule(delays: [])
         return services.map { service in
             let all: Topology = ServiceTopology(service).topology(retry: noRetries)
-            // If another application has this name, no `.dead` queue may make the tools take its queue for ours.
+            // The main queue comes first. If it belongs to another application, no `.dead` queue is declared, so
+            // `orderctl` does not list it as a service.
             return Topology(queues: all.queues.filter { $0.name == service }) + all
         }
     }

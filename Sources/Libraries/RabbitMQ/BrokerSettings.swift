@@ -23,7 +23,8 @@ public struct BrokerSettings: Hashable, Sendable {
     package var instanceName: String?
     /// Compared with the other connections before the first one opens. After a conflict, the client never connects.
     package var sharedValue: SharedValue?
-    /// Declared before the first connection opens, as far as the broker permits it. Each ends if its first queue is refused.
+    /// Declared before the first connection opens, as far as the broker permits it. If the broker refuses the first
+    /// queue of a topology, the rest of that topology is skipped.
     package var optionalTopologies: [Topology] = []
     /// Consulted before each connection declares its topology.
     package var queueWatch: QueueWatch?

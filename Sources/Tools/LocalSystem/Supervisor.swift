@@ -305,11 +305,11 @@ package actor Supervisor {
         if programs[program.name] == nil {
             guard !surplus.contains(program.name) else { return nil }
             let running: Running = try await start(program)
-            // `orderctl restart` may have been faster.
+            // `orderctl restart` may have started another process for this worker in the meantime.
             if programs[program.name] == nil { programs[program.name] = running } else { await running.process.kill() }
             saveFile()
         }
-        // It can also replace the process at any time.
+        // This polls because `orderctl restart` can replace the process at any time.
         while let running = programs[program.name], !Task.isCancelled {
             guard let exit = await running.process.waitForExit(within: .milliseconds(500)),
                 programs[program.name]?.process === running.process

@@ -104,7 +104,7 @@ struct DeployTests {
         }
     }
 
-    @Test("a restart waits while a database handler has the lock, which is no database error", .sqliteOnly)
+    @Test("a restart waits while a database handler has the lock, and no error is recorded", .sqliteOnly)
     func longTransaction() async throws {
         try await OrderSystem.run(OrderSystem.onlyJobs, environment: ["JOBS_HANDLER": "database"]) { system in
             try await system.place(basket("block", 23_000)).accepted()

@@ -29,7 +29,7 @@ final class HandlerLeases: Service {
         (self.subscriptions, self.database, self.logger) = (subscriptions, database, logger)
     }
 
-    /// Returns when no other worker skips this one's types any longer. It writes only if one of them is new.
+    /// Stores this worker's types if one is new, and waits until the caches of the other workers have expired.
     func acquire() async throws {
         let (leased, subscribed): ([String], [String]) = try await database.read(timeout: .seconds(10)) {
             (try Self.types(in: $0), try $0.query(sql: "SELECT type FROM event_subscriptions", as: String.self))

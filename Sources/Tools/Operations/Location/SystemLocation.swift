@@ -31,7 +31,7 @@ package struct SystemLocation: Sendable {
     private var workers: [String: [String]] = [:]
     private var processes: [UpFile.Process] = []
     private var supervisedOrderService: String?
-    /// All programs that were started by hand in the directory, and the workers among them that belong to this system.
+    /// All programs that were started by hand in the directory, including those of other systems.
     private var instances: [InstanceFolder.Instance] = []
     private(set) var startedByHand: [InstanceFolder.Instance] = []
     /// The setting `other.services`.
