@@ -13,6 +13,7 @@ everything() {
   fi
   step 'everyday tests' everyday_on_fresh_debian
   step 'tests with servers' tests_with_servers
+  step 'a restart of everything on PostgreSQL' restart_on_postgresql
   step 'a service in its own package, the Debian package' together outside_package check_release
   step 'every test has run' every_test_has_run
 }
@@ -97,9 +98,17 @@ on_postgresql() { TEST_SUITES=postgresql SERVERS=Config/postgresql tests --filte
 # The fault scripts run two instances of each service here. Of the scripts that concern only the broker, wire-cut is
 # enough: it delivers an event to one instance while the other may still be handling it.
 on_postgresql_on_disk() {
-  local scripts=workers-crash,copies-crash,order-service-crashes,everything-restarted,wire-cut
+  local scripts=workers-crash,copies-crash,order-service-crashes,wire-cut
   FAULT_SCRIPTS=${FAULT_SCRIPTS:-$scripts} TEST_MEMORY='' TEST_SUITES=postgresql-on-disk SERVERS=Config/postgresql \
     tests --filter "$WITH_SERVERS"
+}
+
+# This script runs alone. Its eight programs work off the backlog of the broker's outage together, and beside other suites,
+# a batch of outcomes can then hold the order service's lock for over 2 s, after which a new order rightly gets 503.
+restart_on_postgresql() {
+  needs build || return 1
+  FAULT_SCRIPTS=everything-restarted TEST_MEMORY='' TEST_SUITES=postgresql-on-disk SERVERS=Config/postgresql \
+    tests --filter '^FaultTests.FaultScriptTests/exactlyOnce'
 }
 
 # The version of the official container image. It differs from that of Debian 12 in how it counts redeliveries, checks
