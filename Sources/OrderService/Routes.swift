@@ -25,7 +25,8 @@ extension Router where Context == ServiceRequestContext {
             metrics: metrics
         )
         .add(to: router)
-        EventRoutes(log: EventLog(database: database)).add(to: router)
+        EventRoutes(log: EventLog(database: database), types: orders.eventTypes).add(to: router)
+        JobRoutes(database: database).add(to: router)
         ErasureRoutes(database: database).add(to: router)
         ServiceRecords.addRoutes(to: router, database: database)
         UnclearPayments.addRoute(to: router, database: database)
@@ -53,7 +54,8 @@ extension RouteAccess {
         case "/events" where method == .post: .scope(.writeEvents)
         // Events contain the addresses of customers.
         case _
-        where ["/events", "/event-types", "/replays", "/erasures", "/services/"].contains(where: route.hasPrefix):
+        where ["/events", "/event-types", "/replays", "/erasures", "/services/", "/jobs"]
+            .contains(where: route.hasPrefix):
             .strict
         default: standard(method, route: route)
         }

@@ -376,16 +376,63 @@ paths:
     get:
       operationId: showEvent
       security: [{ key: [] }]
-      summary: Shows one event. Always requires a key with the scope `admin`.
+      summary: Shows one event, and what each service did with it. Always requires a key with the scope `admin`.
       parameters:
         - { name: id, in: path, required: true, schema: { type: string } }
       responses:
         '200':
-          description: The event.
-          content: { application/json: { schema: { $ref: '#/components/schemas/Event' } } }
+          description: The event. Of a type that the log does not keep, such as a timer, only the outcomes are known.
+          content:
+            application/json:
+              schema:
+                anyOf: [{ $ref: '#/components/schemas/Event' }, { $ref: '#/components/schemas/UnloggedEvent' }]
         '401': { $ref: '#/components/responses/Unauthorized' }
         '403': { $ref: '#/components/responses/Problem' }
         '404': { $ref: '#/components/responses/Problem' }
+        '429': { $ref: '#/components/responses/TryLater' }
+        '503': { $ref: '#/components/responses/TryLater' }
+  /jobs/{service}/retrying:
+    get:
+      operationId: listRetryingJobs
+      security: [{ key: [] }]
+      summary: Lists the jobs of a service that wait for a retry. Always requires a key with the scope `admin`.
+      parameters:
+        - { name: service, in: path, required: true, schema: { type: string } }
+        - { name: limit, in: query, schema: { type: integer, minimum: 1, maximum: 100000, default: 50 } }
+      responses:
+        '200':
+          description: The last outcomes of the jobs that are due first, and the number of all.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [count, outcomes]
+                properties:
+                  count: { type: integer }
+                  outcomes: { type: array, items: { $ref: '#/components/schemas/JourneyEntry' } }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Problem' }
+        '422': { $ref: '#/components/responses/Invalid' }
+        '429': { $ref: '#/components/responses/TryLater' }
+        '503': { $ref: '#/components/responses/TryLater' }
+  /jobs/{service}/last:
+    get:
+      operationId: showLastOutcome
+      security: [{ key: [] }]
+      summary: Shows a service's last outcome for an event or a type. Always requires a key with the scope `admin`.
+      parameters:
+        - { name: service, in: path, required: true, schema: { type: string } }
+        - { name: event_id, in: query, schema: { type: string } }
+        - { name: event_type, in: query, description: Only for events without an order., schema: { type: string } }
+      responses:
+        '200':
+          description: The outcome, if one is stored.
+          content:
+            application/json:
+              schema: { type: object, properties: { outcome: { $ref: '#/components/schemas/JourneyEntry' } } }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Problem' }
+        '422': { $ref: '#/components/responses/Invalid' }
         '429': { $ref: '#/components/responses/TryLater' }
         '503': { $ref: '#/components/responses/TryLater' }
   /event-types:
@@ -534,7 +581,7 @@ paths:
                   mentions:
                     type: array
                     items: { type: string }
-                    description: The subjects of other data that an erasure changes.
+                    description: The subjects or event ids of other data that an erasure changes.
                   emails: { type: array, items: { type: string }, description: The addresses in these orders. }
                   customer_ids:
                     { type: array, items: { type: string }, description: Their customer ids that contain an address. }
@@ -588,6 +635,10 @@ paths:
                 required: [events]
                 properties:
                   events: { type: integer, description: The number of changed events. }
+                  retrying:
+                    description: The jobs without an order that wait for a retry, and still have the data.
+                    type: array
+                    items: { type: object, properties: { service: { type: string }, event_id: { type: string } } }
         '400': { $ref: '#/components/responses/Problem' }
         '401': { $ref: '#/components/responses/Unauthorized' }
         '403': { $ref: '#/components/responses/Problem' }
@@ -937,6 +988,7 @@ components:
         detail: { type: string, examples: ['Remaining stock: 48'] }
         event_type: { type: string, examples: [order.created] }
         event_id: { type: string }
+        subject: { type: string, description: That of the event; missing in the journey of an order. }
         next_at:
           description: The time of the next attempt, if the state is `retrying`. If the event waits for a server, as `detail` then says, the attempt can be later.
           type: string
@@ -981,6 +1033,19 @@ components:
         state: { enum: [pending, published] }
         order_status: { type: string, description: The current status of the order. }
         data: { type: object, description: The body of the event. }
+        journey:
+          description: Only for a single event. A crash can lose an outcome, so wait for one with a timeout.
+          type: array
+          items: { $ref: '#/components/schemas/JourneyEntry' }
+    UnloggedEvent:
+      type: object
+      required: [id, type, subject, state, journey]
+      properties:
+        id: { type: string }
+        type: { type: string }
+        subject: { type: string }
+        state: { enum: [unlogged] }
+        journey: { type: array, items: { $ref: '#/components/schemas/JourneyEntry' } }
     Problem:
       type: object
       required: [type, title, status, detail]

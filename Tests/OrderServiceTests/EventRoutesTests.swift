@@ -35,8 +35,9 @@ struct EventRoutesTests {
             + #""order_status":"accepted","#
             + #""data":\#(String(decoding: Order.Created(order.order).json(), as: UTF8.self))}"#
         #expect(try await send(rig, "/events").body == #"{"events":[\#(event)],"next":null}"#)
-        #expect(try await send(rig, "/events/\(order.eventID)").body == event)
-        #expect(try await send(rig, "/events/\(order.eventID.uppercased())").body == event)
+        let shown = event.dropLast() + #","journey":[]}"#
+        #expect(try await send(rig, "/events/\(order.eventID)").body == shown)
+        #expect(try await send(rig, "/events/\(order.eventID.uppercased())").body == shown)
         #expect(try await send(rig, "/events?subject=\(order.id.uppercased())").body.contains(event))
         #expect(try await send(rig, "/events/\(order.id)").status == 404)
         try await rig.confirmEvents()

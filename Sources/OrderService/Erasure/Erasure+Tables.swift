@@ -4,7 +4,12 @@ import ServiceKit
 extension Erasure {
     /// Changes an order, its events, its journey and its idempotency key together, and returns the number of events
     /// that it changed. Events can exist without their order.
-    func apply(toSubject subject: String, in tx: Transaction) throws -> Int {
+    ///
+    /// - Parameters:
+    ///   - subject: Can also be the event id of a job without an order.
+    ///   - retrying: Receives those jobs that wait for a retry, because their messages still have the data.
+    func apply(toSubject subject: String, retrying: inout [JourneyEntry], in tx: Transaction) throws -> Int {
+        retrying += try applyToJob(subject, in: tx)
         // An event whose subject has the address is the person's own.
         let erasedSubject = redacted(subject)
         let isOwn =
@@ -25,6 +30,7 @@ extension Erasure {
             let (id, subject): (String, String) = (try row.text("id"), erasedSubject.singleLine(limit: 255))
             try tx.enqueue(sql: "UPDATE events SET body = \(text), subject = \(subject) WHERE id = \(id)")
             try tx.enqueue(sql: "UPDATE event_keys SET is_erased = 1 WHERE event_id = \(id)")
+            retrying += try applyToJob(id, in: tx)
             count += 1
         }
         return count
@@ -72,6 +78,24 @@ extension Erasure {
             }
         }
         return order.isErased
+    }
+
+    /// Returns the last entry of each service that is retrying the event.
+    private func applyToJob(_ event: String, in tx: Transaction) throws -> [JourneyEntry] {
+        let entries: [JourneyEntry] = try JobOutcomes.entries(of: event, orders: "''", in: tx)
+        for entry in entries {
+            let detail: String? = entry.detail.map {
+                entry.state.isFinal ? redacted($0, isOwn: true) : redacted(error: $0, of: entry.service, isOwn: true)
+            }
+            try tx.enqueue(
+                sql: """
+                    UPDATE job_outcomes SET detail = \(detail), subject = \(redacted(entry.subject ?? ""))
+                    WHERE event_id = \(event) AND number = \(entry.number)
+                    """
+            )
+        }
+        return Dictionary(entries.map { ($0.service, $0) }) { $1 }.values
+            .filter { $0.state == .retrying && $0.nextAt ?? $0.at > .now }
     }
 
     private func applyToJourney(of order: String, isOwn: Bool, in tx: Transaction) throws {

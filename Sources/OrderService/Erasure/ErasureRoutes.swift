@@ -42,21 +42,29 @@ struct ErasureRoutes: Sendable {
             $0.string.flatMap { PendingErasure.Kept(rawValue: $0) }
         }
         let erasure = try reader.finishWithErasure()
-        var events = 0
+        var (events, retrying): (Int, [JourneyEntry]) = (0, [])
         // One transaction each, because new orders wait for it.
         for subject in subjects {
-            events += try await database.write(timeout: Self.timeout) { tx in
+            let (count, jobs): (Int, [JourneyEntry]) = try await database.write(timeout: Self.timeout) { tx in
                 try PendingErasure.update(order: subject, keeping: kept, erasure, in: tx)
-                return try erasure.apply(toSubject: subject, in: tx)
+                var jobs: [JourneyEntry] = []
+                return (try erasure.apply(toSubject: subject, retrying: &jobs, in: tx), jobs)
+            }
+            (events, retrying) = (events + count, retrying + jobs)
+        }
+        return Response.json { json in
+            json.member("events", events)
+            json.member("retrying", objects: retrying) { json, entry in
+                json.member("service", entry.service)
+                json.member("event_id", entry.eventID)
             }
         }
-        return Response.json { $0.member("events", events) }
     }
 
     /// PostgreSQL shows samples of each column in `pg_stats`.
     private func replaceStatistics() async throws {
         guard case .postgres = database.location else { return }
-        for table in ["orders", "events", "journey", "idempotency_keys", "pending_erasures"] {
+        for table in ["orders", "events", "journey", "job_outcomes", "idempotency_keys", "pending_erasures"] {
             try await database.write(lock: .none, timeout: Self.timeout) {
                 try $0.enqueue(sql: "ANALYZE \(unescaped: table)")
             }

@@ -1,13 +1,14 @@
 import OrderEvents
 import ServiceKit
 
-/// One step of the search for a person's data in the orders, the event log and the journeys.
+/// One step of the search for a person's data in the orders, the event log and the outcomes.
 ///
 /// It reads whole tables, because an index on addresses would slow down every order, and would miss mentions. `LIKE`
 /// selects candidates, and ``Erasure`` decides.
 struct ErasureSearch: Sendable {
     enum Table: String, CaseIterable, Sendable {
         case orders, events, journey
+        case jobs = "job_outcomes"
     }
 
     /// The search continues after this key.
@@ -22,7 +23,7 @@ struct ErasureSearch: Sendable {
 
     /// The person's orders.
     private(set) var orders: [String] = []
-    /// The subjects of other orders, events and journeys that the erasure changes.
+    /// The subjects of other orders, events and journeys that the erasure changes, and the event ids of other jobs.
     private(set) var mentions: [String] = []
     /// The email addresses in the person's orders.
     private(set) var emails: Set<String> = []
@@ -34,7 +35,7 @@ struct ErasureSearch: Sendable {
 
     init(_ erasure: Erasure, after position: Position, in tx: Transaction) throws {
         let table = position.table
-        let key = table == .journey ? "order_id" : "id"
+        let key = table == .journey ? "order_id" : table == .jobs ? "event_id" : "id"
         let end = try tx.queryOne(
             sql: """
                 SELECT \(unescaped: key) FROM \(unescaped: table.rawValue) WHERE \(unescaped: key) > \(position.key)
@@ -43,7 +44,7 @@ struct ErasureSearch: Sendable {
             as: String.self
         )
         // Orders and events can be large. A limit on journeys could end between the entries of one order.
-        let limit = table == .journey ? Int.max : 32
+        let limit = [.journey, .jobs].contains(table) ? Int.max : 32
         let rows = try Self.candidates(erasure, in: position, key: key, through: end, limit: limit, tx)
         for row in rows { try add(row, of: table, erasure, in: tx) }
         if table == .orders, position.key.isEmpty {
@@ -89,10 +90,12 @@ struct ErasureSearch: Sendable {
                 )
             case .events: ("SELECT id, subject, body FROM events", ["subject", "body"])
             case .journey: ("SELECT order_id, detail FROM journey", ["detail"])
+            case .jobs: ("SELECT event_id, subject, detail FROM job_outcomes", ["subject", "detail"])
             }
         var matches: [SQLStatement] = []
         if let pattern = erasure.emailPattern { matches += columns.map { "LOWER(\(sql: $0)) LIKE \(pattern)" } }
         if let id = erasure.customerID, position.table == .orders { matches.append("customer_id = \(id)") }
+        if let id = erasure.customerID, position.table == .jobs { matches.append("subject = \(id)") }
         if position.table == .events {
             matches += erasure.customerPatterns.map { "body LIKE \($0)" }
             matches += Erasure.orderMembers.map { namesOrder(of: erasure, in: $0, tx) }
@@ -137,6 +140,11 @@ struct ErasureSearch: Sendable {
         case .journey:
             let detail = try row.text("detail")
             if erasure.redacted(detail) != detail { mentions.append(try row.text("order_id")) }
+        case .jobs:
+            let (subject, detail): (String, String) = (try row.text("subject"), try row.textIfPresent("detail") ?? "")
+            if subject == erasure.customerID || [subject, detail].contains(where: { erasure.redacted($0) != $0 }) {
+                mentions.append(try row.text("event_id"))
+            }
         }
     }
 

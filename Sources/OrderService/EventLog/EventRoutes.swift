@@ -5,6 +5,7 @@ import ServiceKit
 /// The event log and the state of replays, for `orderctl`.
 struct EventRoutes: Sendable {
     let log: EventLog
+    let types: EventTypes
 
     func add(to router: Router<ServiceRequestContext>) {
         router.get("/events") { request, _ in try await list(request) }
@@ -51,10 +52,26 @@ struct EventRoutes: Sendable {
     }
 
     private func show(_ context: ServiceRequestContext) async throws -> Response {
-        guard let id = context.parameters.get("id"), let entry = try await log.event(id) else {
-            throw HTTPProblem(.notFound, "There is no event with this id.")
+        let id: String = (try? context.pathParameter("id")) ?? ""
+        let entry: EventLog.Entry? = try await log.event(id)
+        let journey: [JourneyEntry] = try await log.database.read { tx in
+            let event: StoredEvent? = entry?.event
+            return try JobOutcomes.entries(of: event?.id ?? id, orders: "\(event?.subject ?? "")", in: tx)
         }
-        return .json { $0.members(of: entry) }
+        // For the types that the log keeps, 404 shows that an event has expired, or was never accepted.
+        let unlogged: JourneyEntry? = journey.last.flatMap { types.isLogged($0.eventType) ? nil : $0 }
+        guard entry != nil || unlogged != nil else { throw HTTPProblem(.notFound, "There is no event with this id.") }
+        return .json { json in
+            if let entry {
+                json.members(of: entry)
+            } else {
+                json.member("id", id)
+                json.member("type", unlogged?.eventType)
+                json.member("subject", unlogged?.subject)
+                json.member("state", "unlogged")
+            }
+            json.member("journey", array: { json in for step in journey { json.value(json: step.json) } })
+        }
     }
 
     private func service(_ context: ServiceRequestContext) throws -> String {

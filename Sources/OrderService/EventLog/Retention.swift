@@ -4,7 +4,7 @@ import OrderEvents
 import ServiceKit
 import ServiceLifecycle
 
-/// Deletes published events, and the journeys of orders, that are older than `event.retention`.
+/// Deletes published events, the journeys of orders and the outcomes of other jobs that are older than `event.retention`.
 ///
 /// It deletes small batches and pauses between them, because orders wait while a batch is being deleted.
 struct Retention: Service {
@@ -28,14 +28,15 @@ struct Retention: Service {
         )
         let prunedEntries: Counter = metrics.counter(
             "journey_entries_pruned_total",
-            help: "Journey entries deleted because of the age of their order."
+            help: "Journey entries deleted because of their age, or that of their order."
         )
         while true {
             let events = try await events.prune(before: time, limit: Self.batchSize)
             prunedEvents.increment(by: events)
             let entries = try await journeys.prune(before: time, limit: Self.batchSize)
-            prunedEntries.increment(by: entries)
-            guard max(events, entries) == Self.batchSize else { return }
+            let jobs: Int = try await JobOutcomes.prune(before: time, limit: Self.batchSize, in: journeys.database)
+            prunedEntries.increment(by: entries + jobs)
+            guard max(events, entries, jobs) == Self.batchSize else { return }
             try await Task.sleep(for: .milliseconds(50))
         }
     }

@@ -15,6 +15,8 @@ struct JourneyEntry: Hashable, Sendable {
     /// The time of the next attempt, if the state is `retrying`.
     var nextAt: Timestamp?
     var detail: String?
+    /// Nil if the entry was read as part of an order.
+    var subject: String?
 
     var json: [UInt8] {
         JSONWriter.object { writer in
@@ -26,6 +28,7 @@ struct JourneyEntry: Hashable, Sendable {
             writer.member("event_type", eventType)
             writer.member("event_id", eventID)
             writer.member("next_at", nextAt)
+            writer.member("subject", subject)
         }
     }
 }
@@ -49,8 +52,13 @@ extension JourneyEntry {
         )
     }
 
-    /// The id of the order, and the values of ``columns``.
-    func row(of order: String) -> [any SQLConvertible] {
-        [order, number, service, eventType, eventID, state.rawValue, attempt, at, nextAt, detail]
+    init?(withSubject row: Row) throws(DatabaseError) {
+        try self.init(row)
+        subject = try row.text("subject")
+    }
+
+    /// The id of the order or another subject, and the values of ``columns``.
+    func row(of subject: String) -> [any SQLConvertible] {
+        [subject, number, service, eventType, eventID, state.rawValue, attempt, at, nextAt, detail]
     }
 }

@@ -36,10 +36,14 @@ struct JourneyStore: Sendable {
     /// Stores the outcomes of several messages with one read and one write. A repeated outcome changes nothing.
     @discardableResult
     func record(_ batches: [OutcomeBatch], in transaction: Transaction) throws -> Summary {
-        var outcomes: [UUIDv7: [(service: String, outcome: Outcome)]] = [:]
+        var outcomes: [UUIDv7: [JobOutcomes.Report]] = [:]
+        var withoutOrder: [JobOutcomes.Report] = []
         for batch in batches {
             for outcome in batch.outcomes {
-                guard let order = outcome.subject.flatMap({ UUIDv7($0) }) else { continue }
+                guard let order = outcome.subject.flatMap({ UUIDv7($0) }) else {
+                    withoutOrder.append((batch.service, outcome))
+                    continue
+                }
                 outcomes[order, default: []].append((batch.service, outcome))
             }
         }
@@ -52,13 +56,17 @@ struct JourneyStore: Sendable {
         var summary = Summary()
         var rows: [[any SQLConvertible]] = []
         for (order, id) in zip(orders, ids) {
-            guard var journey = journeys.removeValue(forKey: id) else { continue }
+            guard var journey = journeys.removeValue(forKey: id) else {
+                withoutOrder += outcomes[order] ?? []
+                continue
+            }
             for (service, outcome) in outcomes[order] ?? [] {
                 if journey.record(outcome, of: service) { summary.kept += 1 } else { summary.known += 1 }
             }
             for entry in journey.changes { rows.append(entry.row(of: id)) }
         }
-        summary.foreign = batches.reduce(0) { $0 + $1.outcomes.count } - summary.kept - summary.known
+        summary.foreign = withoutOrder.count
+        try JobOutcomes.record(withoutOrder, in: transaction)
         try transaction.enqueueInsert(
             sql: """
                 INSERT INTO journey (order_id, \(sql: JourneyEntry.columns)) \(rows: rows)

@@ -187,6 +187,7 @@ enum OrderSchema {
             JourneyStore.longJourneys,
             PendingErasure.migration,
             UnclearPayments.migration,
+            JobOutcomes.migration,
         ]
 
     /// What `data.retention` deletes. An order stays until its event is published.

@@ -57,7 +57,11 @@ extension Request {
     package func idempotencyKey(isRequired: Bool, errors: inout [HTTPProblem.InvalidField]) -> IdempotencyKey? {
         let text = headers[.idempotencyKey]
         let key = text.flatMap { IdempotencyKey($0) }
-        if key == nil, isRequired || text != nil {
+        if text == nil, isRequired {
+            let rule: String =
+                "is missing; send this header with a new value, such as a UUID, and the same one if you repeat the request"
+            errors.append(.init("Idempotency-Key", rule))
+        } else if text != nil, key == nil {
             errors.append(.init("Idempotency-Key", "must be 1 to 255 visible ASCII characters"))
         }
         return key

@@ -27,6 +27,8 @@ package struct SystemEraser {
     private let erasure: Erasure
     private let client: ServiceClient
     private var report: ErasureReport
+    /// The event ids of the person's dead letters without an order. Only they show whose timers these were.
+    private var failedJobs: [String] = []
 
     package init(_ erasure: Erasure, at location: SystemLocation, isDryRun: Bool) {
         self.erasure = erasure
@@ -77,7 +79,7 @@ package struct SystemEraser {
             report.notReached.append("The email address or customer id by which the next run finds these orders.")
         }
         await attempt(Topology.orderServiceName) { eraser in
-            try await eraser.eraseOrders(mentions + found.orders, keeping: kept)
+            try await eraser.eraseOrders(mentions + eraser.failedJobs + found.orders, keeping: kept)
             try await eraser.purge(Topology.orderServiceName, customerIDs: [])
         }
         return report
@@ -121,15 +123,15 @@ package struct SystemEraser {
     /// The broker confirms each copy before its original is acked, so an interruption can only leave both.
     private mutating func eraseDeadLetters(of service: String, _ messages: MessageEraser) async throws {
         let (broker, isDryRun) = (client.location.broker, report.dryRun)
-        report.deadLetters += try await DeadLetterQueue.withLock(of: service, at: client.location) { queue, _ in
-            guard try await queue.count() ?? 0 > 0 else { return 0 }
+        let erased: [DeadLetter] = try await DeadLetterQueue.withLock(of: service, at: client.location) { queue, _ in
+            guard try await queue.count() ?? 0 > 0 else { return [] }
             var copies: [OutgoingMessage] = []
             let letters = try await queue.take(where: { letter in
                 guard let copy = messages.erased(letter, of: service) else { return false }
                 copies.append(copy)
                 return true
             })
-            guard !isDryRun, !letters.isEmpty else { return letters.count }
+            guard !isDryRun, !letters.isEmpty else { return letters }
             try await BrokerSession.withPublisher(broker) { publisher in
                 for (letter, copy) in zip(letters, copies) {
                     let outcome = await publisher.publish(copy, within: .seconds(30))
@@ -141,8 +143,10 @@ package struct SystemEraser {
                     }
                 }
             }
-            return letters.count
+            return letters
         }
+        report.deadLetters += erased.count
+        failedJobs += erased.filter { $0.orderID == nil }.compactMap(\.id).map { $0.singleLine(limit: 255) }
     }
 
     private mutating func eraseRepairs(_ messages: MessageEraser, waiting: Set<String>) async throws {
@@ -165,7 +169,15 @@ package struct SystemEraser {
     }
 
     private mutating func eraseOrders(_ subjects: [String], keeping kept: String?) async throws {
-        struct Changes: Decodable { var events: Int }
+        struct Retry: Decodable, Hashable {
+            var service: String
+            var eventId: String
+        }
+        struct Changes: Decodable {
+            var events: Int
+            var retrying: [Retry]?
+        }
+        var retries: Set<Retry> = []
         for start in stride(from: 0, to: subjects.count, by: 100) {
             let part = JSONValue.array(subjects[start...].prefix(100).map { .string($0) })
             let changes = try await post(Changes.self, "/erasures") {
@@ -173,7 +185,10 @@ package struct SystemEraser {
                 if let kept { $0.member("keep", kept) }
             }
             report.events += changes.events
+            retries.formUnion(changes.retrying ?? [])
         }
+        report.waitingEvents += Set(retries.map(\.eventId)).count
+        report.waitingFor = Set(report.waitingFor + retries.map(\.service)).sorted()
     }
 
     /// The standard services need neither of these routes, and a worker of an earlier release may lack them.

@@ -1,0 +1,73 @@
+import Hummingbird
+import OrderEvents
+import ServiceKit
+
+/// What the stored outcomes show about the jobs of a service, for `orderctl jobs` and the dashboard.
+struct JobRoutes: Sendable {
+    private static let timeout: Duration = .seconds(10)
+
+    let database: Database
+
+    func add(to router: Router<ServiceRequestContext>) {
+        router.get("/jobs/{service}/retrying") { try await retrying($0, of: $1.pathParameter("service")) }
+        router.get("/jobs/{service}/last") { try await last($0, of: $1.pathParameter("service")) }
+    }
+
+    /// A job whose retry is due has left its retry queue, so a lost outcome cannot keep it in the list.
+    private func retrying(_ request: Request, of service: String) async throws -> Response {
+        var query = QueryReader(request)
+        let limit: Int = query.integer("limit", in: 1...100_000, default: 50)
+        try query.finish()
+        let now: Timestamp = .now
+        func waiting(in table: SQLStatement, key: SQLStatement) -> SQLStatement {
+            """
+            FROM \(sql: table) AS failure WHERE service = \(service) AND state = 'retrying' AND next_ms > \(now)
+                AND NOT EXISTS (SELECT 1 FROM \(sql: table) AS later
+                    WHERE later.\(sql: key) = failure.\(sql: key) AND later.service = failure.service
+                        AND later.event_id = failure.event_id AND later.at_ms >= failure.at_ms
+                        AND (later.at_ms > failure.at_ms OR later.number > failure.number))
+            """
+        }
+        let sources: [(subject: SQLStatement, rows: SQLStatement)] = [
+            ("order_id", waiting(in: "journey", key: "order_id")),
+            ("subject", waiting(in: "job_outcomes", key: "event_id")),
+        ]
+        let (count, entries): (Int, [JourneyEntry]) = try await database.read(timeout: Self.timeout) { tx in
+            var (count, entries): (Int, [JourneyEntry]) = (0, [])
+            for (subject, rows) in sources {
+                count += try tx.queryOne(sql: "SELECT COUNT(*) \(sql: rows)", as: Int.self) ?? 0
+                let columns: SQLStatement = "\(sql: subject) AS subject, \(sql: JourneyEntry.columns)"
+                entries += try tx.query(sql: "SELECT \(sql: columns) \(sql: rows) ORDER BY next_ms LIMIT \(limit)")
+                    .compactMap { try JourneyEntry(withSubject: $0) }
+            }
+            return (count, Array(entries.sorted { $0.nextAt ?? now < $1.nextAt ?? now }.prefix(limit)))
+        }
+        return Response.json { json in
+            json.member("count", count)
+            json.member("outcomes", array: { json in for entry in entries { json.value(json: entry.json) } })
+        }
+    }
+
+    /// The last outcome of one event, or that of all events of a type that concern no order.
+    private func last(_ request: Request, of service: String) async throws -> Response {
+        var query = QueryReader(request)
+        let (id, type): (String?, String?) = (query.text("event_id"), query.text("event_type"))
+        try query.finish()
+        let entry: JourneyEntry? = try await database.read(timeout: Self.timeout) { tx in
+            guard let id else {
+                let select: SQLStatement = """
+                    SELECT subject, \(sql: JourneyEntry.columns) FROM job_outcomes
+                    WHERE service = \(service) AND event_type = \(type ?? "") ORDER BY at_ms DESC LIMIT 1
+                    """
+                return try tx.queryOne(sql: select).flatMap { try JourneyEntry(withSubject: $0) }
+            }
+            // The timer of an order is not in the event log.
+            let orders: SQLStatement = """
+                SELECT subject FROM events WHERE id = \(id)
+                UNION SELECT order_id FROM journey WHERE state IN ('retrying', 'dead-lettered') AND event_id = \(id)
+                """
+            return try JobOutcomes.entries(of: id, orders: orders, in: tx).last { $0.service == service }
+        }
+        return Response.json { json in if let entry { json.member("outcome", json: entry.json) } }
+    }
+}
