@@ -26,7 +26,8 @@ let billing = WorkerProgram<String>(
     worker.onExternal(Order.Created.self, timeout: .seconds(15), breaker: accounting) { order, context in
         let bill = OrderBilled(orderID: order.id, amount: order.total, currency: order.currency)
         let headers = [("Content-Type", "application/json"), ("Idempotency-Key", order.id)]
-        try await client.call(.init("POST", url, headers: headers, body: bill.json()), urlSetting: "accounting.url")
+        let request = try HTTPClient.Request("POST", url, headers: headers, body: bill.json(), timeout: .seconds(12))
+        try await client.call(request, urlSetting: "accounting.url")
         context.store { tx in
             let insert: SQLStatement = "INSERT INTO bills VALUES (\(order.id), \(order.total)) ON CONFLICT DO NOTHING"
             if try tx.execute(sql: insert) == 1 { tx.onCommit { billed.increment() } }

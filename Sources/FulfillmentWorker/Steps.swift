@@ -120,13 +120,14 @@ struct Steps {
         }
         // Not the id of the timer, which changes if the service handles the payment again after a restore.
         let headers: [(String, String)] = [("Content-Type", "application/json"), ("Idempotency-Key", order.id)]
-        let request: HTTPClient.Request = HTTPClient.Request(
+        var request = HTTPClient.Request(
             "POST",
             url,
             headers: headers,
             body: body,
             timeout: settings.carrierTimeout
         )
+        request.timeoutSource = "carrier.timeout"
         let reply: HTTPClient.Response = try await client.call(request, to: "the carrier", urlSetting: "carrier.url")
         return try? Parcel(eventBody: reply.body)
     }

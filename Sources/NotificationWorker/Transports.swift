@@ -82,7 +82,7 @@ struct WebhookTransport: Transport {
             timeout: timeout,
             responseLimit: .truncate(at: 64 << 10)
         )
-        request.needsBody = false
+        (request.needsBody, request.timeoutSource) = (false, "webhook.timeout")
         do throws(CallFailure) {
             // The response may repeat the telephone number.
             try await client.call(request, to: "the webhook", urlSetting: "webhook.url", quotesBody: false)

@@ -43,7 +43,7 @@ struct Endpoint: Sendable {
             timeout: settings.timeout,
             responseLimit: .truncate(at: 64 << 10)
         )
-        request.needsBody = false
+        (request.needsBody, request.timeoutSource) = (false, "endpoint.timeout")
         return request
     }
 }

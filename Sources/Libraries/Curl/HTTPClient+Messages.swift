@@ -25,6 +25,8 @@ extension HTTPClient {
         public var login: (user: String, password: String)?
         /// Limits the whole request, including the wait for a free connection.
         public var timeout: Duration
+        /// Where ``timeout`` is set, for the error of a handler's call; nil if the user cannot change it.
+        public var timeoutSource: String? = "the argument timeout of HTTPClient.Request"
         /// What happens if the response is large.
         public var responseLimit: ResponseLimit
         /// If false, a response counts once its status has arrived, even if the rest is cut off or times out.

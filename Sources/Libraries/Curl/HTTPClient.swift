@@ -59,8 +59,12 @@ public struct HTTPClientError: Error, Equatable, CustomStringConvertible {
     public let reason: String
     /// The method, the server and the reason.
     public let description: String
+    /// The request's timeout, if it has expired.
+    package let expiredTimeout: Duration?
+    package let timeoutSource: String?
 
-    fileprivate init(_ kind: Kind, _ request: HTTPRequest, _ reason: String) {
+    fileprivate init(_ kind: Kind, _ request: HTTPRequest, _ reason: String, isTimeout: Bool = false) {
+        (expiredTimeout, timeoutSource) = (isTimeout ? request.timeout : nil, request.timeoutSource)
         self.kind = kind
         self.reason = reason
         description = "\(request.method) \(request.server): \(reason)"
@@ -273,6 +277,6 @@ private final class HTTPExchange {
             }
         let wasAborted = code == CURLE_ABORTED_BY_CALLBACK
         let reason = wasAborted ? "the connection was closed before the response" : CurlHandle.message(code)
-        return HTTPClientError(kind, request, reason)
+        return HTTPClientError(kind, request, reason, isTimeout: code == CURLE_OPERATION_TIMEDOUT)
     }
 }

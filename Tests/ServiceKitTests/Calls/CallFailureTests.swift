@@ -42,6 +42,22 @@ struct CallFailureTests {
         }
     }
 
+    @Test("a request that times out names its own limit, and where it is set")
+    func requestTimeout() async throws {
+        let (router, gate) = (Router(), Gate())
+        router.get("/") { _, _ in
+            await gate.wait()
+            return "late"
+        }
+        try await TestServer.run(router) { url in
+            let failure = await #expect(throws: CallFailure.self) {
+                try await HTTPClient().call(.init("GET", url, timeout: .milliseconds(500)))
+            }
+            gate.open()
+            #expect(failure?.reason.contains("after 500ms, the request's own limit; the argument timeout of") == true)
+        }
+    }
+
     @Test("events that need no call do not hide an outage, even if the handler names no breaker")
     func skippedEvents() async throws {
         let router = Router()

@@ -49,7 +49,7 @@ extension HTTPClient {
         do {
             response = try await send(request)
         } catch {
-            throw ServerUnavailable(error.reason, usesAttempt: false)
+            throw ServerUnavailable(error.reason + error.timeoutNote, usesAttempt: false)
         }
         guard (200..<300).contains(response.status) || statuses.contains(response.status) else {
             let reason = "the server returned \(response.status)"
@@ -68,7 +68,7 @@ extension CallFailure {
             case .outcomeUnknown, .tooLarge: .server
             case .badRequest: .content
             }
-        self.init(kind, "no response from \(server): \(error.reason)")
+        self.init(kind, "no response from \(server): \(error.reason)\(error.timeoutNote)")
         mayHaveTakenEffect = kind == .server
     }
 

@@ -54,11 +54,12 @@ public struct OrderServiceClient: Sendable {
     public func state(of orderID: String, after eventID: String? = nil) async throws(ServerUnavailable) -> State? {
         guard let id = UUIDv7(orderID) else { return nil }
         let query: String = eventID.map { "?event=\($0.percentEncoded)" } ?? ""
-        let request: HTTPClient.Request = HTTPClient.Request(
+        var request: HTTPClient.Request = HTTPClient.Request(
             "GET",
             "\(url)/orders/\(id)/state\(query)",
             headers: authorization
         )
+        request.timeoutSource = nil
         let response: HTTPClient.Response = try await client.send(request, accepting: [404])
         do {
             let fields: JSONObject = try JSONObject(body: response.body)
@@ -109,7 +110,8 @@ public struct OrderServiceClient: Sendable {
         guard let id = UUIDv7(orderID) else { return .deadLetter("cannot \(action): not the id of an order") }
         let body = JSONWriter.object { json in for (name, value) in members { json.member(name, value) } }
         let headers = [("Content-Type", "application/json")] + authorization
-        let request = HTTPClient.Request("POST", "\(url)/orders/\(id)/\(action)", headers: headers, body: body)
+        var request = HTTPClient.Request("POST", "\(url)/orders/\(id)/\(action)", headers: headers, body: body)
+        request.timeoutSource = nil
         let response = try await client.send(request, accepting: [404, 409, 422])
         if response.status < 300 { return .done(success) }
         // The problem document names fields and rules, but no values.
