@@ -145,6 +145,17 @@ public struct PersonalData: Sendable {
         Contact.replacingEmails(in: text, with: replacement)
     }
 
+    /// Regular expressions are slow, and an open page of the dashboard is rendered every second.
+    package static let maxMaskedLength: Int = 10_000
+
+    /// Hides email addresses and telephone numbers, for lists and pages.
+    package static func withoutAddresses(_ text: String) -> String {
+        let text: String = replacingEmails(in: text, with: "…@…")
+        guard text.utf8.contains(UInt8(ascii: "+")) else { return text }
+        let rest: String = text.dropFirst(maxMaskedLength).isEmpty ? "" : "…"
+        return String(text.prefix(maxMaskedLength)).replacing(/\+[0-9][0-9 ().\-]{5,20}/, with: "+…") + rest
+    }
+
     static func key(_ name: String) -> String {
         String(decoding: name.lowercased().utf8.filter { !"_- ".utf8.contains($0) }, as: UTF8.self)
     }

@@ -21,6 +21,11 @@ public final class CircuitBreaker: Sendable {
         case inconclusive(HandlerResult)
     }
 
+    enum Wait: String {
+        case server
+        case rateLimit = "rate-limit"
+    }
+
     private struct State {
         var scheduler: CallScheduler
         /// By the id of the waiting ticket, which wakes up if its task is cancelled.
@@ -36,6 +41,8 @@ public final class CircuitBreaker: Sendable {
     /// The value of the label `transport` in the metric `circuit_breaker_open`.
     public let name: String
     private let state: Mutex<State>
+    /// What each event waits for, by its id, unless its call is running.
+    let waits: Mutex<[String: Wait]> = Mutex([:])
     /// The longest time that an event waits in the worker. After that, it waits in a retry queue, which does not use up
     /// an attempt.
     ///
@@ -136,14 +143,22 @@ public final class CircuitBreaker: Sendable {
             let step = state.scheduler.next(&ticket, at: now)
             return (ticket, step)
         }
+        var current: Wait?
+        func show(_ wait: Wait?) {
+            if let event, exchange(&current, with: wait) != wait { waits.withLock { $0[event.eventID] = wait } }
+        }
+        defer { show(nil) }
         while true {
+            if step == .wait { show(.server) }
             while step == .wait { step = await wait(&ticket, until: deadline) }
             if case .leave(let result) = step {
                 let note: CallNote = CallNote(history: ticket.history, failure: ticket.failure, outage: outage)
                 return .gaveUp(HandlerReport(result, note: event == nil ? nil : note))
             }
+            if spacing > .zero { show(.rateLimit) }
             step = await start(&ticket, limits: limits, until: deadline)
             guard step == .call else { continue }
+            show(nil)
             let outcome: CallOutcome<Value>
             do {
                 outcome = try await call(deadline)

@@ -28,25 +28,29 @@ struct ExternalHandlers: Sendable {
                 if result.keepsEffect { await Timers.remove(context.envelope, from: transactional.database) }
                 return HandlerReport(result)
             }
-            let call: GuardedResult<(HandlerResult, ExternalContext)> = await server.breaker.call(
-                for: context,
-                limits: rates
-            ) {
-                // Each call gets a new context, because an earlier call that exceeded its timeout may still add writes.
-                let external: ExternalContext = ExternalContext(context)
-                if Task.isShuttingDownGracefully { return .inconclusive((.release, external)) }
-                // A timer may have been canceled during the wait.
-                if context.envelope.isTimer, let result = await resultWithoutRunning(event, context) {
-                    return .inconclusive((result, external))
+            let call: GuardedResult<(HandlerResult, ExternalContext)>? = await attempt.unlessStopped {
+                await server.breaker.call(for: context, limits: rates) {
+                    // Each call gets a new context, because an earlier call that exceeded its timeout may still add writes.
+                    let external: ExternalContext = ExternalContext(context)
+                    if Task.isShuttingDownGracefully || Task.isCancelled { return .inconclusive((.release, external)) }
+                    // A timer may have been canceled during the wait.
+                    if context.envelope.isTimer, let result = await resultWithoutRunning(event, context) {
+                        return .inconclusive((result, external))
+                    }
+                    let outcome: CallOutcome<HandlerResult> = await server.run(for: context, within: timeout) {
+                        attempt.enterHandler()
+                        defer { withExtendedLifetime(attempt) {} }
+                        return try await BlockingExecutor.run { try await handle(event, external) }
+                    }
+                    return outcome.map { ($0, external) }
                 }
-                let outcome: CallOutcome<HandlerResult> = await server.run(for: context, within: timeout) {
-                    attempt.enterHandler()
-                    defer { withExtendedLifetime(attempt) {} }
-                    return try await BlockingExecutor.run { try await handle(event, external) }
-                }
-                return outcome.map { ($0, external) }
             }
             switch call {
+            case nil:
+                // Another delivery of the event may have stored a receipt in the meantime.
+                let earlier: HandlerResult? = await resultWithoutRunning(event, context)
+                if let earlier, earlier.keepsEffect { return HandlerReport(earlier) }
+                return HandlerReport(.deadLetter("stopped by an operator; its effect may still have happened"))
             case .returned(let (result, external)):
                 return HandlerReport(result.keepsEffect ? await store(result, of: event, external) : result)
             case .gaveUp(let report): return report

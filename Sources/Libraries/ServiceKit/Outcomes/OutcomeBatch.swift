@@ -1,4 +1,5 @@
 import OrderEvents
+package import RabbitMQ
 
 /// Outcomes of one service as one message. Times are milliseconds since 1970.
 ///
@@ -17,6 +18,19 @@ package struct OutcomeBatch: EventPayload, Hashable {
     package init(service: String, outcomes: [Outcome]) {
         self.service = service
         self.outcomes = outcomes
+    }
+
+    package func message(exchange: String) -> OutgoingMessage {
+        StoredEvent(
+            id: UUIDv7.next().description,
+            type: Self.eventType,
+            version: Self.eventVersion,
+            source: "/\(service)-worker",
+            subject: service,
+            at: .now,
+            body: json()
+        )
+        .message(exchange: exchange)
     }
 
     package func json() -> [UInt8] {

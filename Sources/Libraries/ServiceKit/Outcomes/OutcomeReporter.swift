@@ -109,27 +109,15 @@ final class OutcomeReporter: Sendable {
             record.announcedAt = .now
             var batch: OutcomeBatch = OutcomeBatch(service: service, outcomes: [])
             batch.record = record
-            let isConfirmed: Bool = await publisher.publish(message(batch), within: .seconds(10)).isConfirmed
+            let isConfirmed: Bool = await publisher.publish(batch.message(exchange: exchange), within: .seconds(10))
+                .isConfirmed
             next = .now + .seconds(isConfirmed ? 60 : 5)
         } while (try? await Task.sleep(for: .seconds(1))) != nil
     }
 
-    private func message(_ batch: OutcomeBatch) -> OutgoingMessage {
-        StoredEvent(
-            id: UUIDv7.next().description,
-            type: OutcomeBatch.eventType,
-            version: OutcomeBatch.eventVersion,
-            source: "/\(service)-worker",
-            subject: service,
-            at: .now,
-            body: batch.json()
-        )
-        .message(exchange: exchange)
-    }
-
     /// Returns whether the broker has confirmed the batch.
     private func publish(_ batch: [Outcome]) async -> Bool {
-        let message: OutgoingMessage = message(OutcomeBatch(service: service, outcomes: batch))
+        let message: OutgoingMessage = OutcomeBatch(service: service, outcomes: batch).message(exchange: exchange)
         while !Task.isCancelled {
             switch await publisher.publish(message, within: .seconds(10)) {
             case .confirmed:

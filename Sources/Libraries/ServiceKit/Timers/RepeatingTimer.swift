@@ -5,7 +5,7 @@ import OrderEvents
 /// Each instance stores the next occurrence as an ordinary timer. Its time and id follow from the clock, so all instances
 /// store the same row, and need no leader.
 package struct RepeatingTimer: Sendable {
-    private static let keyPrefix: String = "repeating timer at "
+    static let keyPrefix: String = "repeating timer at "
 
     let event: any EventPayload
     /// The first occurrence after a time.

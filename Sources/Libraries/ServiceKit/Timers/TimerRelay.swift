@@ -91,10 +91,7 @@ struct TimerRelay: Sendable {
         let rows = try await database.read(timeout: Self.timeout) {
             try $0.query(
                 sql: """
-                    WITH RECURSIVE types (name) AS (
-                        SELECT MIN(type) FROM event_timers UNION ALL
-                        SELECT (SELECT MIN(type) FROM event_timers WHERE type > name) FROM types WHERE name IS NOT NULL
-                    )
+                    \(sql: Timers.withTypes)
                     SELECT name, (SELECT MIN(send_ms) FROM event_timers WHERE type = name) FROM types
                     WHERE name IS NOT NULL
                     """,

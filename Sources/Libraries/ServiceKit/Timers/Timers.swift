@@ -39,6 +39,14 @@ enum Timers {
     /// The columns that ``message(_:service:)`` reads.
     static let columns: String = "id, type, version, subject, traceparent, body, due_ms"
 
+    /// Begins a query with the table `types`, whose last `name` is null. It reads one index entry per type.
+    static let withTypes: SQLStatement = """
+        WITH RECURSIVE types (name) AS (
+            SELECT MIN(type) FROM event_timers UNION ALL
+            SELECT (SELECT MIN(type) FROM event_timers WHERE type > name) FROM types WHERE name IS NOT NULL
+        )
+        """
+
     static func message(_ row: Row, service: String) throws(DatabaseError) -> OutgoingMessage {
         let event = StoredEvent(
             id: try row.text("id"),

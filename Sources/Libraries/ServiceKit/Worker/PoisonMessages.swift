@@ -1,5 +1,5 @@
 import Logging
-import RabbitMQ
+package import RabbitMQ
 import Synchronization
 
 /// Finds the message that crashes its worker among hundreds that were delivered together with it.
@@ -31,7 +31,7 @@ package final class PoisonMessages: Sendable {
     )
 
     /// The number of returns. Versions of RabbitMQ differ in whether a first delivery has the header.
-    static func returns(of delivery: Delivery) -> Int {
+    package static func returns(of delivery: Delivery) -> Int {
         Int(clamping: max(0, delivery.headers["x-delivery-count"]?.integer ?? 0))
     }
 

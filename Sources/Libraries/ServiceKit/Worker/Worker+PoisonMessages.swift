@@ -86,7 +86,7 @@ extension Worker {
         consumer.cancel()
         let ids: Set<String> = Set(events.map(\.eventID))
         await withTaskGroup { group in
-            for var delivery in inProgress.withLock({ Array($0.values) }) {
+            for var delivery in inProgress.withLock({ $0.values.map(\.delivery) }) {
                 guard let event = try? EventEnvelope(delivery), ids.contains(event.id) else { continue }
                 delivery.properties.headers[RetryHeaders.hung] = .bool(true)
                 group.addTask { [self, delivery] in

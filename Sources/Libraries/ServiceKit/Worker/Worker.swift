@@ -42,7 +42,7 @@ package final class Worker: Service {
     private let copyFailures: OutageLog
     /// False after the broker has not confirmed a copy during the shutdown, so that an outage delays it only once.
     private let returnsCopies: Atomic<Bool> = Atomic(true)
-    let inProgress: Mutex<[DeliveryTag: Delivery]> = Mutex([:])
+    let inProgress: Mutex<[DeliveryTag: (delivery: Delivery, start: ContinuousClock.Instant)]> = Mutex([:])
     /// Events whose copies the broker has refused; see `replace`.
     private let keptEvents: Mutex<[DeliveryTag: Delivery]> = Mutex([:])
     private let databaseID: SharedValue?
@@ -213,7 +213,8 @@ package final class Worker: Service {
     }
 
     private func logDrainTimeout() {
-        let ids: [String] = inProgress.withLock { Array($0.values) }.compactMap { try? EventEnvelope($0).id }.sorted()
+        let ids: [String] = inProgress.withLock { $0.values.map(\.delivery) }.compactMap { try? EventEnvelope($0).id }
+            .sorted()
         logger.warning(
             "Drain timeout: unfinished events return to the queue",
             metadata: ["count": "\(ids.count)", "events": "\(ids.prefix(100).joined(separator: ","))"]
@@ -255,7 +256,7 @@ package final class Worker: Service {
 
     private func process(_ delivery: Delivery) async {
         metrics.begin(delivery)
-        inProgress.withLock { $0[delivery.tag] = delivery }
+        inProgress.withLock { $0[delivery.tag] = (delivery, .now) }
         defer {
             metrics.end(delivery)
             inProgress.withLock { $0[delivery.tag] = nil }
@@ -496,15 +497,7 @@ package final class Worker: Service {
             error += "; its content_encoding is \"\(encoding)\": publish the body as plain JSON"
         }
         let now = Timestamp.now
-        var copy = delivery.failedCopy(
-            exchange: service.failures,
-            routingKey: ServiceTopology.deadKey,
-            attempts: attempts,
-            error: error,
-            at: now.text
-        )
-        copy.properties.headers[RetryHeaders.reason] = .string(reason.rawValue)
-        copy.properties.headers[RetryHeaders.service] = .string(service.name)
+        let copy: OutgoingMessage = service.deadLetter(delivery, reason, attempts: attempts, error: error, at: now)
         guard await replace(delivery, event, with: copy) else { return }
         if let event, let timers { await Timers.remove(event, from: timers.database) }
         metrics.count(.deadLettered)

@@ -194,6 +194,15 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
             logger: logger
         )
         addHealthChecks(worker, outbox, setup)
+        LiveJobRoutes(
+            service: service,
+            name: broker.consumerTag,
+            worker: worker,
+            attempts: setup.attempts,
+            breakers: setup.breakers,
+            database: database
+        )
+        .add(to: setup.routes)
         setup.conflictCheck.conflict.withLock { $0 = { worker.databaseConflict } }
         let admin = AdminServer(
             settings.admin,

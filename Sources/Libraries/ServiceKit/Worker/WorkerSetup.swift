@@ -8,7 +8,7 @@ internal import ServiceLifecycle
 /// Registers the handlers of a worker, and provides what they need.
 public final class WorkerSetup {
     private var transactional: TransactionalHandlers
-    private let attempts: RunningAttempts
+    let attempts: RunningAttempts
     private(set) var handlers: [EventHandler] = []
     private(set) var batchHandlerCount: Int = 0
     private var prefetchLimit: Int?
