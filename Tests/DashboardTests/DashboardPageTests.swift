@@ -105,6 +105,30 @@ struct DashboardPageTests {
         #expect(banner(on: "failures").allSatisfy { $0.isWhitespace })
     }
 
+    @Test("a job that takes long is shown as running, also if its service has no handler for orders")
+    func running() throws {
+        let order = try order("reserved")
+        var job = Job(
+            service: "export",
+            state: .running,
+            id: "1",
+            type: "export.requested",
+            subject: order.order.id,
+            attempt: 1
+        )
+        job.runningMs = 72_000
+        let service = SystemMonitor.Service(
+            name: "export",
+            types: ["export.requested"],
+            running: [job],
+            workers: 1,
+            oldest: .seconds(73)
+        )
+        #expect(summary(order, age: 100, service).results.map(\.word) == ["running"])
+        let problems = Problems(.init(services: [service]), on: .init(title: "", section: "", regions: []), root: "./")
+        #expect(problems.problems.map(\.text) == ["export: a job has been running for 72 s"])
+    }
+
     @Test("each currency has its own sums and bars, and a day without orders has no bar")
     func sales() throws {
         func row(_ currency: String, _ orders: Int, _ revenue: String) -> String {

@@ -33,6 +33,9 @@ enum JobWorker {
                         return .done
                     }
                 }
+                if let outage = ProcessInfo.processInfo.environment["JOBS_BACK_OFFICE"] {
+                    BackOffice.add(to: worker, outage: outage)
+                }
                 switch handler {
                 case .external, .limited:
                     let limit = handler == .limited ? worker.rateLimit("printer", perSecond: 1) : nil

@@ -88,6 +88,9 @@ END
 BEGIN("dashboard/group.mustache")
 #embed "../../../Config/dashboard/group.mustache" suffix(,)
 END
+BEGIN("dashboard/jobs.mustache")
+#embed "../../../Config/dashboard/jobs.mustache" suffix(,)
+END
 BEGIN("dashboard/journey.mustache")
 #embed "../../../Config/dashboard/journey.mustache" suffix(,)
 END

@@ -72,6 +72,28 @@ struct DashboardActions: Sendable {
         return .redirect(from: request, to: String(form.back.drop { $0 == "/" }))
     }
 
+    /// Runs a job now or gives it up, and shows the result on the page that had the form.
+    func changeJob(_ request: Request, by user: String) async throws -> Response {
+        struct Form: Decodable {
+            var action: String
+            var service: String
+            var id: String?
+        }
+        let form: Form = try await request.form(Form.self)
+        guard form.service.isServiceName else { throw HTTPProblem(.badRequest, "Unknown service.") }
+        let actions = JobActions(of: form.service, ServiceClient(try await pages.location(), http: pages.monitor.http))
+        let result: JobActions.Result =
+            switch (form.action, form.id) {
+            case ("run", let id?): try await actions.run(id)
+            case ("fail", let id?): try await actions.fail(id)
+            case ("run-all", _): try await actions.runAll()
+            default: throw HTTPProblem(.badRequest, "Unknown action.")
+            }
+        let time: Timestamp = try await pages.store.record(user, result.message)
+        let service: String = PageAddress(request.uri).query["service"].map { "&service=\($0.percentEncoded)" } ?? ""
+        return .redirect(from: request, to: "jobs?done=\(time.text.percentEncoded)\(service)")
+    }
+
     /// Replays, edits or discards one message, or all messages of a group that the page showed.
     func change(_ request: Request, _ context: ServiceRequestContext, by user: String) async throws -> Response {
         struct Form: Decodable {

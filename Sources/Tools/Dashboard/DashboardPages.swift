@@ -27,6 +27,7 @@ struct DashboardPages: Sendable {
     /// Whether users may place example orders.
     let hasExamples: Bool
     let orderReferences: OrderReferences = OrderReferences()
+    let discards = Discards()
 
     func location() async throws -> SystemLocation {
         let state = await monitor.current()
@@ -37,6 +38,16 @@ struct DashboardPages: Sendable {
     /// The references of the orders of these dead letters, by the id of the order.
     func references(of letters: [DeadLetter]) async throws -> [String: String] {
         await orderReferences.references(of: letters, ServiceClient(try await location(), http: monitor.http))
+    }
+
+    func summary(
+        of order: ListedOrder,
+        _ state: SystemMonitor.State,
+        root: String,
+        mayChange: Bool = false
+    ) async -> OrderSummary {
+        let repairs: RepairHistory? = await discards.history(for: Journey(order.json).entries, in: store)
+        return OrderSummary(order, state, repairs: repairs, root: root, mayChange: mayChange)
     }
 
     func render(_ address: PageAddress) async throws -> String {
@@ -57,8 +68,11 @@ struct DashboardPages: Sendable {
             let links: [Link]
             let regions: [Region]
         }
-        let links = [("", "Flow"), ("shop", "Shop"), ("orders", "Orders"), ("failures", "Failures"), ("load", "Load")]
-            .map { Link(path: $0.0, name: $0.1, isCurrent: $0.0 == page.section) }
+        let links = [
+            ("", "Flow"), ("shop", "Shop"), ("orders", "Orders"), ("jobs", "Jobs"), ("failures", "Failures"),
+            ("load", "Load"),
+        ]
+        .map { Link(path: $0.0, name: $0.1, isCurrent: $0.0 == page.section) }
         return templates.render(
             "layout",
             Layout(
@@ -80,6 +94,7 @@ struct DashboardPages: Sendable {
             case ("shop", _): try await shopPage(address)
             case ("orders", 2): try await orderPage(address, state)
             case ("orders", _): try await ordersPage(address, state)
+            case ("jobs", _): try await jobsPage(address, state)
             case ("failures", 4): try await messagePage(address)
             case ("failures", 3): try await groupPage(address)
             case ("failures", _): try await failuresPage(address, state)

@@ -18,7 +18,7 @@ struct DashboardRoutes: Sendable {
         }
         router.get("/assets/{name}") { _, context in try asset(context.parameters.require("name")) }
         for path in [
-            "/", "/shop", "/orders", "/orders/{id}", "/failures", "/failures/{service}/{group}",
+            "/", "/shop", "/orders", "/orders/{id}", "/jobs", "/failures", "/failures/{service}/{group}",
             "/failures/{service}/message/{key}", "/load",
         ] {
             router.get(RouterPath(path)) { request, _ in
@@ -35,6 +35,7 @@ struct DashboardRoutes: Sendable {
         router.post("/orders/{id}/cancel") { request, context in
             try await actions.cancelOrder(request, context, by: user(of: request))
         }
+        router.post("/jobs") { request, _ in try await actions.changeJob(request, by: user(of: request)) }
         router.post("/stock") { request, _ in try await actions.addStock(request) }
         router.post("/failures/{service}/{group}") { request, context in
             try await actions.change(request, context, by: user(of: request))

@@ -37,6 +37,7 @@ struct OrderCtl: AsyncParsableCommand {
                 ]
             ),
             CommandGroup(name: "Messages to customers", subcommands: [MessageCommand.self]),
+            CommandGroup(name: "Jobs", subcommands: [JobsCommand.self]),
             CommandGroup(name: "Dead letters", subcommands: [DeadLettersCommand.self]),
             CommandGroup(name: "Event log", subcommands: [EventsCommand.self]),
             CommandGroup(

@@ -102,6 +102,36 @@ struct ErasureTests {
         }
     }
 
+    @Test("the outcomes of a failing job without an order lose the data, and its retry is reported")
+    func jobWithoutOrder() async throws {
+        try await BackOffice.run { office in
+            let system = office.system
+            let mira = #","name":"Mira Quill","email":"mira@home.example""#
+            let jobs = [
+                try await office.post("fail", mira), try await office.post("fail", subject: "Mira@home.example"),
+            ]
+            try await office.post("fail", #","name":"Otto Stone","email":"otto@home.example""#)
+            try await office.jobs("retrying", count: 3)
+            func outcomes() async throws -> String {
+                try await system.rows("SELECT subject || detail AS x FROM job_outcomes", of: "order-service").joined()
+                    .lowercased()
+            }
+            #expect(try await outcomes().contains("mira quill"))
+            let first = try await system.orderctl("erase", "--email", "mira@home.example")
+            #expect(first.exit == .code(69) && first.output.contains("on their way: 2 events"), "\(first.output)")
+            #expect(try await !outcomes().contains("mira"))
+
+            for job in jobs {
+                try await office.perform("fail", job)
+                try await office.result(of: job, is: "dead-lettered")
+            }
+            let second = try await system.orderctl("erase", "--email", "mira@home.example", "--json")
+            #expect(second.output.contains(#""dead_letters":2"#) && second.output.contains(#""waiting_events":0"#))
+            let rest = try await outcomes()
+            #expect(!rest.contains("mira") && rest.contains("otto stone"), "\(rest)")
+        }
+    }
+
     /// A sale, a rejection, a discarded order, an order with an address in `customers.csv`, and another person's gift.
     private func placeOrders(_ system: OrderSystem) async throws -> [String] {
         let bodies = [

@@ -17,6 +17,9 @@ actor SystemMonitor {
         var isCounted: Bool = false
         /// The types of events that it handles, if it has announced them.
         var types: [String]?
+        var hasTimers: Bool = false
+        /// The jobs whose handlers are running, in the workers that respond.
+        var running: [Job] = []
         var unacknowledged: Int?
         /// Messages in its queue that no worker holds.
         var waiting = 0
@@ -195,6 +198,8 @@ actor SystemMonitor {
 
     private func service(_ name: String, _ client: ServiceClient, _ reader: QueueReader?) async -> Service {
         var service = Service(name: name, types: records[name]?.types)
+        async let workers: [RunningJobs] = name == Topology.orderServiceName ? [] : client.runningJobs(of: name)
+        service.hasTimers = records[name]?.hasTimers ?? !client.addresses(of: name).isEmpty
         service.isQueueMissing = reader != nil && !queues.isEmpty && !queues.contains(name)
         do {
             if let reader, !service.isQueueMissing, let counts = try await reader.counts(of: name, within: .seconds(4))
@@ -214,6 +219,7 @@ actor SystemMonitor {
             service.metrics.add(samples)
             service.measuredWorkers += 1
         }
+        service.running = await workers.flatMap(\.jobs).filter { $0.waitsFor == nil }
         service.outages = service.metrics.labels("transport", of: "circuit_breaker_open")
         if let age = service.metrics.max("worker_oldest_event_seconds"), age > 0 { service.oldest = .seconds(age) }
         return service

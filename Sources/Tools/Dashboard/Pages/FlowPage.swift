@@ -10,7 +10,7 @@ extension DashboardPages {
         var orders: OrderList? = try? await orders(limit: 8, [:], state, root: root)
         orders?.hasResults = true
         if let id = address.query["order"], let order = try? await order(id) {
-            regions.append(region("latest", OrderSummary(order, state, root: root)))
+            regions.append(region("latest", await summary(of: order, state, root: root)))
         }
         regions.append(region("newest", orders ?? OrderList([], next: nil, root: root)))
         return Page(title: "Flow", section: "", regions: regions)

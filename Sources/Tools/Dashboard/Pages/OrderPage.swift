@@ -9,7 +9,7 @@ extension DashboardPages {
         guard let order = try await order(address.path[1]) else {
             throw HTTPProblem(.notFound, "There is no order with this id.")
         }
-        let summary = OrderSummary(order, state, root: address.root, mayChange: address.mayChange)
+        let summary = await summary(of: order, state, root: address.root, mayChange: address.mayChange)
         let timeline = await OrderTimeline(of: summary.id, ServiceClient(try await location(), http: monitor.http))
         let regions = [
             region("order", summary), region("cancel", summary), region("lines", OrderLines(order)),

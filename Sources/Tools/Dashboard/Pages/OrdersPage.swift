@@ -18,23 +18,30 @@ extension DashboardPages {
         let client = ServiceClient(try await location(), http: monitor.http)
         let filter = OrderList.filter(in: query)
         let (orders, next) = try await client.orders("journey=true&limit=\(limit)\(filter)", after: query["after"])
-        return OrderList(orders.map { OrderSummary($0, state, root: root) }, next: next, query: query, root: root)
+        var summaries: [OrderSummary] = []
+        for order in orders { summaries.append(await summary(of: order, state, root: root)) }
+        return OrderList(summaries, next: next, query: query, root: root)
     }
 
     /// The path of the page for the id of an order or an event, for a reference, or for a customer id.
     func searchResult(for text: String) async throws -> String {
         guard !text.isEmpty else { return "orders" }
         let client = ServiceClient(try await location(), http: monitor.http)
-        if let id = UUIDv7(text) {
-            if try await client.json("/orders/\(id)") != nil { return "orders/\(id)" }
-            if let event = try await client.event(id.description) {
-                // Only the events of orders have a page.
-                if let order = UUIDv7(event.subject) { return "orders/\(order)" }
+        let id: UUIDv7? = UUIDv7(text)
+        if let id, try await client.json("/orders/\(id)") != nil { return "orders/\(id)" }
+        func eventPage() async throws -> String? {
+            guard let (event, _) = try await client.eventWithJourney(id?.description ?? text) else { return nil }
+            if let order = UUIDv7(event?.subject ?? ""), try await client.json("/orders/\(order)") != nil {
+                return "orders/\(order)"
             }
+            return "jobs?id=\((id?.description ?? text).percentEncoded)"
         }
+        if id != nil, let page = try await eventPage() { return page }
         let (reference, customer) = ("reference=\(text.percentEncoded)", "customer_id=\(text.percentEncoded)")
         let (matches, next) = try await client.orders("limit=1&\(reference)")
         let isCustomer = try await !client.orders("limit=1&\(customer)").orders.isEmpty
+        // Another publisher's ids can be any text.
+        if matches.isEmpty, !isCustomer, id == nil, let page = try? await eventPage() { return page }
         if let match = matches.first, next == nil, !isCustomer { return "orders/\(match.order.id)" }
         return "orders?\(matches.isEmpty && isCustomer ? customer : reference)"
     }

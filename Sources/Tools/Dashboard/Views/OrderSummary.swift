@@ -62,6 +62,7 @@ struct OrderSummary {
     init(
         _ listed: ListedOrder,
         _ state: SystemMonitor.State,
+        repairs: RepairHistory? = nil,
         root: String,
         mayChange: Bool = false,
         now: Timestamp = .now
@@ -96,40 +97,56 @@ struct OrderSummary {
         let entries = Journey(json).entries
         let accepted = Timestamp(at)?.milliseconds ?? 0
         let age = Duration.milliseconds(now.milliseconds - accepted)
-        problem = Self.problem(of: listed.status, age: age, entries, state)
-        isStuck = problem != nil && isOpen
+        let running: [Job] = state.services.flatMap(\.running).filter { $0.subject == order.id }
+        let discarded: [Journey.Entry] = entries.filter { entry in
+            entry.isDiscarded(repairs)
+                && entries.last { ($0.service, $0.eventId) == (entry.service, entry.eventId) } == entry
+        }
+        // Nothing more is expected for an event that was discarded, and a running one makes progress.
+        let open: [Journey.Entry] = entries.filter { entry in
+            !discarded.contains { ($0.service, $0.eventId) == (entry.service, entry.eventId) }
+                && !running.contains { ($0.service, $0.id) == (entry.service, entry.eventId) }
+        }
+        let isAbandoned: Bool = listed.status == .accepted && discarded.contains { $0.service == "inventory" }
+        let obstacle: String? = Self.problem(
+            waitsForInventory: listed.status == .accepted && !isAbandoned,
+            age: age,
+            open,
+            state
+        )
+        let remedy: String =
+            "Its dead letter at inventory was discarded, so this order is neither reserved nor rejected. Cancel it."
+        problem = obstacle ?? (isAbandoned ? remedy : nil)
+        isStuck = obstacle != nil && isOpen
         results = state.services.filter { $0.name != Topology.orderServiceName }
             .map { service in
+                if running.contains(where: { $0.service == service.name }) {
+                    return Result(
+                        service: service.name,
+                        state: "waiting",
+                        symbol: "▶",
+                        word: "running",
+                        reason: nil,
+                        delay: nil
+                    )
+                }
                 let last = Self.result(in: entries.filter { $0.service == service.name })
                 let events: [String] = ["*", Order.Created.eventType, Self.eventType(of: listed.status)]
                 let hasHandler: Bool = service.types?.contains(where: events.contains) ?? true
                 let isUnreported: Bool =
                     last == nil && (!hasHandler || isPublished && !Self.mayBeQueued(at: service, age: age, state))
-                let (symbol, word) = isUnreported ? ("·", "no report") : Self.description(of: last?.outcome)
+                let (symbol, word) = isUnreported ? ("·", "no report") : Self.description(of: last, repairs)
                 let delay = last.flatMap { Timestamp($0.at) }.map { Duration.milliseconds($0.milliseconds - accepted) }
                 return Result(
                     service: service.name,
-                    state: last?.state ?? (isUnreported ? "unreported" : "waiting"),
+                    state: last.map { Self.style(of: $0, repairs) } ?? (isUnreported ? "unreported" : "waiting"),
                     symbol: symbol,
                     word: word,
                     reason: last?.outcome == .done ? nil : last.flatMap(Self.detail)?.shortened(to: 100),
                     delay: delay.map { "+\(max($0, .zero).shortText)" }
                 )
             }
-        steps = entries.map { entry in
-            let (symbol, word) = Self.description(of: entry.outcome)
-            return Step(
-                at: "\(entry.at.readableTime.suffix(8))\(entry.at.dropFirst(19).dropLast())",
-                service: entry.service,
-                state: entry.state,
-                symbol: symbol,
-                word: word,
-                event: entry.eventType ?? "",
-                attempt: entry.attempt,
-                next: entry.knownNextAt.map { String($0.readableTime.suffix(8)) },
-                detail: Self.detail(of: entry)
-            )
-        }
+        steps = entries.map { Step($0, repairs) }
     }
 
     private static func eventType(of status: OrderStatus) -> String {
@@ -137,7 +154,7 @@ struct OrderSummary {
     }
 
     private static func problem(
-        of status: OrderStatus,
+        waitsForInventory: Bool,
         age: Duration,
         _ entries: [Journey.Entry],
         _ state: SystemMonitor.State
@@ -152,7 +169,7 @@ struct OrderSummary {
             return "\(failure.service) \(verb) \(failure.eventType ?? "an event")\(detail)"
         }
         let hasNoWorker = state.services.contains { $0.name == "inventory" && $0.workers == 0 && $0.outage == nil }
-        return status == .accepted && (isLate || hasNoWorker) ? "inventory has neither reserved nor rejected it" : nil
+        return waitsForInventory && (isLate || hasNoWorker) ? "inventory has neither reserved nor rejected it" : nil
     }
 
     /// Whether a service may still have the event of an order of this age. If not, it reports no outcomes, ignores the
@@ -172,7 +189,7 @@ struct OrderSummary {
         return service.workers == 0 || service.measuredWorkers > 0 || age < .seconds(3_600)
     }
 
-    private static func detail(of entry: Journey.Entry) -> String? {
+    fileprivate static func detail(of entry: Journey.Entry) -> String? {
         entry.service == "inventory" ? entry.detail.map(namingSKUs) : entry.detail
     }
 
@@ -186,8 +203,12 @@ struct OrderSummary {
     }
 
     /// A symbol and a word for each state of a journey.
-    private static func description(of state: Outcome.State?) -> (symbol: String, word: String) {
-        switch state {
+    fileprivate static func description(
+        of entry: Journey.Entry?,
+        _ repairs: RepairHistory?
+    ) -> (symbol: String, word: String) {
+        switch entry?.outcome {
+        case .deadLettered where entry?.isDiscarded(repairs) == true: ("–", "discarded")
         case .done: ("✓", "done")
         case .rejected: ("–", "rejected")
         case .retrying: ("↻", "will be retried")
@@ -195,5 +216,21 @@ struct OrderSummary {
         case .skipped: ("·", "skipped")
         case nil: ("…", "waiting")
         }
+    }
+
+    fileprivate static func style(of entry: Journey.Entry, _ repairs: RepairHistory?) -> String {
+        entry.isDiscarded(repairs) ? "skipped" : entry.state
+    }
+}
+
+extension OrderSummary.Step {
+    init(_ entry: Journey.Entry, _ repairs: RepairHistory?, withDate: Bool = false) {
+        let time: String = withDate ? entry.at.readableTime : String(entry.at.readableTime.suffix(8))
+        at = time + entry.at.dropFirst(19).dropLast()
+        (service, state) = (entry.service, OrderSummary.style(of: entry, repairs))
+        (symbol, word) = OrderSummary.description(of: entry, repairs)
+        (event, attempt) = (entry.eventType ?? "", entry.attempt)
+        next = entry.knownNextAt.map { String($0.readableTime.suffix(8)) }
+        detail = OrderSummary.detail(of: entry)
     }
 }

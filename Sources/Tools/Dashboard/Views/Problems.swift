@@ -8,8 +8,11 @@ struct Problems {
         let symbol: String
         let text: String
         let link: String?
+        /// The service whose jobs show more.
+        let jobsOf: String?
 
-        init(_ text: String, isError: Bool = true, link: String? = nil) {
+        init(_ text: String, isError: Bool = true, link: String? = nil, jobsOf: String? = nil) {
+            self.jobsOf = jobsOf
             level = isError ? "error" : "warning"
             symbol = isError ? "✗" : "!"
             self.text = text
@@ -79,7 +82,13 @@ struct Problems {
                     )
                 )
             }
-            if let oldest = service.oldest, oldest > .seconds(60) {
+            let longest: Duration = .milliseconds(service.running.compactMap(\.runningMs).max() ?? 0)
+            if longest > .seconds(60) {
+                let text: String = "\(service.name): a job has been running for \(longest.shortText)"
+                problems.append(Problem(text, isError: false, jobsOf: page.section == "jobs" ? nil : service.name))
+            }
+            // The age of an event includes the time for which it has run.
+            if let oldest = service.oldest.map({ $0 - longest }), oldest > .seconds(60) {
                 problems.append(
                     Problem(
                         "\(service.name): the oldest event has been waiting for \(oldest.shortText)",

@@ -25,6 +25,8 @@ package struct Audit {
     private var period: AuditPeriod = AuditPeriod()
     /// The ids of events that an operator sent with an edited body, by service.
     private var editedEvents: [String: Set<String>] = [:]
+    /// Read when an event has no receipt; the inner value is nil if the dashboard has no database.
+    private var repairs: RepairHistory??
     private var orders: AuditedOrders = AuditedOrders()
     /// The sums of the services at the start.
     private var sums: AuditSums = AuditSums()
@@ -335,6 +337,7 @@ package struct Audit {
             let queues =
                 readsQueues
                 ? try await ServiceQueues.read(of: service, client.location) : ServiceQueues(waiting: 0, dead: [:])
+            events = await withoutDiscarded(events, of: service, dead: queues.dead)
             // An event from before the service existed may be in its queue, or a dead letter, but it is not lost.
             let count = events.count
             events = zip(events, queues.places(of: events))
@@ -370,6 +373,42 @@ package struct Audit {
             let unhandled = UnhandledEvents(service: service, queues: queues, client: client)
             return try await unhandled.locate(events.map(\.event), &report)
         }
+    }
+
+    private mutating func withoutDiscarded(
+        _ events: [OpenEvent],
+        of service: String,
+        dead: [String: String]
+    ) async -> [OpenEvent] {
+        if repairs == nil {
+            do {
+                repairs = .some(try await client.location.withExistingRepairs { try await RepairHistory($0) })
+            } catch {
+                repairs = .some(nil)
+                report.notJudged.append("discarded events count as missing, because DASHBOARD_DATABASE cannot be read")
+            }
+        }
+        guard let history = repairs ?? nil else { return events }
+        var (rest, undecided): ([OpenEvent], [String]) = ([], [])
+        for (event, previous) in events {
+            guard history.timeOfDiscard(of: event.id, for: service) != nil,
+                dead[history.lastCopy(of: event.id, for: service)] == nil
+            else {
+                rest.append((event, previous))
+                continue
+            }
+            report.count(.discarded, service)
+            let isDecision: Bool = service == StandardService.inventory.name && event.type == Order.Created.eventType
+            if isDecision, event.orderStatus == .accepted { undecided.append(event.subject) }
+        }
+        report.hints += undecided.prefix(AuditReport.maxListed)
+            .map {
+                "Order \($0) is neither reserved nor rejected, because its dead letter was discarded. Run: orderctl cancel \($0)"
+            }
+        if undecided.count > AuditReport.maxListed {
+            report.hints.append("… \(undecided.count) such orders in total; see: orderctl orders --status accepted")
+        }
+        return rest
     }
 
     private func isExpected(_ event: LoggedEvent, by service: String) -> Bool {

@@ -7,6 +7,8 @@ package struct AuditReport: Encodable {
         case double
         /// An email was sent more than once; only with `--mails`.
         case repeated
+        /// An operator has discarded its dead letter.
+        case discarded
     }
 
     /// The times of the orders that were checked.

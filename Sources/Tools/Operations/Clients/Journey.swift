@@ -3,7 +3,7 @@ package import ServiceKit
 
 /// What each service did with the events of an order.
 package struct Journey {
-    package struct Entry: Decodable, Equatable {
+    package struct Entry: Codable, Equatable, Sendable {
         package var service: String
         /// As the order service wrote it; a newer one may have states that ``outcome`` does not know.
         package var state: String
@@ -11,8 +11,10 @@ package struct Journey {
         package var at: String
         package var detail: String?
         package var eventType: String?
-        var eventId: String?
+        package var eventId: String?
         package var nextAt: String?
+        /// Nil in the journey of an order.
+        package var subject: String?
 
         package var outcome: Outcome.State? { Outcome.State(rawValue: state) }
         package var isFailure: Bool { outcome == .retrying || outcome == .deadLettered }
@@ -23,7 +25,7 @@ package struct Journey {
 
     package init() {}
 
-    /// Reads the journey in the response to `GET /orders/<id>`.
+    /// Reads the journey in the response to `GET /orders/<id>` or `GET /events/<id>`.
     package init(_ order: JSONValue) {
         for entry in order.object?["journey"]?.array ?? [] { _ = add(entry.bytes) }
     }

@@ -81,7 +81,13 @@ package struct EventQuery: Codable, Equatable {
 extension ServiceClient {
     /// Nil if the event does not exist, or retention has deleted it.
     package func event(_ id: String) async throws(CommandError) -> LoggedEvent? {
-        try await json("/events/\(id.percentEncoded)").map(LoggedEvent.init)
+        try await eventWithJourney(id)?.event
+    }
+
+    /// Nil if neither is known. The log does not keep timers, so they have only a journey.
+    package func eventWithJourney(_ id: String) async throws(CommandError) -> (event: LoggedEvent?, journey: Journey)? {
+        guard let json = try await json("/events/\(id.percentEncoded)") else { return nil }
+        return (json.object?["state"]?.string == "unlogged" ? nil : try LoggedEvent(json), Journey(json))
     }
 
     /// Reads events in the order of their ids.

@@ -13,7 +13,7 @@ package struct ServiceClient: Sendable {
     private static let maxResponseSize: Int = 256 << 20
 
     package let location: SystemLocation
-    private let http: HTTPClient
+    let http: HTTPClient
 
     package init(_ location: SystemLocation, connections: Int = 1, http: HTTPClient? = nil) {
         self.location = location

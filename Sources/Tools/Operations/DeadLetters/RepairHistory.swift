@@ -1,9 +1,9 @@
-import OrderEvents
+package import OrderEvents
 import RabbitMQ
 import ServiceKit
 
 /// The events that were dead letters, discarded or edited at the time of a backup or a replay.
-struct RepairHistory {
+package struct RepairHistory: Sendable {
     private struct Key: Hashable {
         let service: String
         let event: String
@@ -12,6 +12,8 @@ struct RepairHistory {
     /// Repairs before this time are unknown, because earlier releases deleted them after a week.
     let start: Timestamp
     private var setAside: Set<Key> = []
+    /// The time of each event's last discard.
+    private var discards: [Key: Timestamp] = [:]
     /// The id of the copy of each edited event.
     private var copies: [Key: String] = [:]
 
@@ -25,8 +27,18 @@ struct RepairHistory {
             for repair in try await RepairStore.repairs(in: table, of: dashboard).reversed() {
                 let key = Key(service: repair.service, event: repair.event)
                 if let copy = repair.copy { copies[key] = copies[key] ?? copy } else { setAside.insert(key) }
+                if repair.copy == nil { discards[key] = discards[key] ?? UUIDv7(repair.id)?.timestamp }
             }
         }
+    }
+
+    package init(_ store: RepairStore) async throws {
+        try await self.init(store.database, at: .now)
+    }
+
+    /// Nil unless the event, or an edited copy of it, was discarded and not restored.
+    package func timeOfDiscard(of event: String, for service: String) -> Timestamp? {
+        versions(of: event, for: service).compactMap { discards[Key(service: service, event: $0)] }.max()
     }
 
     /// The routing key of each letter is its dead-letter queue.

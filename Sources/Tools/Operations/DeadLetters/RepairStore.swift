@@ -227,7 +227,9 @@ package struct RepairStore: Sendable {
         }
     }
 
-    package func record(_ user: String, _ text: String) async throws {
+    /// Returns the time of the action.
+    @discardableResult
+    package func record(_ user: String, _ text: String) async throws -> Timestamp {
         try await database.write { try Self.record(user, text, in: $0) }
     }
 
@@ -245,8 +247,11 @@ package struct RepairStore: Sendable {
         }
     }
 
-    private static func record(_ user: String, _ text: String, in tx: Transaction) throws {
-        try tx.execute(sql: "INSERT INTO actions (id, user_name, text) VALUES (\(UUIDv7.next()), \(user), \(text))")
+    @discardableResult
+    private static func record(_ user: String, _ text: String, in tx: Transaction) throws -> Timestamp {
+        let id: UUIDv7 = .next()
+        try tx.execute(sql: "INSERT INTO actions (id, user_name, text) VALUES (\(id), \(user), \(text))")
+        return id.timestamp
     }
 }
 

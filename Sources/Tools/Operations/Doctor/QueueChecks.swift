@@ -4,6 +4,9 @@ import ServiceKit
 
 /// Examines the messages, consumers and members of the system's queues.
 struct QueueChecks {
+    /// Fewer retries of one service are normal.
+    private static let manyRetries: Int = 20
+
     let location: SystemLocation
     let topology: Topology
     let services: KnownServices
@@ -62,10 +65,14 @@ struct QueueChecks {
         for (index, queue) in (facts?.objects?.queues ?? []).enumerated() {
             facts?.objects?.queues[index].messages = counts[queue.name]?.ready ?? queue.messages
         }
-        var (instances, retries): ([String], [String]) = ([], [])
+        var (instances, retries, warnings): ([String], [String], [Finding]) = ([], [], [])
         for name in services.names where !unread.values.contains(where: { $0.contains(name) }) {
             let retrying: Int = counts.filter { $0.key.hasPrefix("\(name).retry.") }.map(\.value.ready).reduce(0, +)
-            if retrying > 0 { retries.append("\(name) \(retrying)") }
+            if retrying >= Self.manyRetries {
+                warnings.append(await warning(about: retrying, of: name))
+            } else if retrying > 0 {
+                retries.append("\(name) \(retrying)")
+            }
             instances.append("\(name) \(counts[name]?.workers ?? 0)")
             guard counts[name]?.workers ?? 0 == 0 else { continue }
             let (waiting, isScalable): (Int, Bool) = (
@@ -85,7 +92,18 @@ struct QueueChecks {
             + (instances.isEmpty ? [] : [.ok("instances", instances.joined(separator: ", "))])
             + (retries.isEmpty
                 ? [] : [.ok("retries", "events that wait in retry queues: \(retries.joined(separator: ", "))")])
+            + warnings
             + (findings.isEmpty ? [.ok("queues", "no dead letters, and no messages without a consumer")] : findings)
+    }
+
+    private func warning(about retries: Int, of service: String) async -> Finding {
+        let job: Job? = try? await ServiceClient(location).retryingJobs(of: service, limit: 1).jobs.first?.masked
+        let error: String = job?.error.map { "the last error of the next one: \($0)" } ?? "their errors are unknown"
+        return .warning(
+            "retries",
+            "events that wait in retry queues: \(service) \(retries); \(error)",
+            "orderctl jobs list \(service) --state retrying"
+        )
     }
 
     /// A queue keeps the members that it got when it was declared, also after nodes have joined.

@@ -116,7 +116,7 @@ struct DeadLettersCommand: AsyncParsableCommand {
             if let rate, !dryRun { return try await replayInSteps(rate) }
             let note: String =
                 "If an event fails again, it may wait in the queues of \(options.service) for a retry or for its server "
-                + "before it returns to the dead letters. `orderctl doctor` shows such events."
+                + "before it returns to the dead letters. `orderctl jobs list` and `orderctl doctor` show such events."
             try await options.settle(as: "replayed", dryRun: dryRun, note: note) { letters, queue, location in
                 try await BrokerSession.withPublisher(location.broker) { publisher in
                     var progress = Progress("dead letters replayed", total: letters.count)

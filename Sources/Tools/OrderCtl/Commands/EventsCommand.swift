@@ -51,32 +51,45 @@ struct EventsCommand: AsyncParsableCommand {
 
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Shows an event with its properties, headers and body."
+            abstract: "Shows an event with its properties, headers and body, and what each service did with it."
         )
         @Argument(help: "The event's id.", transform: textArgument) var id: String
         @OptionGroup var location: LocationOptions
 
         private struct Output: Encodable {
-            var event: LoggedEvent
-            var message: MessageDetails
+            private enum CodingKeys: CodingKey {
+                case id, journey
+            }
+
+            var id: String
+            var event: LoggedEvent?
+            var message: MessageDetails?
+            var journey: [Journey.Entry]
 
             func encode(to encoder: any Encoder) throws {
-                try event.encode(to: encoder)
-                try message.encode(to: encoder)
+                var container: KeyedEncodingContainer<CodingKeys> = encoder.container(keyedBy: CodingKeys.self)
+                try container.encode(id, forKey: .id)
+                try container.encode(journey, forKey: .journey)
+                try event?.encode(to: encoder)
+                try message?.encode(to: encoder)
             }
         }
 
         func run() async throws {
             let client = ServiceClient(try await location.locate())
-            guard let event = try await client.event(id) else {
+            guard let (event, journey) = try await client.eventWithJourney(id) else {
                 throw CommandError.negativeResult("Event \(id) does not exist, or is older than event.retention.")
             }
-            let message = MessageDetails(event.message(exchange: OrderEvents.exchange))
-            guard !location.json else { return try Console.json(Output(event: event, message: message)) }
+            let message: MessageDetails? = event.map { MessageDetails($0.message(exchange: OrderEvents.exchange)) }
+            guard !location.json else {
+                return try Console.json(Output(id: id, event: event, message: message, journey: journey.entries))
+            }
+            guard let event, let message else { return Console.line(journey.text) }
             var table = Table("FIELD", "VALUE")
             table.add("state", event.state)
             message.add(to: &table)
-            Console.line(table.text + "\n\n" + message.body)
+            // The body stays last, where scripts expect it.
+            Console.line([table.text, journey.text, message.body].joined(separator: "\n\n"))
         }
     }
 }

@@ -40,9 +40,14 @@ struct DeadLetterOptions: ParsableArguments {
         let letters = try await withQueue { queue, location in
             try await queue.read(limit: 200_000, with: location.broker)
         }
-        return Array(
-            letters.filter { filter.selects($0) }.sorted { ($0.lastFailedAt ?? "") < ($1.lastFailedAt ?? "") }
-                .prefix(limit ?? .max)
+        let selected: [DeadLetter] = letters.filter { filter.selects($0) }
+        if selected.isEmpty { mentionJobs() }
+        return Array(selected.sorted { ($0.lastFailedAt ?? "") < ($1.lastFailedAt ?? "") }.prefix(limit ?? .max))
+    }
+
+    private func mentionJobs() {
+        Console.error(
+            "An event that is running or waits for a retry is not a dead letter; see `orderctl jobs list \(service)`."
         )
     }
 
@@ -82,6 +87,7 @@ struct DeadLetterOptions: ParsableArguments {
             let result = dryRun ? nil : try await work(letters, queue, location)
             return (letters, result)
         }
+        if letters.isEmpty { mentionJobs() }
         let (done, failed) = (result?.done ?? 0, result?.failed ?? 0)
         if location.json {
             let ids = letters.map(\.id)

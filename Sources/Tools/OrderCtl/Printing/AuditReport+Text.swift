@@ -3,7 +3,9 @@ import ServiceKit
 
 extension AuditReport {
     func text(unchecked: [String]) -> String {
-        let states = State.allCases.filter { $0 != .repeated }
+        let states = State.allCases.filter { state in
+            state != .repeated && (state != .discarded || services.values.contains { $0[state.rawValue] != nil })
+        }
         var table = Table(["SERVICE"] + states.map { $0.rawValue.uppercased() })
         for (service, counts) in services.sorted(by: { $0.key < $1.key }) {
             table.add([service] + states.map { "\(counts[$0.rawValue] ?? 0)" })

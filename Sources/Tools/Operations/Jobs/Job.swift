@@ -1,0 +1,64 @@
+import OrderEvents
+
+/// One event at one service, while it is running, waits for a retry, or is a timer that is not due yet.
+package struct Job: Codable, Sendable {
+    package enum State: String, Codable, CaseIterable, Sendable {
+        case running, retrying, scheduled
+    }
+
+    package var service: String
+    package var state: State
+    package var id: String
+    package var type: String
+    package var subject: String?
+    /// The attempt that is running, has failed last, or is the first.
+    package var attempt: Int
+
+    // Of a running job.
+    package var worker: String?
+    package var runningMs: Int64?
+    /// `server` or `rate-limit`; nil while its handler runs.
+    package var waitsFor: String?
+    package var canStop: Bool?
+
+    // Of the others.
+    package var dueAt: String?
+    package var error: String?
+    package var isRepeating: Bool?
+    package var lastResult: Journey.Entry?
+
+    /// As lists show it.
+    var masked: Job {
+        var job: Job = self
+        job.subject = subject.flatMap { $0.isEmpty ? nil : PersonalData.withoutAddresses($0) }
+        job.error = error.map(PersonalData.withoutAddresses)
+        job.lastResult?.detail = lastResult?.detail.map(PersonalData.withoutAddresses)
+        job.lastResult?.subject = nil
+        return job
+    }
+
+    package var activity: String {
+        waitsFor.map { $0 == "server" ? "waits for a server" : "waits for a rate limit" } ?? "running"
+    }
+
+    /// `72 s`, `3 min 5 s`
+    package var runningTime: String {
+        let seconds: Int64 = (runningMs ?? 0) / 1_000
+        return seconds < 120 ? "\(seconds) s" : "\(seconds / 60) min \(seconds % 60) s"
+    }
+}
+
+extension Job {
+    init(retrying entry: Journey.Entry) {
+        self.init(
+            service: entry.service,
+            state: .retrying,
+            id: entry.eventId ?? "",
+            type: entry.eventType ?? "",
+            subject: entry.subject,
+            attempt: entry.attempt,
+            dueAt: entry.nextAt,
+            error: entry.detail
+        )
+    }
+}

@@ -1,0 +1,155 @@
+import OrderEvents
+import RabbitMQ
+import ServiceKit
+
+/// The jobs in one state, without personal data. It reads no queue, because the broker counts each reading as a delivery.
+package struct JobList: Sendable {
+    /// A service with the broker's numbers, which are nil if they are unknown.
+    package struct Service: Sendable {
+        let name: String
+        var workers: Int?
+        var retrying: Int?
+        let hasTimers: Bool
+
+        package init(_ name: String, workers: Int?, retrying: Int?, hasTimers: Bool) {
+            (self.name, self.workers, self.retrying, self.hasTimers) = (name, workers, retrying, hasTimers)
+        }
+    }
+
+    package let state: Job.State
+    /// Those that have run for the longest time, or are due first.
+    package private(set) var jobs: [Job] = []
+    /// What the list leaves out, and how it differs from the broker's numbers.
+    package private(set) var notes: [String] = []
+    /// Whether the order service or the broker could not be read.
+    package private(set) var lacksServer: Bool = false
+    /// The number of messages in the retry queues.
+    private var queued: Int?
+
+    package var title: String {
+        switch state {
+        case .running: "Running"
+        case .retrying: "Retrying: \(queued.map(String.init) ?? "an unknown number") in the retry queues"
+        case .scheduled: "Scheduled"
+        }
+    }
+
+    package static func read(
+        _ state: Job.State,
+        of services: [Service],
+        limit: Int,
+        _ client: ServiceClient
+    ) async -> JobList {
+        var list = JobList(state: state)
+        var count: Int = 0
+        await withTaskGroup(of: (JobList, Int).self) { group in
+            for service in services {
+                group.addTask {
+                    var part = JobList(state: state)
+                    let count: Int = await part.read(service, limit: limit, client)
+                    return (part, count)
+                }
+            }
+            for await (part, number) in group {
+                (list.jobs, list.notes) = (list.jobs + part.jobs, list.notes + part.notes)
+                (list.lacksServer, count) = (list.lacksServer || part.lacksServer, count + number)
+            }
+        }
+        list.notes.sort()
+        list.queued = services.reduce(0) { sum, service in sum.flatMap { sum in service.retrying.map { sum + $0 } } }
+        if count > limit { list.notes.append("Only the first \(limit) are listed.") }
+        // Other timers must not hide the repeating ones, which are few.
+        let sorted: [Job] = list.jobs.sorted(by: isBefore)
+        let chosen: [Job] = sorted.filter { $0.isRepeating == true } + sorted.filter { $0.isRepeating != true }
+        list.jobs = chosen.prefix(limit).sorted(by: isBefore).map(\.masked)
+        return list
+    }
+
+    private static func isBefore(_ first: Job, _ second: Job) -> Bool {
+        (second.runningMs ?? 0, first.dueAt ?? "", first.id) < (first.runningMs ?? 0, second.dueAt ?? "", second.id)
+    }
+
+    /// Returns how many jobs the service is known to have.
+    private mutating func read(_ service: Service, limit: Int, _ client: ServiceClient) async -> Int {
+        let name: String = service.name
+        switch state {
+        case .running:
+            let workers: [RunningJobs] = await client.runningJobs(of: name)
+            jobs = workers.flatMap(\.jobs)
+            guard let consumers = service.workers else {
+                lacksServer = true
+                notes.append(
+                    "\(name): \(counted(workers.count, "worker")) reached; the number of consumers is unknown."
+                )
+                break
+            }
+            guard consumers > workers.count else { break }
+            notes.append(
+                "\(name): \(consumers - workers.count) of \(counted(consumers, "consumer")) not reached. Such a worker has "
+                    + "no known address, does not respond, is from an earlier release, or is in another language."
+            )
+        case .retrying:
+            lacksServer = service.retrying == nil
+            guard service.retrying != 0 else { break }
+            do {
+                let count: Int
+                (jobs, count) = try await client.retryingJobs(of: name, limit: limit)
+                guard let queued = service.retrying, queued != count else { return count }
+                notes.append(
+                    "\(name): the retry queues have \(counted(queued, "event")), but the stored outcomes show \(count). "
+                        + "Outcomes arrive a little later, and a crash can lose some."
+                )
+                return count
+            } catch {
+                lacksServer = true
+                notes.append("\(name): its retries are unknown. \(error)")
+            }
+        case .scheduled:
+            do {
+                jobs = try await client.scheduledJobs(of: name, "limit=\(limit + 1)").jobs
+            } catch {
+                guard service.hasTimers else { break }
+                notes.append("\(name): its timers are unknown, because they need a worker of this release. \(error)")
+            }
+            for (index, job) in jobs.enumerated() where job.isRepeating == true {
+                do {
+                    jobs[index].lastResult = try await client.lastOutcome(of: name, "event_type", job.type)
+                } catch {
+                    notes.append("\(name): the last result of \(job.type) is unknown. \(error)")
+                }
+            }
+        }
+        return jobs.count
+    }
+}
+
+extension JobList.Service {
+    /// Counts the queues of one service, or of all.
+    package static func read(
+        _ name: String?,
+        _ client: ServiceClient
+    ) async throws -> (services: [Self], warning: String?) {
+        let known: KnownServices = await KnownServices(client, timeout: .seconds(5))
+        if let name, known.warning == nil, !known.names.contains(name), !known.queues.contains(name) {
+            throw CommandError.negativeResult("There is no service \(name); see `orderctl services`.")
+        }
+        let uncounted: [Self] = (name.map { [$0] } ?? known.names)
+            .map { name in
+                let hasTimers: Bool = known.records[name]?.hasTimers ?? !client.addresses(of: name).isEmpty
+                return Self(name, workers: nil, retrying: nil, hasTimers: hasTimers)
+            }
+        do {
+            let services: [Self] = try await QueueReader.with(client.location) { reader in
+                var services: [Self] = uncounted
+                for (index, service) in uncounted.enumerated() {
+                    services[index].workers = try await reader.counts(of: service.name)?.workers ?? 0
+                    services[index].retrying = try await RetryQueues(of: service.name, reader, client.location).count
+                }
+                return services
+            }
+            return (services, known.warning)
+        } catch {
+            return (uncounted, "The queues cannot be counted. \(error)")
+        }
+    }
+}

@@ -1,0 +1,98 @@
+import OrderEvents
+import RabbitMQ
+import ServiceKit
+
+/// Takes events out of the retry queues of a service before they are due.
+///
+/// A queue can only be read from its head, so the messages before the wanted one are read, too. RabbitMQ 4.2 counts that as
+/// a delivery, and three make a possible poison message. Therefore, a message is returned only once. After that, a copy
+/// replaces it, at the end of the queue.
+struct RetryQueues {
+    /// A quorum queue delays a channel with 32 unprocessed commands.
+    private static let batchSize: Int = 24
+
+    private let topology: ServiceTopology
+    private let broker: BrokerAdmin
+    /// The longest delay is first, so that an event that fails again is not read a second time.
+    private(set) var queues: [(delay: Duration, count: Int)] = []
+
+    var count: Int { queues.reduce(0) { $0 + $1.count } }
+
+    /// Only counts the messages.
+    init(of service: String, _ reader: QueueReader, _ location: SystemLocation) async throws {
+        (topology, broker) = (ServiceTopology(service), reader.broker)
+        let prefix: String = "\(service).retry."
+        let listed: [Duration] = reader.entries.keys.filter { $0.hasPrefix(prefix) }
+            .compactMap { Duration(text: String($0.dropFirst(prefix.count))) }
+        for delay in Set(reader.error == nil ? listed : location.retry.delays).sorted(by: >) {
+            queues.append((delay, try await reader.counts(of: topology.retryQueue(delay))?.ready ?? 0))
+        }
+    }
+
+    /// Replaces the message of one event, or all messages, with copies. The broker confirms each copy before the ack.
+    ///
+    /// - Parameter delay: That of the queue with the event, if it is known.
+    /// - Returns: The ids of the events.
+    func replace(
+        _ id: String?,
+        delay: Duration?,
+        through publisher: Publisher,
+        with copy: (Delivery) -> OutgoingMessage
+    ) async throws -> Set<String> {
+        var replaced: Set<String> = []
+        let expected: [(delay: Duration, count: Int)] = queues.filter { $0.delay == delay }
+        for (delay, count) in expected.isEmpty ? queues : expected {
+            var (held, batch): ([DeliveryTag], [(tag: DeliveryTag, copy: OutgoingMessage)]) = ([], [])
+            defer { for tag in held { broker.settle(tag, .requeue) } }
+            for _ in 0..<count where id == nil || replaced.isEmpty {
+                guard let message = try await broker.get(from: topology.retryQueue(delay), within: .seconds(10)) else {
+                    break
+                }
+                let event: String = message.properties.event(body: message.body).id ?? ""
+                if id == nil || id == event, replaced.insert(event).inserted {
+                    batch.append((message.tag, copy(message)))
+                } else if PoisonMessages.returns(of: message) == 0 {
+                    held.append(message.tag)
+                } else {
+                    batch.append((message.tag, freshCopy(of: message, delay: delay)))
+                }
+                if batch.count == Self.batchSize { try await commit(exchange(&batch, with: []), publisher) }
+            }
+            try await commit(batch, publisher)
+        }
+        return replaced
+    }
+
+    /// It expires when the original would have, as far as the messages before it permit.
+    private func freshCopy(of message: Delivery, delay: Duration) -> OutgoingMessage {
+        var copy: OutgoingMessage = message.copy(
+            exchange: topology.failures,
+            routingKey: ServiceTopology.retryKey(delay)
+        )
+        let failedAt: Timestamp? = message.properties.headers[RetryHeaders.lastFailedAt]?.text.flatMap { Timestamp($0) }
+        let remaining: Int64? = failedAt.map { ($0 + delay).milliseconds - Timestamp.now.milliseconds }
+        // A postponed event has the time of an earlier failure, or none.
+        if let remaining, remaining > 0 { copy.properties.expiration = "\(remaining)" }
+        return copy
+    }
+
+    private func commit(_ batch: [(tag: DeliveryTag, copy: OutgoingMessage)], _ publisher: Publisher) async throws {
+        guard let first = batch.first else { return }
+        let outcomes: [PublishOutcome] = await publisher.publish(contentsOf: batch.map(\.copy), within: .seconds(30))
+        for (entry, outcome) in zip(batch, outcomes) {
+            broker.settle(entry.tag, outcome.isConfirmed ? .acknowledge : .requeue)
+        }
+        // An ack has no reply, but the reply to a later request shows that the broker has received it.
+        _ = try? await broker.queue(topology.queue, within: .seconds(10))
+        if let failure = outcomes.first(where: { !$0.isConfirmed }) {
+            throw CommandError.unavailable(
+                "RabbitMQ did not confirm a copy (\(failure)); its event still waits for its retry."
+            )
+        }
+        guard !broker.isStale(first.tag) else {
+            throw CommandError.unavailable(
+                "The connection was lost after the copy was sent; the event may also be retried."
+            )
+        }
+    }
+}

@@ -1,0 +1,110 @@
+import Curl
+import OrderEvents
+import RabbitMQ
+import ServiceKit
+
+/// What one worker is doing.
+package struct RunningJobs: Decodable, Sendable {
+    var worker: String
+    package var jobs: [Job]
+    var address: WorkerAddress?
+}
+
+/// One of the instances behind a base URL.
+struct WorkerAddress: Decodable, Sendable {
+    var url: String
+    /// Replaces the header `Host` if the URL has an IP address in place of the name.
+    var host: String?
+}
+
+extension ServiceClient {
+    private static let listTimeout: Duration = .seconds(3)
+
+    /// Asks every worker of the service. Leaves out those that do not respond, or are from an earlier release.
+    package func runningJobs(of service: String) async -> [RunningJobs] {
+        await withTaskGroup(of: RunningJobs?.self) { group in
+            for url in addresses(of: service) {
+                for address in await Self.instances(behind: url) {
+                    group.addTask {
+                        guard
+                            let response = try? await send(
+                                "/live-jobs/running",
+                                to: address,
+                                timeout: Self.listTimeout
+                            ),
+                            response.status == 200, var running = try? RunningJobs(snakeCaseJSON: response.body)
+                        else { return nil }
+                        running.address = address
+                        for index in running.jobs.indices { running.jobs[index].worker = running.worker }
+                        return running
+                    }
+                }
+            }
+            // A worker can have several addresses.
+            var workers: [String: RunningJobs] = [:]
+            for await case let running? in group { workers[running.worker] = running }
+            return Array(workers.values)
+        }
+    }
+
+    /// The host of an `http` URL stands for all its IP addresses, as with the replicas of Docker Compose. With `https`, the
+    /// certificate must match the name.
+    static func instances(behind url: String) async -> [WorkerAddress] {
+        guard let parts = url.wholeMatch(of: /http:\/\/([^:\/\[]+)(:[0-9]+)?(.*)/), parts.1 != "localhost" else {
+            return [WorkerAddress(url: url)]
+        }
+        let (name, port, path): (String, String, String) = (String(parts.1), String(parts.2 ?? ""), String(parts.3))
+        let hosts: [String] = await withTimeout(listTimeout) { await HostAddresses.of(name) } ?? []
+        guard hosts.count > 1 else { return [WorkerAddress(url: url)] }
+        return hosts.map { WorkerAddress(url: "http://\($0)\(port)\(path)", host: name + port) }
+    }
+
+    /// Sends a POST request if there is a body, and otherwise a GET request.
+    func send(
+        _ path: String,
+        to address: WorkerAddress,
+        body: [UInt8]? = nil,
+        timeout: Duration
+    ) async throws(HTTPClientError) -> HTTPResponse {
+        var request = HTTPRequest(body == nil ? "GET" : "POST", address.url + path, body: body, timeout: timeout)
+        request.headers = authorization + (address.host.map { [("Host", $0)] } ?? [])
+        if body != nil { request.headers.append(("Content-Type", "application/json")) }
+        return try await http.send(request)
+    }
+
+    /// The timers that are not due yet: the next ones of each type, or the one with an id.
+    ///
+    /// - Returns: For an id, also the state in its receipt.
+    func scheduledJobs(of service: String, _ query: String) async throws(CommandError) -> (jobs: [Job], state: String?)
+    {
+        struct List: Decodable {
+            var jobs: [Job]
+            var state: String?
+        }
+        let list: List = try await get(
+            List.self,
+            "/live-jobs/scheduled?\(query)",
+            from: service,
+            timeout: Self.listTimeout
+        )
+        return (list.jobs, list.state)
+    }
+
+    /// The first jobs whose last outcome is a retry that is not due yet, and the number of all.
+    func retryingJobs(of service: String, limit: Int) async throws(CommandError) -> (jobs: [Job], count: Int) {
+        struct List: Decodable {
+            var outcomes: [Journey.Entry]
+            var count: Int
+        }
+        let path: String = "/jobs/\(service.percentEncoded)/retrying?limit=\(limit)"
+        let list: List = try await get(List.self, path, from: Topology.orderServiceName)
+        return (list.outcomes.map(Job.init(retrying:)), list.count)
+    }
+
+    /// - Parameter name: `event_id` or `event_type`.
+    func lastOutcome(of service: String, _ name: String, _ value: String) async throws(CommandError) -> Journey.Entry? {
+        struct Last: Decodable { var outcome: Journey.Entry? }
+        let path: String = "/jobs/\(service.percentEncoded)/last?\(name)=\(value.percentEncoded)"
+        return try await get(Last.self, path, from: Topology.orderServiceName).outcome
+    }
+}

@@ -1,0 +1,98 @@
+import ArgumentParser
+import Operations
+import ServiceKit
+
+extension Job.State: ExpressibleByArgument {}
+
+struct JobsCommand: AsyncParsableCommand {
+    static let configuration: CommandConfiguration = CommandConfiguration(
+        commandName: "jobs",
+        abstract: "Lists the jobs that are running, retrying or scheduled, runs them now, or gives them up.",
+        discussion: "A job is one event at one service.",
+        subcommands: [List.self, Run.self, Fail.self]
+    )
+
+    struct List: AsyncParsableCommand {
+        static let configuration: CommandConfiguration = CommandConfiguration(
+            abstract: "Lists jobs; it reads no queue."
+        )
+
+        @Argument(help: "Only the jobs of this service.", transform: serviceName) var service: String?
+        @Option(help: "Only the jobs in this state.") var state: Job.State?
+        @Option(help: "Maximum number of jobs in each state.") var limit: Int = 50
+        @OptionGroup var location: LocationOptions
+
+        func validate() throws {
+            try check("--limit", limit, in: 1...100_000)
+        }
+
+        func run() async throws {
+            let client = ServiceClient(try await location.locate(), connections: 8)
+            let (services, warning): ([JobList.Service], String?) = try await JobList.Service.read(service, client)
+            var lists: [JobList] = []
+            for state in state.map({ [$0] }) ?? Job.State.allCases {
+                lists.append(await JobList.read(state, of: services, limit: limit, client))
+            }
+            if location.json {
+                try Console.json(lists.flatMap(\.jobs))
+                for list in lists { for note in list.notes { Console.error("\(list.state.rawValue): \(note)") } }
+            } else {
+                Console.line(lists.map(\.text).joined(separator: "\n\n"))
+            }
+            if let warning { Console.error(warning) }
+            guard !lists.contains(where: \.lacksServer), warning == nil || !services.isEmpty else {
+                throw CommandError.unavailable("The list is incomplete.")
+            }
+        }
+    }
+
+    struct Run: AsyncParsableCommand {
+        static let configuration: CommandConfiguration = CommandConfiguration(
+            abstract: "Runs a retrying or scheduled job now.",
+            discussion: "A repeating timer gets an extra run with a new id, so the regular one still happens."
+        )
+
+        @Option(help: "The id of the job's event.", transform: textArgument) var id: String?
+        @Flag(help: "Run all retrying jobs of the service.") var all: Bool = false
+        @OptionGroup var options: Options
+
+        func validate() throws {
+            guard all == (id == nil) else { throw ValidationError("run requires either --id or --all") }
+        }
+
+        func run() async throws {
+            try await options.perform { if let id { try await $0.run(id) } else { try await $0.runAll() } }
+        }
+    }
+
+    struct Fail: AsyncParsableCommand {
+        static let configuration: CommandConfiguration = CommandConfiguration(
+            abstract: "Makes a retrying or running job a dead letter.",
+            discussion: "Of running jobs, only those of onExternal can be stopped. Their effect may still happen."
+        )
+
+        @Option(help: "The id of the job's event.", transform: textArgument) var id: String
+        @OptionGroup var options: Options
+
+        func run() async throws {
+            try await options.perform { try await $0.fail(id) }
+        }
+    }
+
+    struct Options: ParsableArguments {
+        @Argument(help: "The service, for example inventory.", transform: serviceName) var service: String
+        @Flag(help: "Dry run: show what would happen, without reading a queue.") var dryRun: Bool = false
+        @OptionGroup var location: LocationOptions
+
+        func perform(_ action: (JobActions) async throws -> JobActions.Result) async throws {
+            let client = ServiceClient(try await location.locate(), connections: 8)
+            let result: JobActions.Result = try await action(JobActions(of: service, client, isDryRun: dryRun))
+            if location.json { try Console.json(result) } else { Console.line(LogText.escaped(result.message)) }
+        }
+    }
+
+    @Sendable private static func serviceName(_ text: String) throws -> String {
+        guard text.isServiceName else { throw ValidationError("is not the name of a service") }
+        return text
+    }
+}
