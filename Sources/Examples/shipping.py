@@ -1,57 +1,132 @@
-"""A service in another language: it declares a queue, binds it to `orders.events`, and stores the id of each event together
-with its effect. It packs the orders that are reserved, so the order service's `event.types` must list `order.reserved`.
+"""A service in another language. It stores the id of each event together with its effect, retries after delays, and
+reports its outcomes. It packs the orders that are reserved, so the order service's `event.types` must list
+`order.reserved`.
 
+    orderctl topology apply shipping
     RABBITMQ_URL=$(orderctl broker url) python3 Sources/Examples/shipping.py
 
 It needs Debian's package python3-pika. `GET /asyncapi.yaml` of the order service describes all events and headers.
 """
 
-import json, os, pika, sqlite3
+import json
+import os
+import sqlite3
+import time
+import uuid
+from typing import Any
+
+import pika
+from pika.exceptions import ChannelClosedByBroker
+from pika.spec import Basic, BasicProperties
+
+# As in the names of the retry queues, with their seconds.
+DELAYS: list[tuple[str, int]] = [("1s", 1), ("5s", 5), ("30s", 30), ("2m", 120), ("10m", 600)]
+# The broker has written these, or would act on them.
+BROKER_HEADERS: tuple[str, ...] = (
+    "x-death", "x-first-death-", "x-last-death-", "x-delivery-count", "x-acquired-count", "CC", "BCC"
+)
 
 store = sqlite3.connect("shipping.db")
 store.execute("CREATE TABLE IF NOT EXISTS parcels (event_id TEXT PRIMARY KEY, order_id TEXT)")
 store.execute("CREATE INDEX IF NOT EXISTS parcels_by_order ON parcels (order_id)")
 store.execute("CREATE TABLE IF NOT EXISTS stopped (order_id TEXT PRIMARY KEY)")
-channel = pika.BlockingConnection(pika.URLParameters(os.environ["RABBITMQ_URL"])).channel()
-# RabbitMQ 4 moves a message to the dead-letter queue after 20 deliveries without an ack. The dead-letter queue needs a
-# higher limit, because the dashboard returns the messages that it has read.
-channel.queue_declare("shipping.dead", durable=True, arguments={"x-queue-type": "quorum",
-    "x-delivery-limit": 2000000000})
-channel.queue_declare("shipping", durable=True, arguments={"x-queue-type": "quorum", "x-delivery-limit": 20,
-    "x-dead-letter-exchange": "", "x-dead-letter-routing-key": "shipping.dead"})
-channel.queue_bind("shipping", "orders.events")
+connection = pika.BlockingConnection(pika.URLParameters(os.environ["RABBITMQ_URL"]))
+channel, reports = connection.channel(), connection.channel()
+channel.confirm_delivery()  # basic_publish then waits until the broker has the message
 channel.basic_qos(prefetch_count=64)  # maximum number of unacknowledged messages
 
-def pack(event_id: str, order: dict) -> str | None:
+
+def has_retry_queues() -> bool:
+    """Without `orderctl topology apply`, this declares the two queues that are enough to receive events."""
+    try:
+        connection.channel().exchange_declare("shipping.failures", passive=True)
+        return True
+    except ChannelClosedByBroker:
+        print("No delayed retries and no outcomes; run `orderctl topology apply shipping`, and start this program again")
+    quorum: dict[str, Any] = {"x-queue-type": "quorum"}
+    # RabbitMQ 4 would delete a dead letter that the dashboard has read 20 times.
+    channel.queue_declare("shipping.dead", durable=True, arguments=quorum | {"x-delivery-limit": 2000000000})
+    channel.queue_declare("shipping", durable=True, arguments=quorum | {
+        "x-delivery-limit": 20, "x-dead-letter-exchange": "", "x-dead-letter-routing-key": "shipping.dead"
+    })
+    channel.queue_bind("shipping", "orders.events")
+    return False
+
+
+def pack(event_id: str, order: dict[str, Any]) -> str | None:
     # A cancellation can arrive before the reservation.
     if store.execute("SELECT 1 FROM stopped WHERE order_id = ?", (order["id"],)).fetchone():
         return None
     if store.execute("INSERT OR IGNORE INTO parcels VALUES (?, ?)", (event_id, order["id"])).rowcount:
         return "Packing " + ", ".join(f"{item['quantity']} of product {item['sku']}" for item in order["items"])
+    return None
+
 
 def stop(order_id: str) -> str | None:
     store.execute("INSERT OR IGNORE INTO stopped VALUES (?)", (order_id,))
     if store.execute("DELETE FROM parcels WHERE order_id = ?", (order_id,)).rowcount:
         return f"Unpacking order {order_id}"
+    return None
 
-def handle(channel, method, properties, body):
-    headers = properties.headers or {}
+
+def fail(tag: int, properties: BasicProperties, body: bytes, attempt: int, error: Exception) -> dict[str, Any]:
+    """Replaces the message with a copy in a retry queue or in `shipping.dead`, and returns a part of the outcome."""
+    is_temporary = isinstance(error, sqlite3.OperationalError)
+    outcome: dict[str, Any] = {"state": "dead-lettered", "detail": f"{type(error).__name__}: {error}"[:256]}
+    if not has_retries:
+        channel.basic_reject(tag, requeue=is_temporary)
+        return outcome
+    headers = {name: value for name, value in (properties.headers or {}).items() if not name.startswith(BROKER_HEADERS)}
+    now = time.strftime("%Y-%m-%dT%H:%M:%S.000Z", time.gmtime())
+    headers |= {"retry-attempt": attempt, "retry-error": outcome["detail"], "retry-last-failed-at": now}
+    if is_temporary and attempt <= len(DELAYS):
+        name, seconds = DELAYS[attempt - 1]
+        key, at = f"retry.{name}", int(time.time() * 1000)
+        outcome |= {"state": "retrying", "at": at, "next_at": at + seconds * 1000}
+    else:
+        key = "dead"
+        headers["dead-letter-reason"] = "exhausted" if is_temporary else "permanent"
+    properties.headers, properties.delivery_mode, properties.expiration, properties.user_id = headers, 2, None, None
+    channel.basic_publish("shipping.failures", key, body, properties, mandatory=True)
+    channel.basic_ack(tag)  # only after the broker has confirmed the copy
+    return outcome
+
+
+def report(outcome: dict[str, Any]) -> None:
+    """For the journey and `orderctl jobs`. No effect depends on it, so it waits for no confirm."""
+    batch = {"service": "shipping", "outcomes": [{"at": int(time.time() * 1000)} | outcome]}
+    properties = BasicProperties(type="worker.outcomes", message_id=str(uuid.uuid4()), delivery_mode=2)
+    reports.basic_publish("orders.outcomes", "", json.dumps(batch), properties)
+
+
+def handle(_: object, method: Basic.Deliver, properties: BasicProperties, body: bytes) -> None:
+    tag = method.delivery_tag or 0
+    headers: dict[str, Any] = dict(properties.headers or {})
+    event_id: Any = headers.get("cloudEvents_id", properties.message_id)
     event_type = headers.get("cloudEvents_type", properties.type)
+    if event_type not in ("order.reserved", "order.canceled"):
+        channel.basic_ack(tag)
+        return
+    attempt = 1
     try:
-        if event_type in ("order.reserved", "order.canceled"):
-            if int(headers.get("event-version", 1)) > 1:
-                raise ValueError("unknown version")
-            with store:  # one transaction; a repeated event changes nothing
-                if event_type == "order.reserved":
-                    change = pack(headers.get("cloudEvents_id", properties.message_id), json.loads(body))
-                else:
-                    change = stop(json.loads(body)["order_id"])
-            if change:  # only after the commit
-                print(change)
-    except (ValueError, KeyError, TypeError):
-        return channel.basic_reject(method.delivery_tag, requeue=False)  # to shipping.dead
-    channel.basic_ack(method.delivery_tag)  # after the effect is stored
+        attempt += int(headers.get("retry-attempt", 0))
+        if int(headers.get("event-version", 1)) > 1:
+            raise ValueError("unknown version")
+        event = json.loads(body)
+        with store:  # one transaction; a repeated event changes nothing
+            change = pack(event_id, event) if event_type == "order.reserved" else stop(event["order_id"])
+        if change:  # only after the commit
+            print(change)
+        channel.basic_ack(tag)  # after the effect is stored
+        outcome: dict[str, Any] = {"state": "done", "detail": change}
+    except (sqlite3.OperationalError, ValueError, KeyError, TypeError) as error:
+        outcome = fail(tag, properties, body, attempt, error)
+    if has_retries and event_id:
+        subject = headers.get("cloudEvents_subject", properties.correlation_id)
+        report(outcome | {"event_id": event_id, "event_type": event_type, "subject": subject, "attempt": attempt})
 
+
+has_retries: bool = has_retry_queues()
 channel.basic_consume("shipping", handle)
 print("Waiting for orders")
 channel.start_consuming()

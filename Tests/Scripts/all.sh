@@ -62,7 +62,7 @@ static_checks() { each interfaces api_reference sample_data compose alerts pytho
 
 api_reference() { needs build && Config/api-reference; }
 
-python_types() { .build/test-python/bin/python -m mypy --strict --cache-dir=/dev/null --exclude shipping.py Sources; }
+python_types() { .build/test-python/bin/python -m mypy --strict --cache-dir=/dev/null Sources; }
 
 lint_javascript() { NODE_PATH=/usr/share/nodejs /usr/bin/eslint --format unix Config/dashboard; }
 

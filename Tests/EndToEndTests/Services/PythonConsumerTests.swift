@@ -52,6 +52,38 @@ struct PythonConsumerTests {
         }
     }
 
+    @Test("with the standard queues, it retries after a delay and reports outcomes, also from the queue of 1.3.0")
+    func retries() async throws {
+        let folder = try TemporaryDirectory("python-consumer")
+        let workers = ["--notification-workers", "0", "--analytics-workers", "0"]
+        try await OrderSystem.run(workers, environment: ["EVENT_TYPES": "order.reserved"]) { system in
+            let arguments = #""x-queue-type":"quorum","x-delivery-limit":20,"x-dead-letter-exchange":"""#
+            try await system.host.manage(
+                "PUT",
+                "queues/{vhost}/shipping",
+                #"{"durable":true,"arguments":{\#(arguments),"x-dead-letter-routing-key":"shipping.dead"}}"#
+            )
+            #expect(try await system.orderctl("topology", "apply", "shipping").output.hasPrefix("Declared"))
+            let program = try await start(in: folder, system)
+            _ = try await program.line(containing: "Waiting for orders")
+            let database = try Database.open(.sqlite(path: folder.text(of: "shipping.db")), migrations: [])
+            defer { database.close() }
+            _ = try await database.write { try $0.execute(sql: "ALTER TABLE parcels RENAME TO elsewhere") }
+            let order = try await system.place(orderBody(product: 2)).accepted()
+            try await system.journey(of: order, has: "shipping", "retrying", count: 2)
+            try await system.prints("no such table: parcels", "jobs", "list", "shipping", "--state", "retrying")
+            _ = try await database.write { try $0.execute(sql: "ALTER TABLE elsewhere RENAME TO parcels") }
+            #expect(try await system.orderctl("jobs", "run", "shipping", "--all").exit == .code(0))
+            try await system.journey(of: order, has: "shipping", "done")
+            #expect(
+                try await system.orderctl("jobs", "list", "shipping").output.contains("1 of 1 consumer not reached")
+            )
+            try await poison(system)
+            #expect(try await system.deadLetters(of: "shipping").map(\.reason) == ["permanent"])
+            await program.stop()
+        }
+    }
+
     private func start(in folder: TemporaryDirectory, _ system: OrderSystem) async throws -> ProgramUnderTest {
         try await ProgramUnderTest.start(
             Python.interpreter,
@@ -87,7 +119,7 @@ struct PythonConsumerTests {
         }
     }
 
-    /// The commands for dead letters work although this program has no exchange for failures and reports no outcomes.
+    /// The commands for dead letters work although, without `topology apply`, there are no outcomes and no exchange for failures.
     private func repair(_ system: OrderSystem) async throws {
         #expect(try await system.orderctl("dead-letters", "discard", "shipping", "--all").exit == .code(0))
         #expect(try await system.deadLetters(of: "shipping").isEmpty)
