@@ -99,7 +99,8 @@ struct Totals {
 
     /// If the order is earlier than the customer's first one so far, that one becomes a repeat order.
     private mutating func assignCohort(_ order: Order, createdAt: Timestamp) -> Category {
-        guard let customer = order.customerID else { return .guest }
+        // Some shops, such as WooCommerce, give all guests the id 0.
+        guard let customer = order.customerID, customer != "0" else { return .guest }
         let candidate: FirstOrder = (createdAt.milliseconds, order.id)
         if let first = firstOrders[customer] {
             guard candidate < first else { return .repeat }

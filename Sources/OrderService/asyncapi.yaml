@@ -409,7 +409,7 @@ components:
         tax: { type: number, minimum: 0 }
         tax_included: { type: boolean, description: Only present if the prices and shipping include the tax. }
         discount: { type: number, minimum: 0 }
-        total: { type: number, description: 'The lines, shipping and any tax not included, minus the discount.' }
+        total: { type: number, description: 'What the customer pays: the lines, shipping and any tax not included, minus the discount. The rounding of the shop can make it differ from that sum, by up to 100 of the smallest unit of the currency.' }
         currency: { type: string, description: ISO 4217. }
         created_at: { type: string, format: date-time, description: The time at which the order was accepted. }
         name: { type: string, description: The name of the customer. }
@@ -432,7 +432,7 @@ components:
         tax: { type: number, minimum: 0 }
         tax_included: { type: boolean, description: Only present if the prices and shipping include the tax. }
         discount: { type: number, minimum: 0 }
-        total: { type: number, description: 'The lines, shipping and any tax not included, minus the discount.' }
+        total: { type: number, description: 'What the customer pays: the lines, shipping and any tax not included, minus the discount. The rounding of the shop can make it differ from that sum, by up to 100 of the smallest unit of the currency.' }
         currency: { type: string, description: ISO 4217. }
         created_at: { type: string, format: date-time, description: The time at which the order was accepted. }
         name: { type: string, description: The name of the customer. }
@@ -457,7 +457,7 @@ components:
         tax: { type: number, minimum: 0 }
         tax_included: { type: boolean, description: Only present if the prices and shipping include the tax. }
         discount: { type: number, minimum: 0 }
-        total: { type: number, description: 'The lines, shipping and any tax not included, minus the discount.' }
+        total: { type: number, description: 'What the customer pays: the lines, shipping and any tax not included, minus the discount. The rounding of the shop can make it differ from that sum, by up to 100 of the smallest unit of the currency.' }
         currency: { type: string, description: ISO 4217. }
         created_at: { type: string, format: date-time, description: The time at which the order was accepted. }
         name: { type: string, description: The name of the customer. }
@@ -487,7 +487,7 @@ components:
         tax: { type: number, minimum: 0 }
         tax_included: { type: boolean, description: Only present if the prices and shipping include the tax. }
         discount: { type: number, minimum: 0 }
-        total: { type: number, description: 'The lines, shipping and any tax not included, minus the discount.' }
+        total: { type: number, description: 'What the customer pays: the lines, shipping and any tax not included, minus the discount. The rounding of the shop can make it differ from that sum, by up to 100 of the smallest unit of the currency.' }
         currency: { type: string, description: ISO 4217. }
         created_at: { type: string, format: date-time, description: The time at which the order was accepted. }
         name: { type: string, description: The name of the customer. }
@@ -516,7 +516,7 @@ components:
         tax: { type: number, minimum: 0 }
         tax_included: { type: boolean, description: Only present if the prices and shipping include the tax. }
         discount: { type: number, minimum: 0 }
-        total: { type: number, description: 'The lines, shipping and any tax not included, minus the discount.' }
+        total: { type: number, description: 'What the customer pays: the lines, shipping and any tax not included, minus the discount. The rounding of the shop can make it differ from that sum, by up to 100 of the smallest unit of the currency.' }
         currency: { type: string, description: ISO 4217. }
         created_at: { type: string, format: date-time, description: The time at which the order was accepted. }
         name: { type: string, description: The name of the customer. }

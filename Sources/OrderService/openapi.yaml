@@ -794,7 +794,7 @@ components:
         currency:
           description: An ISO 4217 code in upper or lower case. The default is the setting `order.currency`.
           type: [string, 'null']
-          pattern: '^([A-Za-z]{3})?$'
+          pattern: '^( *[A-Za-z]{3} *)?$'
         email: { anyOf: [{ type: string, format: idn-email, maxLength: 254 }, { enum: [null, ''] }] }
         phone: { type: [string, 'null'], pattern: '^((\(?\+)?([ ()./-]*[0-9]){5}[ ()./0-9-]*)?$', maxLength: 32 }
     Basket:
@@ -813,7 +813,7 @@ components:
           description: The shop's order number. It need not be unique; `Idempotency-Key` prevents duplicates.
           $ref: '#/components/schemas/Identifier'
         customer_id:
-          description: Missing for a guest.
+          description: Missing for a guest. The statistics also count the id 0 as a guest.
           $ref: '#/components/schemas/Identifier'
         user_id:
           description: Another name for a numeric `customer_id`. If both are given, they must be equal.
@@ -829,8 +829,10 @@ components:
         discount: { $ref: '#/components/schemas/OptionalAmount' }
         total:
           description: >-
-            If given, it must equal the lines plus shipping and any tax that they do not include, minus the
-            discount. That sum must be from 0 to 10000000000 in any case.
+            What the customer pays; by default, the lines plus shipping and any tax that they do not include, minus
+            the discount. It may differ from that sum by rounding: half of the currency's smallest unit for each
+            unit of the lines and each charge that is not 0, but at most 100 such units. It must be from 0 to
+            10000000000, also if it is calculated.
           anyOf:
             - { type: number, minimum: 0, maximum: 10000000000 }
             - $ref: '#/components/schemas/DecimalString'
@@ -839,7 +841,7 @@ components:
         language:
           description: Without templates for `en-GB`, messages use `en`, or else the default language.
           type: [string, 'null']
-          pattern: '^([A-Za-z][A-Za-z0-9_-]{1,34})?$'
+          pattern: '^( *[A-Za-z][A-Za-z0-9_-]{1,34} *)?$'
         metadata:
           description: >-
             The shop's own data, at most 16 KiB and 24 levels deep. It is in the events, but not in the
@@ -848,7 +850,7 @@ components:
         currency:
           description: An ISO 4217 code in upper or lower case. The default is the setting `order.currency`.
           type: [string, 'null']
-          pattern: '^([A-Za-z]{3})?$'
+          pattern: '^( *[A-Za-z]{3} *)?$'
         email: { anyOf: [{ type: string, format: idn-email, maxLength: 254 }, { enum: [null, ''] }] }
         phone:
           description: As in a short order. With an `email`, an invalid value is listed in `ignored` instead of refused.

@@ -87,7 +87,10 @@ struct DashboardPageTests {
     func tax() throws {
         let included = try OrderLines(order("reserved", #""tax":1.9,"tax_included":true,"#)).sums
         #expect(included.map { "\($0.name) \($0.amount)" } == ["Total 11.90", "Included tax 1.90"])
-        #expect(try OrderLines(order("reserved", #""tax":1.9,"#)).sums.map(\.name) == ["Subtotal", "Tax", "Total"])
+        let added = try OrderLines(order("reserved", #""tax":1.9,"discount":1.9,"#)).sums
+        #expect(added.map(\.name) == ["Subtotal", "Tax", "Discount", "Total"])
+        let rounded = try OrderLines(order("reserved", #""tax":0.01,"#)).sums
+        #expect(rounded.map { "\($0.name) \($0.amount)" }.suffix(2) == ["Rounding -0.01", "Total 11.90"])
     }
 
     @Test("the page of failures has neither the link to itself nor says that everything is working")

@@ -49,12 +49,58 @@ struct ShopInputTests {
             #""tax":4.2,"total":24.2"#:
                 #"total is 24.20, \#(sum); if the prices include the tax, send "tax_included": true"#,
             #""tax":4.2,"total":25"#: "total is 25.00, \(sum)",
-            #""tax":4.2,"total":28.4,"tax_included":true"#: "total is 28.40, but lines + shipping - discount is 24.20",
+            #""tax":4.2,"total":28.4,"tax_included":true"#:
+                #"total is 28.40, but lines + shipping - discount is 24.20; the total fits without "tax_included", so the prices seem to be net"#,
+            #""prices_include_tax":true"#: "prices_include_tax is not a known member",
             #""tax":24.21,"tax_included":true"#: "tax must not exceed lines + shipping, which include it",
             #""tax_included":"no""#: "tax_included must be true or false",
             #""taxes_included":true"#: "taxes_included is not a known member; did you mean tax_included?",
         ]
         for (members, error) in cases { #expect(try read(basket(members)).errors == [error]) }
+    }
+
+    @Test(
+        "a total may differ by half of the smallest unit for each unit and charge, but by at most 100",
+        arguments: [
+            (3, "10.08", #""tax":5.75"#, ["35.97", "36.00", "36.01"], ["35.96", "36.02", "37.00"]),
+            (1, "10.08", #""tax":0"#, ["10.08"], ["10.07", "10.09"]),
+            (1, "10.08", #""tax":1,"tax_included":true"#, ["10.08"], ["10.09"]),
+            (1, "10.08", #""discount":10.09"#, ["0.00"], ["0.01"]),
+            (9_000, "0.01", #""tax":0"#, ["89.00", "91.00"], ["88.99", "91.01"]),
+            (3, "101", #""currency":"JPY","tax":30"#, ["331.00", "335.00"], ["330", "336", "333.5"]),
+        ] as [(Int, String, String, [String], [String])]
+    )
+    func rounding(quantity: Int, price: String, members: String, accepted: [String], refused: [String]) throws {
+        for total in accepted + refused {
+            let body =
+                #"{"items":[{"sku":"A","quantity":\#(quantity),"price":\#(price)}],\#(members),"total":\#(total)}"#
+            #expect(try read(body).draft?.order.total.decimalText == (accepted.contains(total) ? total : nil))
+        }
+    }
+
+    @Test("other spellings give the same order or an error, and never another order")
+    func spellings() throws {
+        let plain =
+            #"{"items":[{"sku":"A","quantity":3,"price":10.08}],"tax":5.75,"total":36,"currency":"EUR","email":"a@b.example"}"#
+        let expected = try #require(try read(plain).draft).order
+        let variants = [
+            "10.08": [
+                #""10.08""#, "1008e-2", "10.080", #""10,08""#, #"" 10.08""#, #""€10.08""#, #""1 0.08""#, "10.084",
+            ],
+            "36": ["36.0", #""36.00""#, "3.6E1", #""36,00""#, #""36.000,00""#, #""+36""#, #""0x24""#, "3600"],
+            #""EUR""#: [#"" EUR""#, #""eur ""#, #""E UR""#, #"" ""#, #""€""#],
+            #""total""#: [#""Total""#, #""total ""#],
+            #""a@b.example""#: [#"" a@b.example ""#, #""a @b.example""#, #""a@b.example\n""#],
+        ]
+        var accepted = 0
+        for (original, others) in variants {
+            for other in others {
+                guard let order = try read(plain.replacing(original, with: other)).draft?.order else { continue }
+                #expect(order == expected, "\(other)")
+                accepted += 1
+            }
+        }
+        #expect(accepted == 9)
     }
 
     @Test("an integer may be text, unless it is ambiguous")

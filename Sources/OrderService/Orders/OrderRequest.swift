@@ -15,10 +15,11 @@ extension OrderDraft {
     private static let maxMetadataBytes: Int = 16_384
     /// Responses embed the metadata, and ``JSONValue`` reads 32 levels.
     private static let maxMetadataDepth: Int = 24
+    /// In the currency's smallest unit.
+    private static let maxRounding: Int = 100
     private static let zero: Money = Money(minorUnits: 0)
     private static let orderSynonyms: [String: String] = [
         "lines": "items", "line_items": "items", "customer": "customer_id", "locale": "language",
-        "prices_include_tax": "tax_included",
     ]
     private static let itemSynonyms: [String: String] = [
         "product_id": "sku", "qty": "quantity", "unit_price": "price", "title": "name", "description": "name",
@@ -31,12 +32,14 @@ extension OrderDraft {
             return nil
         }
         var reader = FieldReader(object)
-        requestedCurrency = reader.value("currency", Currency.rule) { $0.string.flatMap(Currency.code) }
+        requestedCurrency = reader.value("currency", Currency.rule) {
+            $0.string.flatMap { Currency.code($0.withoutOuterSpaces) }
+        }
         let currency = requestedCurrency ?? defaultCurrency
         order = Order(id: "", customerID: nil, items: [], total: Self.zero, currency: currency, createdAt: "")
         order.isShort = Self.isShort(object)
         if order.isShort { readShortForm(&reader) } else { readBasket(&reader) }
-        order.email = reader.text("email", Contact.emailRule, Contact.isEmail)
+        order.email = reader.trimmed("email", Contact.emailRule, Contact.isEmail)
         readPhone(&reader)
         if order.isShort {
             ignored = reader.unknownNames
@@ -89,7 +92,7 @@ extension OrderDraft {
                 $0.withoutLineBreaks.isOneLine(limit: 200)
             }?
             .withoutLineBreaks
-        order.language = reader.text("language", "must be a language tag, such as en or en-GB", Self.isLanguageTag)
+        order.language = reader.trimmed("language", "must be a language tag, such as en or en-GB", Self.isLanguageTag)
         let metadata = reader.value(
             "metadata",
             "must be a JSON object of at most 16 KiB, nested at most \(Self.maxMetadataDepth) levels deep"
@@ -127,18 +130,32 @@ extension OrderDraft {
         guard reader.errors.count == errorCount else { return }
         let charges = order.items.reduce(order.shipping.minorUnits) { $0 + $1.total.minorUnits }
         let beforeTax = Money(minorUnits: charges - order.discount.minorUnits)
-        let total = order.isTaxIncluded ? beforeTax : Money(minorUnits: beforeTax.minorUnits + order.tax.minorUnits)
-        order.total = total
+        let withTax = Money(minorUnits: beforeTax.minorUnits + order.tax.minorUnits)
+        let total = order.isTaxIncluded ? beforeTax : withTax
+        let isAccepted: Bool = statedTotal.map { isRounded($0, from: total, addingTax: !order.isTaxIncluded) } ?? false
+        order.total = isAccepted ? statedTotal ?? total : total
         let formula = order.isTaxIncluded ? "lines + shipping - discount" : "lines + shipping + tax - discount"
         var sum: String { "\(formula) is \(total.decimalText(in: currency))" }
-        if !(Self.zero...Order.maxTotal).contains(total) {
+        if !(Self.zero...Order.maxTotal).contains(order.total) {
             reader.reject("total", "must be from 0 to \(Order.maxTotal.jsonText), but \(sum)")
-        } else if let statedTotal, statedTotal != total {
-            let hint = statedTotal == beforeTax ? #"; if the prices include the tax, send "tax_included": true"# : ""
-            reader.reject("total", "is \(statedTotal.decimalText(in: currency)), but \(sum)\(hint)")
+        } else if let statedTotal, !isAccepted {
+            let (other, hint): (Money, String) =
+                order.isTaxIncluded
+                ? (withTax, #"; the total fits without "tax_included", so the prices seem to be net"#)
+                : (beforeTax, #"; if the prices include the tax, send "tax_included": true"#)
+            let fitsOther: Bool = isRounded(statedTotal, from: other, addingTax: order.isTaxIncluded)
+            reader.reject("total", "is \(statedTotal.decimalText(in: currency)), but \(sum)\(fitsOther ? hint : "")")
         } else if order.isTaxIncluded, order.tax.minorUnits > charges {
             reader.reject("tax", "must not exceed lines + shipping, which include it")
         }
+    }
+
+    /// Whether rounding can explain the difference. A shop that keeps net prices with more decimals sends each price and
+    /// each charge with an error of up to half of the currency's smallest unit.
+    private func isRounded(_ total: Money, from sum: Money, addingTax: Bool) -> Bool {
+        let charges: [Money] = [order.shipping, order.discount] + (addingTax ? [order.tax] : [])
+        let halves: Int64 = Int64(min(order.units + charges.count { $0 != Self.zero }, 2 * Self.maxRounding))
+        return 2 * abs(total.minorUnits - sum.minorUnits) <= halves * (Currency.hasDecimals(order.currency) ? 1 : 100)
     }
 
     /// BCP 47, also with the underscore of POSIX locales.
@@ -149,6 +166,11 @@ extension OrderDraft {
 }
 
 extension FieldReader {
+    /// Reads text without the outer spaces that a form can leave.
+    fileprivate mutating func trimmed(_ name: String, _ rule: String, _ isValid: (String) -> Bool) -> String? {
+        value(name, rule) { ($0.string?.withoutOuterSpaces).flatMap { isValid($0) ? $0 : nil } }
+    }
+
     /// Reads an integer, which may be in quotes as a form or a decimal column gives it: `"3"` or `"3.00"`.
     fileprivate mutating func positiveInteger(_ name: String, isRequired: Bool = false, upTo limit: Int64) -> Int64? {
         value(name, isRequired: isRequired, "must be an integer from 1 to \(limit)") { value -> Int64? in
@@ -170,16 +192,32 @@ extension FieldReader {
         _ currency: String,
         upTo limit: Money = Order.maxAmount
     ) -> Money? {
-        let amount = value(
-            name,
-            isRequired: isRequired,
-            "must be a number or a decimal string from 0 to \(limit.jsonText) with at most two decimals"
-        ) { value -> Money? in
-            let amount: Money? = Money(requested: value.string.flatMap(JSONValue.init(decimal:)) ?? value)
-            return amount.flatMap { $0.minorUnits >= 0 && $0 <= limit ? $0 : nil }
+        let rule: String = "must be a number or a decimal string from 0 to \(limit.jsonText) with at most two decimals"
+        let given: JSONValue? = value(name, isRequired: isRequired, rule) {
+            $0.string.flatMap(JSONValue.init(decimal:)) ?? $0
         }
-        if let amount { checkDecimals(name, amount, currency) }
+        guard let given else { return nil }
+        guard let amount = Money(requested: given), amount.minorUnits >= 0, amount <= limit else {
+            reject(name, rule + Self.remedy(for: given, in: name))
+            return nil
+        }
+        checkDecimals(name, amount, currency)
         return amount
+    }
+
+    /// What to send in place of an invalid amount; empty if that is unknown.
+    private static func remedy(for value: JSONValue, in name: String) -> String {
+        guard case .number(let text) = value, let number = Double(text), name != "total" || number > 0 else {
+            return ""
+        }
+        if number < 0 {
+            return name == "discount"
+                ? "; send the amount that is taken off, without a minus sign"
+                : #"; leave a coupon or credit out here, and add its amount to "discount", without a minus sign"#
+        }
+        guard number < 1e9, value.money == nil else { return "" }
+        return name == "total"
+            ? "; send what the customer pays" : #"; round it, and send what the customer pays as "total""#
     }
 
     fileprivate mutating func checkDecimals(_ name: String, _ amount: Money, _ currency: String) {

@@ -39,7 +39,8 @@ public struct Order: Equatable, Sendable {
     public var isTaxIncluded: Bool = false
     /// The discount on the whole order, as a positive amount.
     public var discount: Money = Money(minorUnits: 0)
-    /// The lines plus shipping and any tax that they do not include, minus the discount.
+    /// The lines plus shipping and any tax that they do not include, minus the discount. It is what the customer pays, so
+    /// the shop's rounding can make it differ from that sum, by up to 100 of the currency's smallest unit.
     public var total: Money
     /// ISO 4217, in upper case.
     public var currency: String

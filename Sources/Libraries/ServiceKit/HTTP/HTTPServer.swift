@@ -108,8 +108,11 @@ package struct HTTPLimits: Sendable {
     var headTimeout = Duration.seconds(15)
     /// The maximum time from there to the last byte of the body.
     var bodyTimeout = Duration.seconds(60)
-    /// The maximum time without a byte from the client, also between two requests.
-    var idleTimeout = Duration.seconds(60)
+    /// The maximum time without a byte from the client, also between two requests. A proxy that reuses a connection just
+    /// as it is closed returns an error, so this exceeds the proxies' own timeouts, up to the 600 s of Google's.
+    var idleTimeout = Duration.seconds(620)
+    /// The same while half of the connections are in use, so that a client that leaks them cannot take all.
+    var crowdedIdleTimeout: Duration = .seconds(60)
     /// The maximum time for open requests during a graceful shutdown.
     var shutdownTimeout = Duration.seconds(10)
 
@@ -121,17 +124,26 @@ package struct HTTPLimits: Sendable {
 /// One connection: Hummingbird's HTTP/1 channel with ``HTTPComplianceHandler``.
 private final class HTTPChannel: ServerChildChannel {
     private let http1: HTTP1Channel
+    private let crowded: HTTP1Channel
     private let limits: HTTPLimits
     private let connections = Atomic(0)
 
     init(_ limits: HTTPLimits, responder: @escaping HTTPChannelHandler.Responder) {
         self.limits = limits
-        http1 = HTTP1Channel(
+        http1 = Self.channel(idleTimeout: limits.idleTimeout, responder)
+        crowded = Self.channel(idleTimeout: min(limits.idleTimeout, limits.crowdedIdleTimeout), responder)
+    }
+
+    private static func channel(
+        idleTimeout: Duration,
+        _ responder: @escaping HTTPChannelHandler.Responder
+    ) -> HTTP1Channel {
+        HTTP1Channel(
             responder: { (request, writer: consuming ResponseWriter, channel) in
                 try await responder(request.sendingContinue(on: channel), writer, channel)
             },
             configuration: HTTP1Channel.Configuration(
-                idleTimeout: TimeAmount(limits.idleTimeout),
+                idleTimeout: TimeAmount(idleTimeout),
                 // Browsers and proxies send heads of up to 8 KiB. Larger ones get 400.
                 httpDecoderConfiguration: .init(
                     maxHeaderFieldSize: 16_384,
@@ -143,13 +155,14 @@ private final class HTTPChannel: ServerChildChannel {
     }
 
     func setup(channel: any Channel, logger: Logger) -> EventLoopFuture<HTTP1Channel.Value> {
-        let isRefused = connections.add(1, ordering: .relaxed).newValue > limits.connections
+        let count: Int = connections.add(1, ordering: .relaxed).newValue
+        let isRefused = count > limits.connections
         if isRefused {
             connections.subtract(1, ordering: .relaxed)
         } else {
             channel.closeFuture.whenComplete { _ in self.connections.subtract(1, ordering: .relaxed) }
         }
-        return http1.setup(channel: channel, logger: logger)
+        return (count * 2 > limits.connections ? crowded : http1).setup(channel: channel, logger: logger)
             .flatMapThrowing { [limits] value in
                 let pipeline = channel.pipeline.syncOperations
                 let decoder = try pipeline.handler(type: ByteToMessageHandler<HTTPRequestDecoder>.self)

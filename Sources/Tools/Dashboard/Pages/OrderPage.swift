@@ -70,8 +70,10 @@ struct OrderLines {
             ("Shipping", order.shipping.minorUnits), ("Tax", order.isTaxIncluded ? 0 : order.tax.minorUnits),
             ("Discount", -order.discount.minorUnits),
         ]
+        let subtotal: Int64 = order.items.reduce(0) { $0 + $1.total.minorUnits }
+        amounts.append(("Rounding", amounts.reduce(order.total.minorUnits - subtotal) { $0 - $1.cents }))
         amounts.removeAll { $0.cents == 0 }
-        if !amounts.isEmpty { amounts.insert(("Subtotal", order.items.reduce(0) { $0 + $1.total.minorUnits }), at: 0) }
+        if !amounts.isEmpty { amounts.insert(("Subtotal", subtotal), at: 0) }
         var sums = amounts.map { Sum(name: $0.name, amount: listed.text(of: Money(minorUnits: $0.cents))) }
         sums.append(Sum(name: "Total", amount: listed.text(of: order.total), isTotal: true))
         if order.isTaxIncluded, order.tax.minorUnits != 0 {
