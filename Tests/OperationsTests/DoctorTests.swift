@@ -71,6 +71,21 @@ struct DoctorTests {
         )
     }
 
+    @Test("a disk near its alarm is a warning, and so are the checks that need the broker's statistics")
+    func smallServer() {
+        func disk(free: FieldValue) -> [String] {
+            problems(facts { ($0.nodes[0].diskFree, $0.nodes[0].diskFreeLimit) = (free, 64_000_000) })
+        }
+        #expect(
+            disk(free: 70_000_000) == [
+                "node rabbit@one: only 6 MB of free disk space until the disk alarm blocks publishing"
+            ]
+        )
+        #expect(disk(free: 2_000_000_000).isEmpty && disk(free: "unknown").isEmpty)
+        let skipped = findings(facts { $0.overview.disableStats = true }).filter { $0.state != .ok }
+        #expect(skipped.map(\.state) == [.warning] && skipped[0].detail.contains("statistics are disabled"))
+    }
+
     @Test("messages without a consumer are a problem, dead letters a warning, waiting retries neither")
     func queues() {
         let findings = [

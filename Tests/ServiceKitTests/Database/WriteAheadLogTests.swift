@@ -57,6 +57,25 @@ struct WriteAheadLogTests {
         #expect(rows == 100)
     }
 
+    @Test("a log that has grown during a long read shrinks afterwards")
+    func shrinking() async throws {
+        let database = try open()
+        let latch = Latch()
+        let (begun, begin) = AsyncStream.makeStream(of: Void.self)
+        async let read: Void = database.read { transaction in
+            _ = try transaction.query(sql: "SELECT id FROM blobs")
+            begin.yield()
+            latch.wait()
+        }
+        for await _ in begun { break }
+        for _ in 0..<4 { try await database.store(megabytes: 10) }
+        #expect(try size(of: "test.db-wal") > 40 << 20)
+        latch.open()
+        try await read
+        for _ in 0..<3 { try await database.store(megabytes: 0) }
+        #expect(try size(of: "test.db-wal") <= 20 << 20)
+    }
+
     @Test("a purge fails while another process reads old rows, and empties the log afterwards")
     func purge() async throws {
         let (first, second) = (try open(lockTimeout: .milliseconds(200)), try open())

@@ -28,9 +28,19 @@ package enum RetentionLoop {
             logger: logger
         )
         await cancelWhenGracefulShutdown {
+            var clock = RetentionClock()
             while !Task.isCancelled {
+                let now: Timestamp? = clock.time(onJump: { gain in
+                    logger.warning(
+                        "The clock has jumped ahead; deleting old \(subject) pauses for a day",
+                        metadata: [
+                            "jump": "\(gain.text)",
+                            "remedy": "check the time, and correct it before you restart this program",
+                        ]
+                    )
+                })
                 do {
-                    try await prune(Timestamp(milliseconds: Timestamp.now.milliseconds - period.milliseconds))
+                    if let now { try await prune(Timestamp(milliseconds: now.milliseconds - period.milliseconds)) }
                     log.succeeded()
                 } catch {
                     if !Task.isCancelled { log.failed(["error": "\(error)"]) }

@@ -9,6 +9,8 @@ package struct BrokerFacts: Sendable {
     struct Overview: Decodable, Sendable {
         var rabbitmqVersion: String
         var listeners: [Values]?
+        /// The API then lists no consumers.
+        var disableStats: Bool?
 
         /// The node that listens at this address, if only one can be meant.
         func node(at endpoint: Endpoint) -> String? {
@@ -33,6 +35,9 @@ package struct BrokerFacts: Sendable {
         var beingDrained: Bool?
         var memAlarm: Bool?
         var diskFreeAlarm: Bool?
+        /// In bytes, or a text if the broker does not monitor its disk.
+        var diskFree: FieldValue?
+        var diskFreeLimit: FieldValue?
         var partitions: [String]?
         var enabledPlugins: [String]?
     }
@@ -152,7 +157,7 @@ package struct BrokerFacts: Sendable {
             + facts.users.filter { !permitted.contains($0.name) && $0.name != "guest" }
             .map { Permissions(user: $0.name) }
         // A login that may not list the nodes sees only its own connections.
-        guard !skipped.contains(.nodes) else { return facts }
+        guard !skipped.contains(.nodes), facts.overview.disableStats != true else { return facts }
         // Consumers before connections, so that the connection of each consumer is in the list unless it has ended.
         let consumers: [Entry] = try await api.list("consumers/\(host)")
         let connections: [Connection] = try await api.list(

@@ -24,6 +24,7 @@ package struct BrokerObjects: Sendable {
         var effectivePolicyDefinition: Arguments?
         /// `classic`, `quorum` or `stream`.
         var type: String?
+        var exclusive: Bool?
     }
 
     package struct Binding: Decodable, Sendable {

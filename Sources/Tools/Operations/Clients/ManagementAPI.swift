@@ -34,7 +34,7 @@ package struct ManagementAPI: Sendable {
     /// virtual host.
     package func objects() async throws(CommandError) -> BrokerObjects? {
         let queues =
-            "name,type,durable,arguments,messages,message_bytes,policy,operator_policy,effective_policy_definition"
+            "name,type,durable,exclusive,arguments,messages,message_bytes,policy,operator_policy,effective_policy_definition"
         guard let exchanges = try await get([BrokerObjects.Exchange].self, "exchanges/\(virtualHost)") else {
             return nil
         }

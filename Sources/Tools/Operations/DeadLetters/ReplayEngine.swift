@@ -1,3 +1,4 @@
+import OrderEvents
 import RabbitMQ
 import ServiceKit
 
@@ -22,8 +23,9 @@ package struct ReplayEngine: Sendable {
     /// Performs all replays of the dashboard, and waits for new ones, until the task is cancelled.
     package func run() async {
         var pruned: ContinuousClock.Instant?
+        var clock = RetentionClock()
         while !Task.isCancelled {
-            if pruned.map({ $0.duration(to: .now) > .seconds(3_600) }) ?? true {
+            if clock.time() != nil, pruned.map({ $0.duration(to: .now) > .seconds(3_600) }) ?? true {
                 try? await store.prune()
                 pruned = .now
             }

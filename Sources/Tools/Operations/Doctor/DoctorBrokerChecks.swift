@@ -5,6 +5,8 @@ import RabbitMQ
 struct BrokerChecks {
     /// The oldest version with which this system is tested.
     private static let oldestVersion = (3, 10)
+    /// In bytes: enough for a backlog of about 150,000 orders in three queues.
+    private static let diskMargin: Int64 = 1_000_000_000
 
     let facts: BrokerFacts
     let topology: Topology
@@ -67,9 +69,16 @@ struct BrokerChecks {
                     "rabbitmqctl set_vm_memory_high_watermark 0.7  # if the machine has that much memory to spare"
                 findings.problem(check, "memory alarm: publishing is blocked", remedy)
             }
+            let diskRemedy: String =
+                "rabbitmqctl status  # shows the data directory and the limit; free up space on that disk"
             if node.diskFreeAlarm == true {
-                let remedy = "rabbitmqctl status  # shows the data directory and the limit; free up space on that disk"
-                findings.problem(check, "disk alarm: publishing is blocked", remedy)
+                findings.problem(check, "disk alarm: publishing is blocked", diskRemedy)
+            } else if let free = node.diskFree?.integer, let limit = node.diskFreeLimit?.integer,
+                free - limit < Self.diskMargin
+            {
+                let detail: String =
+                    "only \((free - limit) / 1_000_000) MB of free disk space until the disk alarm blocks publishing"
+                findings.append(.warning(check, detail, diskRemedy))
             }
             if let partitions = node.partitions, !partitions.isEmpty {
                 let remedy =
@@ -153,6 +162,14 @@ struct BrokerChecks {
     /// queue among all of its consumers. Workers belong to the same system if they use the same database, even on
     /// different hosts.
     private var consumers: [Finding] {
+        guard facts.overview.disableStats != true else {
+            let remedy: String =
+                "rabbitmqctl list_consumers  # or remove management.disable_stats and "
+                + "management_agent.disable_metrics_collector from the broker's configuration"
+            return [
+                .warning("skipped", "the broker's statistics are disabled, so its consumers were not checked", remedy)
+            ]
+        }
         let queues = Set(topology.queues.map(\.name))
             .filter { name in ownServices.contains { name == $0 || name.hasPrefix("\($0).") } }
         let consumers = facts.consumers.filter { queues.contains($0.queue) }.sorted { $0.queue < $1.queue }

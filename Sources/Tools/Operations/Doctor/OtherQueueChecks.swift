@@ -19,8 +19,8 @@ struct OtherQueueChecks {
             let service: String = queue.name.replacing(/\.(dead|lock(\.lock)*|retry\.[0-9a-z]+)$/, with: "")
             let isUnknown: Bool = !names.contains("\(service).dead")
             guard isSubscriber || isUnknown else { continue }
-            // This fails for an exclusive queue.
-            let status: QueueReader.Counts? = try? await reader.counts(of: queue.name)
+            // The broker would refuse this for an exclusive queue, and log an error.
+            let status: QueueReader.Counts? = queue.exclusive == true ? nil : try? await reader.counts(of: queue.name)
             if isSubscriber, let limit = Self.lengthLimit(of: queue, messages: status?.ready ?? queue.messages) {
                 findings.append(limit)
             } else if isUnknown, let status, status.ready > 0, status.workers == 0 {

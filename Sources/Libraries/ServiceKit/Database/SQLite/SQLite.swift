@@ -72,6 +72,8 @@ final class SQLite: StorageEngine {
         try pool.writeWithoutTransaction { connection in
             // After opening, because GRDB sets NORMAL, which may lose the last commits in a power failure.
             try connection.execute(sql: "PRAGMA synchronous = FULL")
+            // While a reader is open, the log grows. Without a limit, its file would keep that size.
+            try connection.execute(sql: "PRAGMA journal_size_limit = \(WriteAheadLog.fileLimit)")
             // Overwrites deleted rows with zeros. It is the default in Debian, but not in SQLite's own builds.
             try connection.execute(sql: "PRAGMA secure_delete = ON")
         }

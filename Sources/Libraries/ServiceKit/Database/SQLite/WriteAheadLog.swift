@@ -13,6 +13,8 @@ import Synchronization
 final class WriteAheadLog: Sendable {
     /// 16 MB. With SQLite's default of 4 MB, frequently written pages are copied four times as often.
     private static let pageLimit: CInt = 4_000
+    /// The size to which the file is cut when the log restarts; a little more than it usually reaches.
+    static let fileLimit: Int = 20 << 20
 
     /// Only holds locks, and does not wait for them.
     private let locking: DatabaseQueue

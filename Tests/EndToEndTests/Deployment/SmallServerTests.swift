@@ -1,0 +1,31 @@
+import BrokerNode
+import TestSupport
+import Testing
+
+@Suite("A small server", .serialized, .brokerInstalled)
+struct SmallServerTests {
+    @Test("the broker keeps a small log in memory and logs no errors, and doctor warns before the disk alarm")
+    func broker() async throws {
+        try await OrderSystem.run { system in
+            func rabbitmqctl(_ arguments: String...) async throws -> String {
+                try await ProgramUnderTest.run(system.directory.text(of: "rabbitmq/rabbitmqctl"), arguments).output
+            }
+            #expect(try await rabbitmqctl("eval", "application:get_env(ra, wal_max_size_bytes).") == "{ok,33554432}")
+            #expect(try await system.orderctl("doctor").exit == .code(0))
+            let search = try await ProgramUnderTest.run(
+                "/bin/grep",
+                ["-rhE", "resource_locked|access_refused", "--include=*.log", system.directory.text(of: "rabbitmq")]
+            )
+            #expect(search.exit == .code(1), "\(search.output)")
+            // Other tests change the free space, too.
+            var output = ""
+            try await eventually(within: .seconds(90), "doctor warns: \(output)") {
+                output = try await system.orderctl("doctor").output
+                if output.contains("until the disk alarm") { return true }
+                let free = try #require(Int(await rabbitmqctl("eval", "rabbit_disk_monitor:get_disk_free().")))
+                _ = try await rabbitmqctl("set_disk_free_limit", "\(max(1, free - 500_000_000))")
+                return false
+            }
+        }
+    }
+}
