@@ -35,7 +35,8 @@ x-program: &program
   tmpfs:
     - /tmp
   security_opt:
-    - no-new-privileges:true
+    # Ubuntu's Docker snap starts no container with this option; there, put NO_NEW_PRIVILEGES=false into .env.
+    - no-new-privileges:${NO_NEW_PRIVILEGES:-true}
   cap_drop:
     - ALL
   depends_on:
@@ -44,8 +45,9 @@ x-program: &program
     database-logins:
       condition: service_completed_successfully
 
-# Settings files and templates are read from the checkout, so that a change needs only a restart.
-x-config: &config ./Config:/var/lib/order-events/Config:ro
+# Settings files and templates are read from the checkout, so that a change needs only a restart. With `z`, SELinux
+# permits that. It relabels the host's files, so the certificate, which other programs may use, is mounted without it.
+x-config: &config ./Config:/var/lib/order-events/Config:ro,z
 
 x-environment: &environment
   # Config/container/entry finds the database's URL next to this file, and adds the operator's key to HTTP_KEYS.
@@ -99,9 +101,10 @@ services:
       VARIABLES_DIRECTORY: /run/variables
       LOGINS_DIRECTORY: /logins
     restart: "no"
-    # New volumes belong to root. The capability lets it read files in .env.d that only their owner may read.
+    # New volumes belong to root. The first capability lets it read files in .env.d that only their owner may read, and the
+    # others let it check that the services' user can read Config.
     user: root
-    cap_add: [DAC_OVERRIDE]
+    cap_add: [DAC_OVERRIDE, SETUID, SETGID]
     depends_on: []
     healthcheck:
       disable: true
@@ -110,7 +113,7 @@ services:
       - /logins
     volumes:
       - *config
-      - ./.env.d:/run/variables:ro
+      - ./.env.d:/run/variables:ro,z
       - broker-definitions:/logins/broker
       - operator-login:/logins/operator
       - order-service-login:/logins/order-service
@@ -155,9 +158,9 @@ services:
       - "127.0.0.1:${RABBITMQ_PORT:-5672}:5672"
     volumes:
       - rabbitmq-data:/var/lib/rabbitmq
-      - ./Config/rabbitmq/rabbitmq.conf:/etc/rabbitmq/rabbitmq.conf:ro
-      - ./Config/rabbitmq/container.conf:/etc/rabbitmq/conf.d/50-container.conf:ro
-      - ./Config/rabbitmq/enabled_plugins:/etc/rabbitmq/enabled_plugins:ro
+      - ./Config/rabbitmq/rabbitmq.conf:/etc/rabbitmq/rabbitmq.conf:ro,z
+      - ./Config/rabbitmq/container.conf:/etc/rabbitmq/conf.d/50-container.conf:ro,z
+      - ./Config/rabbitmq/enabled_plugins:/etc/rabbitmq/enabled_plugins:ro,z
       - broker-definitions:/etc/rabbitmq/definitions:ro
     healthcheck:
       # The listener opens last, after plugins and definitions are loaded. `rabbitmq-diagnostics` would start an Erlang VM
@@ -199,7 +202,7 @@ services:
       - postgres-logins:/run/logins:ro
     healthcheck:
       # Over TCP, because the server that creates the database listens on a local socket only.
-      test: ["CMD", "pg_isready", "--host=127.0.0.1", "--dbname=shop"]
+      test: ["CMD", "pg_isready", "--host=127.0.0.1", "--username=postgres", "--dbname=shop"]
       interval: 2s
       timeout: 5s
       # After a crash, a large database or backlog takes time.
@@ -248,7 +251,7 @@ services:
       - order-service-login:/run/login:ro
 
   # Distributes the requests over all order services. For HTTPS, set PROXY_CERTIFICATE to the path of a PEM file with a
-  # certificate and its key. Set HTTP_KEYS before you publish the port to other machines.
+  # certificate and its key; it must begin with / or ./. Set HTTP_KEYS before you publish the port to other machines.
   proxy:
     image: caddy:2
     logging: *logging
@@ -264,7 +267,7 @@ services:
     ports:
       - "127.0.0.1:${HTTP_PORT:-8001}:8001"
     volumes:
-      - ./Config/container/Caddyfile:/etc/caddy/Caddyfile:ro
+      - ./Config/container/Caddyfile:/etc/caddy/Caddyfile:ro,z
       - ${PROXY_CERTIFICATE:-/dev/null}:/run/proxy.pem:ro
 
   notification-worker:
@@ -386,7 +389,7 @@ services:
       FULFILLMENT_DATABASE_FILE: /run/logins/fulfillment/database
     volumes:
       - *config
-      - ./backups:/backups
+      - ./backups:/backups:z
       - operator-login:/run/login:ro
       - order-service-login:/run/logins/order-service:ro
       - notification-login:/run/logins/notification:ro
@@ -403,7 +406,7 @@ services:
     ports:
       - "127.0.0.1:9090:9090"
     volumes:
-      - ./Config/prometheus:/etc/prometheus:ro
+      - ./Config/prometheus:/etc/prometheus:ro,z
       - operator-login:/run/login:ro
 
   grafana:
@@ -421,9 +424,9 @@ services:
       GF_AUTH_DISABLE_LOGIN_FORM: "true"
       GF_AUTH_BASIC_ENABLED: "false"
     volumes:
-      - ./Config/grafana/provisioning.yml:/etc/grafana/provisioning/datasources/order-events.yml:ro
-      - ./Config/grafana/provisioning.yml:/etc/grafana/provisioning/dashboards/order-events.yml:ro
-      - ./Config/grafana/order-events.json:/etc/grafana/dashboards/order-events.json:ro
+      - ./Config/grafana/provisioning.yml:/etc/grafana/provisioning/datasources/order-events.yml:ro,z
+      - ./Config/grafana/provisioning.yml:/etc/grafana/provisioning/dashboards/order-events.yml:ro,z
+      - ./Config/grafana/order-events.json:/etc/grafana/dashboards/order-events.json:ro,z
 
 volumes:
   rabbitmq-data:

@@ -1,6 +1,11 @@
 # One image with all programs. compose.yaml selects the program of each container.
 
 FROM swift:6.3-bookworm AS builder
+# Otherwise, the scripts would fail much later, with "not found".
+COPY Config/container/entry /tmp/entry
+RUN if grep -q "$(printf '\r')" /tmp/entry; then \
+        echo 'This checkout has CRLF line ends. Clone it again: git clone --config core.autocrlf=false <url>' >&2; exit 1; \
+    fi
 RUN apt-get update \
     && apt-get install -y --no-install-recommends \
         librabbitmq-dev libsqlite3-dev libcurl4-openssl-dev libssl-dev libpq-dev pkg-config \
@@ -33,7 +38,7 @@ ENV LOG_FORMAT=json
 WORKDIR /var/lib/order-events
 COPY Config Config
 # /usr/local/sbin comes before /usr/local/bin in the PATH.
-RUN ln -s "$PWD/Config/container/orderctl" /usr/local/sbin/orderctl
+RUN chmod -R a+rX Config && ln -s "$PWD/Config/container/orderctl" /usr/local/sbin/orderctl
 USER orders
 ENTRYPOINT ["/var/lib/order-events/Config/container/entry"]
 # The order service listens on HTTP_PORT, workers on ADMIN_PORT. It is healthy while it accepts orders.

@@ -10,8 +10,11 @@ enum MainQueues {
     ///
     /// Each worker adds the retry queues of its own settings.
     static func topologies(_ database: Database) async throws -> [Topology] {
-        // `orderctl up` has declared the queues of exactly the services that it runs.
-        guard ProcessInfo.processInfo.environment[RunningSystem.processVariable] == nil else { return [] }
+        // `orderctl up` and `compose.yaml` have declared the queues, and give this service a login that may not.
+        let environment: [String: String] = ProcessInfo.processInfo.environment
+        guard environment[RunningSystem.processVariable] == nil, environment["ORDER_EVENTS_CONTAINER"] == nil else {
+            return []
+        }
         let retired: [String] = try await database.read(timeout: .seconds(10)) {
             try $0.query(sql: "SELECT name FROM services WHERE record IS NULL", as: String.self)
         }

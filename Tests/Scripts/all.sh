@@ -75,8 +75,9 @@ sample_data() {
 
 # Docker cannot build one image name in several services at the same time.
 compose() {
-  local builds
-  builds=$(docker-compose config | grep -c '^    build:') || return 1
+  local builds command=(docker compose)
+  ! command -v docker-compose >/dev/null || command=(docker-compose)
+  builds=$("${command[@]}" config | grep -c '^    build:') || return 1
   [ "$builds" -eq 1 ] || { echo "$builds services of compose.yaml build the image; only one may" >&2 && return 1; }
 }
 
