@@ -7,7 +7,7 @@ import Testing
 
 @testable import Examples
 
-@Suite("The billing service of Services.md", .timeLimit(.minutes(1)), .sqliteOnly)
+@Suite("The billing service of ExternalHandlers.md", .timeLimit(.minutes(1)), .sqliteOnly)
 struct BillingTests {
     /// Runs the service with an accounting server that always returns this status.
     private func withWorker(status: HTTPResponse.Status, _ body: (TestWorker) async throws -> Void) async throws {

@@ -116,7 +116,8 @@ struct InstallTests {
 
     @Test("the manual's steps give an own service a login and a unit, or a container")
     func ownService() async throws {
-        let blocks = try DocumentationTests.page("Guides/Installation").blocks.filter { $0.text.contains("rewards") }
+        let blocks = try ["Guides/Package", "Guides/Containers"].flatMap { try DocumentationTests.page($0).blocks }
+            .filter { $0.text.contains("rewards") }
         let machine = try Machine([
             "systemctl": #"echo "$*" >"$MACHINE/started""#, "rabbitmqctl": "", "rabbitmq-plugins": "",
             "order-events-ctl": "",
@@ -143,7 +144,8 @@ struct InstallTests {
             """
         )
         let compose = try await machine.shell(
-            "cp '\(PackageLayout.root)/compose.yaml' .; cat >compose.override.yaml <<'END'\n\(blocks[blocks.count - 1].text)\nEND\ndocker-compose config"
+            "cp '\(PackageLayout.root)/compose.yaml' .; cat >compose.override.yaml <<'END'\n\(blocks[blocks.count - 1].text)\nEND\n"
+                + "if command -v docker-compose; then docker-compose config; else docker compose config; fi"
         )
         for part in ["/logins/rewards", "/logins/inventory", "REWARDS_URL"] { #expect(compose.contains(part)) }
     }

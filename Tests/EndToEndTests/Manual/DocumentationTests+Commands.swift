@@ -27,6 +27,7 @@ extension DocumentationTests {
             "Reference/Settings", "Reference/orderctl", "Reference/Limits", "Guides/Services", "Guides/Orders",
             "Guides/Tour", "Guides/Production", "Guides/Scaling", "Guides/Troubleshooting", "Guides/Dashboard",
             "Guides/PostgreSQL", "Guides/Backup", "Guides/Data", "Guides/Stock", "Guides/Reports", "Guides/Jobs",
+            "Guides/ExternalHandlers",
         ]
         let quoted = try pages.flatMap { try Self.page($0).quoted } + DocumentationPage().quoted
         for variable in Set(help.matches(of: /\(([A-Z]+(_[A-Z]+)+)[;)]/).map { String($0.1) }) {

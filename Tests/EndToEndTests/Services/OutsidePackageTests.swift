@@ -32,7 +32,8 @@ struct OutsidePackageTests {
             try write(DocumentationPage.read(file), file.replacing("Examples/", with: "ShopServices/"))
         }
         try write(service, "Sources/RewardsWorker/RewardsWorker.swift")
-        let billing = try #require(page.blocks.first { $0.text.contains("let billing") }).text + "\n"
+        let calls = try DocumentationPage("\(DocumentationPage.folder)/Guides/ExternalHandlers.md")
+        let billing = try #require(calls.blocks.first { $0.text.contains("let billing") }).text + "\n"
         #expect(try billing == DocumentationPage.read("Sources/Examples/Billing.swift"))
         try write(billing, "Sources/RewardsWorker/Billing.swift")
         try write("import ServiceKitTesting\n", "Tests/RewardsTests/RewardsTests.swift")

@@ -106,8 +106,7 @@ public final class BatchedWrite<Item: Sendable, Output: Sendable>: Sendable {
     }
 
     /// Lets the tasks that are ready to run add their items, because a commit resumes many callers at once. Otherwise,
-    /// the first of them would be a batch of its own, which costs notification a quarter of its rate in
-    /// `Config/bench scale`.
+    /// the first of them would be a batch of its own, which lowers notification's rate in `Config/bench scale`.
     private func gatherItems() async {
         var count = 0
         while case let waiting = state.withLock({ $0.waiting.count }), waiting > count, waiting < Self.itemLimit {

@@ -111,7 +111,7 @@ func rejectNUL(in arguments: [SQLValue]) throws(DatabaseError) {
 }
 
 extension String {
-    /// `utf8.contains` took 1% of the order service's time in `Config/bench flow`.
+    /// `utf8.contains` is slow enough to show in `Config/bench flow`.
     var containsNUL: Bool { unsafe strlen(self) != utf8.count }
 }
 

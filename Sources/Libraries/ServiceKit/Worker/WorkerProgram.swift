@@ -83,8 +83,8 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
         /// Adapts the defaults of prefetch and concurrency to the handlers.
         func worker(for setup: WorkerSetup) -> WorkerSettings {
             var worker: WorkerSettings = worker
-            // Each round trip then serves more events, and no other server gets more requests at a time. With
-            // PostgreSQL 1 ms away, `Config/bench scale` shows about a third more events per second.
+            // Each round trip then serves more events, and no other server gets more requests at a time; see
+            // `Config/bench scale`.
             if hasDefaultConcurrency, setup.handlers.count == setup.batchHandlerCount {
                 worker.concurrency = max(worker.concurrency, worker.prefetch / 2)
             }

@@ -17,8 +17,8 @@ package struct WorkerSettings: Hashable, Sendable {
     /// The events to handle; nil for all. The worker acks the others.
     package var filter: EventFilter?
 
-    /// The defaults were measured with one SQLite transaction per event on two cores: 15 times the rate of one event at
-    /// a time. Higher values gain little, and a crash returns everything that was prefetched.
+    /// With the defaults, many events share one commit.
+    /// Higher values gain little, and a crash returns everything that was prefetched.
     package init(
         prefetch: Int = 256,
         concurrency: Int = 64,

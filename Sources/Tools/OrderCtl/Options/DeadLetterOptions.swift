@@ -7,7 +7,7 @@ struct DeadLetterOptions: ParsableArguments {
     @Argument(help: "The service, for example inventory.") var service: String
     @Option(help: "Only the event with this id.") var id: String?
     @Option(help: "Only events of this type.") var type: String?
-    @Option(help: "Only messages with this reason: exhausted, permanent, undecodable or delivery-limit.")
+    @Option(help: "Only messages with this reason: exhausted, permanent, undecodable, rejected or delivery-limit.")
     var reason: String?
     @Option(help: "Only messages whose error contains this text.") var error: String?
     @Option(help: "Only messages whose last failure was at least this long ago: 30s, 5m, 2h.") var olderThan: String?

@@ -141,7 +141,7 @@ final class PostgreSQLSession: WritingSession {
         try connection.flush()
     }
 
-    /// Combines rows into few statements, which makes `POST /orders` about 10% faster.
+    /// Combines rows into few statements, which makes `POST /orders` faster.
     private func enqueueInserts() throws(DatabaseError) {
         for (sql, all) in exchange(&inserts, with: [:]) {
             for start in stride(from: 0, to: all.count, by: Self.rowsPerInsert) {
@@ -169,7 +169,7 @@ private enum SQL {
 
     static let settingsForReading: String = settings([])
     /// Writes find rows by index, as on SQLite. Otherwise, a statement that was planned for an empty outbox still scans
-    /// it under load, which made `POST /orders` up to four times slower. These settings inflate the estimated cost of
+    /// it under load, which slows down `POST /orders`. These settings inflate the estimated cost of
     /// unavoidable scans, so JIT must be off.
     static let settingsForWriting: String = settings([
         ("enable_seqscan", "'off'"), ("enable_mergejoin", "'off'"), ("enable_hashjoin", "'off'"), ("jit", "'off'"),
