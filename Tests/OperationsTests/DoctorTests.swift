@@ -84,6 +84,7 @@ struct DoctorTests {
         #expect(disk(free: 2_000_000_000).isEmpty && disk(free: "unknown").isEmpty)
         let skipped = findings(facts { $0.overview.disableStats = true }).filter { $0.state != .ok }
         #expect(skipped.map(\.state) == [.warning] && skipped[0].detail.contains("statistics are disabled"))
+        #expect(!findings(facts { $0.overview.disableStats = true }).contains { $0.check == "alarms" })
     }
 
     @Test("messages without a consumer are a problem, dead letters a warning, waiting retries neither")

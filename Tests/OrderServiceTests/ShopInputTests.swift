@@ -63,6 +63,7 @@ struct ShopInputTests {
         "a total may differ by half of the smallest unit for each unit and charge, but by at most 100",
         arguments: [
             (3, "10.08", #""tax":5.75"#, ["35.97", "36.00", "36.01"], ["35.96", "36.02", "37.00"]),
+            (100, "0.05", #""tax":0.33"#, ["5.01", "5.33"], ["5.00"]),
             (1, "10.08", #""tax":0"#, ["10.08"], ["10.07", "10.09"]),
             (1, "10.08", #""tax":1,"tax_included":true"#, ["10.08"], ["10.09"]),
             (1, "10.08", #""discount":10.09"#, ["0.00"], ["0.01"]),

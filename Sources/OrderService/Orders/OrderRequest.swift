@@ -132,17 +132,22 @@ extension OrderDraft {
         let beforeTax = Money(minorUnits: charges - order.discount.minorUnits)
         let withTax = Money(minorUnits: beforeTax.minorUnits + order.tax.minorUnits)
         let total = order.isTaxIncluded ? beforeTax : withTax
-        let isAccepted: Bool = statedTotal.map { isRounded($0, from: total, addingTax: !order.isTaxIncluded) } ?? false
+        let other: Money = order.isTaxIncluded ? withTax : beforeTax
+        // A small tax can be within the rounding, but a total that is exact the other way shows a wrong `tax_included`.
+        let isAccepted: Bool =
+            statedTotal.map {
+                $0 == total || $0 != other && isRounded($0, from: total, addingTax: !order.isTaxIncluded)
+            } ?? false
         order.total = isAccepted ? statedTotal ?? total : total
         let formula = order.isTaxIncluded ? "lines + shipping - discount" : "lines + shipping + tax - discount"
         var sum: String { "\(formula) is \(total.decimalText(in: currency))" }
         if !(Self.zero...Order.maxTotal).contains(order.total) {
             reader.reject("total", "must be from 0 to \(Order.maxTotal.jsonText), but \(sum)")
         } else if let statedTotal, !isAccepted {
-            let (other, hint): (Money, String) =
+            let hint: String =
                 order.isTaxIncluded
-                ? (withTax, #"; the total fits without "tax_included", so the prices seem to be net"#)
-                : (beforeTax, #"; if the prices include the tax, send "tax_included": true"#)
+                ? #"; the total fits without "tax_included", so the prices seem to be net"#
+                : #"; if the prices include the tax, send "tax_included": true"#
             let fitsOther: Bool = isRounded(statedTotal, from: other, addingTax: order.isTaxIncluded)
             reader.reject("total", "is \(statedTotal.decimalText(in: currency)), but \(sum)\(fitsOther ? hint : "")")
         } else if order.isTaxIncluded, order.tax.minorUnits > charges {
@@ -168,7 +173,10 @@ extension OrderDraft {
 extension FieldReader {
     /// Reads text without the outer spaces that a form can leave.
     fileprivate mutating func trimmed(_ name: String, _ rule: String, _ isValid: (String) -> Bool) -> String? {
-        value(name, rule) { ($0.string?.withoutOuterSpaces).flatMap { isValid($0) ? $0 : nil } }
+        let text: String? = value(name, rule) {
+            ($0.string?.withoutOuterSpaces).flatMap { $0.isEmpty || isValid($0) ? $0 : nil }
+        }
+        return text == "" ? nil : text
     }
 
     /// Reads an integer, which may be in quotes as a form or a decimal column gives it: `"3"` or `"3.00"`.
@@ -207,7 +215,8 @@ extension FieldReader {
 
     /// What to send in place of an invalid amount; empty if that is unknown.
     private static func remedy(for value: JSONValue, in name: String) -> String {
-        guard case .number(let text) = value, let number = Double(text), name != "total" || number > 0 else {
+        guard case .number(let text) = value, let number = Double(text), !["total", "tax"].contains(name) || number > 0
+        else {
             return ""
         }
         if number < 0 {

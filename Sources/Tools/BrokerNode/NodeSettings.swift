@@ -21,7 +21,7 @@ package struct NodeSettings: Sendable {
     package var marks: [String: String] = [:]
     /// The cluster of the node; `nil` is a single node with its own port mapper.
     package var cluster: NodeCluster?
-    /// A start takes 8 to 14 s on two idle cores, and several times as long on busy ones. A node that fails to start
+    /// On busy cores, a start takes several times as long as usual. A node that fails to start
     /// exits, so this limit only applies to one that hangs.
     package let startTimeout: Duration = .seconds(300)
     /// A stop takes 6 s.

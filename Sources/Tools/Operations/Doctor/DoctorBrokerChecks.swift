@@ -20,16 +20,27 @@ struct BrokerChecks {
         func unlessSkipped(_ part: BrokerFacts.Restricted, _ findings: [Finding]) -> [Finding] {
             facts.skipped.contains(part) ? [] : findings
         }
-        var findings = [version] + unlessSkipped(.nodes, [plugins] + alarms)
+        let hasStatistics: Bool = facts.overview.disableStats != true
+        var findings = [version] + unlessSkipped(.nodes, hasStatistics ? [plugins] + alarms : withoutStatistics)
         guard let objects = facts.objects else { return findings + [missingVirtualHost] }
         let differences = TopologyCheck(expected: topology, found: objects).differences
         findings += stoppedNodes + limits(differences, objects) + arguments(differences)
         findings += unlessSkipped(.policies, PolicyChecks(facts: facts, topology: topology).findings)
-        findings += unlessSkipped(.nodes, consumers)
+        findings += unlessSkipped(.nodes, hasStatistics ? consumers : [])
         let logins = LoginChecks(permissions: facts.permissions, topology: topology, user: user)
         findings += unlessSkipped(.logins, logins.findings)
         let skipped = BrokerFacts.Restricted.allCases.filter(facts.skipped.contains).map(\.rawValue)
         return skipped.isEmpty ? findings : findings + [.skipped(skipped.joined(separator: ", "), user: user)]
+    }
+
+    /// The API then reports only whether each node is running.
+    private var withoutStatistics: [Finding] {
+        let detail: String =
+            "the broker's statistics are disabled, so alarms, disk space and consumers were not checked"
+        let remedy: String =
+            "rabbitmqctl status  # shows alarms; or remove management.disable_stats and "
+            + "management_agent.disable_metrics_collector from the broker's configuration"
+        return alarms.filter { $0.state != .ok } + [.warning("skipped", detail, remedy)]
     }
 
     private var version: Finding {
@@ -162,14 +173,6 @@ struct BrokerChecks {
     /// queue among all of its consumers. Workers belong to the same system if they use the same database, even on
     /// different hosts.
     private var consumers: [Finding] {
-        guard facts.overview.disableStats != true else {
-            let remedy: String =
-                "rabbitmqctl list_consumers  # or remove management.disable_stats and "
-                + "management_agent.disable_metrics_collector from the broker's configuration"
-            return [
-                .warning("skipped", "the broker's statistics are disabled, so its consumers were not checked", remedy)
-            ]
-        }
         let queues = Set(topology.queues.map(\.name))
             .filter { name in ownServices.contains { name == $0 || name.hasPrefix("\($0).") } }
         let consumers = facts.consumers.filter { queues.contains($0.queue) }.sorted { $0.queue < $1.queue }
