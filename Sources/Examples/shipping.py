@@ -10,17 +10,22 @@ It needs Debian's package python3-pika. `GET /asyncapi.yaml` of the order servic
 
 import json
 import os
+import re
 import sqlite3
+import sys
 import time
 import uuid
 from typing import Any
 
 import pika
-from pika.exceptions import ChannelClosedByBroker
+from pika.exceptions import ChannelClosedByBroker, UnroutableError
 from pika.spec import Basic, BasicProperties
 
-# As in the names of the retry queues, with their seconds.
-DELAYS: list[tuple[str, int]] = [("1s", 1), ("5s", 5), ("30s", 30), ("2m", 120), ("10m", 600)]
+# As in the names of the retry queues, with their milliseconds.
+DELAYS: list[tuple[str, int]] = [
+    (number + unit, int(number) * {"ms": 1, "s": 1000, "m": 60_000, "h": 3_600_000}[unit])
+    for number, unit in re.findall(r"(\d+)(ms|s|m|h)", os.environ.get("RETRY_DELAYS", "1s,5s,30s,2m,10m"))
+]
 # The broker has written these, or would act on them.
 BROKER_HEADERS: tuple[str, ...] = (
     "x-death", "x-first-death-", "x-last-death-", "x-delivery-count", "x-acquired-count", "CC", "BCC"
@@ -80,14 +85,17 @@ def fail(tag: int, properties: BasicProperties, body: bytes, attempt: int, error
     now = time.strftime("%Y-%m-%dT%H:%M:%S.000Z", time.gmtime())
     headers |= {"retry-attempt": attempt, "retry-error": outcome["detail"], "retry-last-failed-at": now}
     if is_temporary and attempt <= len(DELAYS):
-        name, seconds = DELAYS[attempt - 1]
+        name, delay = DELAYS[attempt - 1]
         key, at = f"retry.{name}", int(time.time() * 1000)
-        outcome |= {"state": "retrying", "at": at, "next_at": at + seconds * 1000}
+        outcome |= {"state": "retrying", "at": at, "next_at": at + delay}
     else:
         key = "dead"
         headers["dead-letter-reason"] = "exhausted" if is_temporary else "permanent"
     properties.headers, properties.delivery_mode, properties.expiration, properties.user_id = headers, 2, None, None
-    channel.basic_publish("shipping.failures", key, body, properties, mandatory=True)
+    try:
+        channel.basic_publish("shipping.failures", key, body, properties, mandatory=True)
+    except UnroutableError:
+        sys.exit(f"There is no queue shipping.{key}; set RETRY_DELAYS to the delays in the names of the retry queues")
     channel.basic_ack(tag)  # only after the broker has confirmed the copy
     return outcome
 

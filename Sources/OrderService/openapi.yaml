@@ -381,7 +381,7 @@ paths:
         - { name: id, in: path, required: true, schema: { type: string } }
       responses:
         '200':
-          description: The event. Of a type that the log does not keep, such as a timer, only the outcomes are known.
+          description: The event. If the log does not keep it, as with a timer or an edited copy, only the outcomes are known.
           content:
             application/json:
               schema:

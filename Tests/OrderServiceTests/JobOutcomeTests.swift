@@ -58,11 +58,14 @@ struct JobOutcomeTests {
         #expect(try await send(rig, "/events/\(order.eventID)").body.contains(#""journey":[{"service":"office""#))
 
         try await report(rig, "run/7", .done, subject: "\(UUIDv7.next())", age: 90_000)
-        try await report(rig, "expired", .done, type: "export.requested")
+        let expired = UUIDv7.next().description
+        try await report(rig, expired, .done, type: "export.requested")
+        #expect(try await send(rig, "/events/\(expired)").status == 200)
+        try await rig.database.write { try RetentionHorizon.advance(.events, past: [expired], in: $0) }
         #expect(try await rig.count("job_outcomes") == 2)
         let timer = try await send(rig, "/events/run%2F7").body
         #expect(timer.contains(#""state":"unlogged","journey":[{"service":"office","state":"done""#), "\(timer)")
-        #expect(try await send(rig, "/events/expired").status == 404)
+        #expect(try await send(rig, "/events/\(expired)").status == 404)
         #expect(try await rig.send(.get, "/jobs/office/retrying").status == 401)
         #expect(try await JobOutcomes.prune(before: .now + .seconds(-60), limit: 9, in: rig.database) == 0)
         #expect(try await JobOutcomes.prune(before: .now + .seconds(1), limit: 9, in: rig.database) == 2)

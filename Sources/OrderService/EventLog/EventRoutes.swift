@@ -54,12 +54,20 @@ struct EventRoutes: Sendable {
     private func show(_ context: ServiceRequestContext) async throws -> Response {
         let id: String = (try? context.pathParameter("id")) ?? ""
         let entry: EventLog.Entry? = try await log.event(id)
-        let journey: [JourneyEntry] = try await log.database.read { tx in
+        let (journey, horizon): ([JourneyEntry], RetentionHorizon) = try await log.database.read { tx in
             let event: StoredEvent? = entry?.event
-            return try JobOutcomes.entries(of: event?.id ?? id, orders: "\(event?.subject ?? "")", in: tx)
+            let entries: [JourneyEntry] = try JobOutcomes.entries(
+                of: event?.id ?? id,
+                orders: "\(event?.subject ?? "")",
+                in: tx
+            )
+            return (entries, try RetentionHorizon(.events, in: tx))
         }
-        // For the types that the log keeps, 404 shows that an event has expired, or was never accepted.
-        let unlogged: JourneyEntry? = journey.last.flatMap { types.isLogged($0.eventType) ? nil : $0 }
+        // The log has no timers and no edited copies. For other events, 404 shows that they have expired or were never accepted.
+        let unlogged: JourneyEntry? = journey.last.flatMap { last in
+            let isExpired: Bool = types.isLogged(last.eventType) && horizon.covers(id)
+            return isExpired || OrderEvents.builtInTypes.contains(last.eventType) ? nil : last
+        }
         guard entry != nil || unlogged != nil else { throw HTTPProblem(.notFound, "There is no event with this id.") }
         return .json { json in
             if let entry {

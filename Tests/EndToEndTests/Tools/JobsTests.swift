@@ -13,6 +13,7 @@ struct JobsTests {
             try await stopRunningJobs(office)
             try await changeTimers(office)
             try await changeRetries(office)
+            try await editDeadLetter(office)
         }
     }
 
@@ -82,6 +83,28 @@ struct JobsTests {
         #expect(try await office.jobs("retrying", count: 1).map(\.id) == [ids[0]])
         #expect(try await system.orderctl("dead-letters", "replay", "jobs", "--id", ids[2]).exit == .code(0))
         try await office.result(of: ids[2], is: "done")
+
+        try await system.scale("jobs=0")
+        try await office.perform("run", ids[0])
+        #expect(try await system.orderctl("jobs", "list", "jobs").output.contains("Retrying: 0 in the retry queues"))
+        try await office.refuses("run", ids[0], because: "queued")
+        try await system.scale("jobs=1")
+        try await office.result(of: ids[0], is: "done")
+    }
+
+    private func editDeadLetter(_ office: BackOffice) async throws {
+        let id = try #require(try await office.system.deadLetters(of: "jobs").first?.id)
+        let edit = try await ProgramUnderTest.run(
+            "/bin/sh",
+            [
+                "-c", #"echo '{"action":"quick"}' | "$0" dead-letters edit jobs --id "$1""#,
+                "\(PackageLayout.programs)/orderctl", id,
+            ],
+            environment: ["UP_DIRECTORY": office.system.directory.text]
+        )
+        try await office.result(of: String(edit.error.suffix(36)), is: "done")
+        let audit = try await office.system.orderctl("audit")
+        #expect(audit.exit == .code(0), "\(audit.output)")
     }
 
     @Test("lists and actions make no event a suspect, and a killed command loses none")

@@ -198,7 +198,8 @@ actor SystemMonitor {
 
     private func service(_ name: String, _ client: ServiceClient, _ reader: QueueReader?) async -> Service {
         var service = Service(name: name, types: records[name]?.types)
-        async let workers: [RunningJobs] = name == Topology.orderServiceName ? [] : client.runningJobs(of: name)
+        async let workers: [RunningJobs] =
+            name == Topology.orderServiceName ? [] : client.runningJobs(of: name, within: .seconds(2))
         service.hasTimers = records[name]?.hasTimers ?? !client.addresses(of: name).isEmpty
         service.isQueueMissing = reader != nil && !queues.isEmpty && !queues.contains(name)
         do {

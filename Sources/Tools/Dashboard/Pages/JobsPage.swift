@@ -74,8 +74,8 @@ struct JobTables {
         let shortID: String
         let type: String
         let subject: String?
-        /// The subject, if it can be the id of an order.
-        let order: String?
+        /// The page for a subject that is an id.
+        let link: String?
         let cells: [Cell]
         let mayRun: Bool
         let mayFail: Bool
@@ -116,14 +116,16 @@ extension JobTables.List {
                 case .retrying: [("Due", job.dueAt?.readableTime), ("Error", job.error)]
                 case .scheduled: [("Due", job.dueAt?.readableTime), ("Last result", last)]
                 }
-            let order: String? = job.subject.flatMap { UUIDv7($0) }?.description
+            let id: String? = job.subject.flatMap { UUIDv7($0) }?.description
+            // The subject of another type can be an order or an event, and the search finds both.
+            let page: String = OrderEvents.builtInTypes.contains(job.type) ? "orders/" : "search?q="
             return JobTables.Row(
                 service: job.service,
                 id: job.id,
                 shortID: UUIDv7(job.id) == nil ? job.id.shortened(to: 20) : job.id.shortID,
                 type: job.type,
-                subject: order?.shortID ?? job.subject,
-                order: order,
+                subject: id?.shortID ?? job.subject,
+                link: id.map { page + $0 },
                 cells: ([("Attempt", "\(job.attempt)")] + cells).map { JobTables.Cell(label: $0, text: $1 ?? "") },
                 mayRun: job.state != .running,
                 mayFail: job.state == .retrying,

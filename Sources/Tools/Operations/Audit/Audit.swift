@@ -422,7 +422,8 @@ package struct Audit {
         _ service: String,
         _ queues: ServiceQueues
     ) async throws -> Bool {
-        guard let last = try await client.reports(about: event, of: service).last else { return false }
+        let lastCopy: String? = repairs??.lastCopy(of: event.id, for: service)
+        guard let last = try await client.reports(about: event, of: service, copy: lastCopy).last else { return false }
         if last.outcome == .skipped {
             report.count(.skipped, service)
             return true

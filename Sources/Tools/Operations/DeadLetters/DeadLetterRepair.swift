@@ -38,13 +38,16 @@ package struct DeadLetterRepair: Sendable {
     ///
     /// The copy is a new event. Its id is derived from the old id and the new body, so repeating this has no second
     /// effect.
-    package func replay(_ letter: DeadLetter, of service: String, withBody body: [UInt8]) async throws {
+    ///
+    /// - Returns: That id.
+    @discardableResult
+    package func replay(_ letter: DeadLetter, of service: String, withBody body: [UInt8]) async throws -> String {
         do {
             _ = try JSONValue(body)
         } catch {
             throw CommandError.negativeResult("The edited message was not sent. \(error.reason)")
         }
-        try await DeadLetterQueue.withLock(of: service, at: location) { queue, _ in
+        return try await DeadLetterQueue.withLock(of: service, at: location) { queue, _ in
             let key = letter.key
             guard let letter = try await queue.take([RepairStore.ReplayMessage(letter)]).first else {
                 throw Self.missing
@@ -60,6 +63,7 @@ package struct DeadLetterRepair: Sendable {
                     "The edited message was sent, but the original may still be in the queue; discard it."
                 )
             }
+            return id
         }
     }
 

@@ -97,7 +97,9 @@ struct QueueChecks {
     }
 
     private func warning(about retries: Int, of service: String) async -> Finding {
-        let job: Job? = try? await ServiceClient(location).retryingJobs(of: service, limit: 1).jobs.first?.masked
+        let job: Job? = try? await ServiceClient(location).retries(of: service, limit: 1).outcomes.first
+            .map(Job.init(retrying:))?
+            .masked
         let error: String = job?.error.map { "the last error of the next one: \($0)" } ?? "their errors are unknown"
         return .warning(
             "retries",

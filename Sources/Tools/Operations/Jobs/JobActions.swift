@@ -17,12 +17,11 @@ package struct JobActions: Sendable {
     private enum Place {
         case running(Job, WorkerAddress)
         case scheduled(Job)
-        /// With the delay of its queue.
-        case retrying(Duration?)
+        case retrying(Journey.Entry)
         /// Such as `done`.
         case ended(String)
         /// It may be in any queue, or not exist.
-        case unknown(String)
+        case unknown(CommandError)
     }
 
     private let topology: ServiceTopology
@@ -42,6 +41,7 @@ package struct JobActions: Sendable {
         guard case .scheduled(let job) = place else {
             let rule: String = "Only a retrying or scheduled job can be run now."
             try await replaceRetry(id, at: place, rule: rule, with: copyForQueue)
+            if case .retrying(let last) = place, !isDryRun { await reportAsDue([last]) }
             return result(
                 id,
                 isDryRun ? "Would run the retrying job \(id) now." : "Job \(id) is in the queue of \(service) now."
@@ -61,8 +61,11 @@ package struct JobActions: Sendable {
 
     package func runAll() async throws -> Result {
         let count: Int = try await withRetryQueues { queues, publisher in
-            try await isDryRun
-                ? queues.count : queues.replace(nil, delay: nil, through: publisher, with: copyForQueue).count
+            guard !isDryRun else { return queues.count }
+            let known: [Journey.Entry] = (try? await client.retries(of: service, limit: 100_000).outcomes) ?? []
+            let moved: Set<String> = try await queues.replace(nil, delay: nil, through: publisher, with: copyForQueue)
+            await reportAsDue(known.filter { moved.contains($0.eventId ?? "") })
+            return moved.count
         }
         let jobs: String = counted(count, "retrying job")
         let message: String = isDryRun ? "Would run \(jobs) now." : "Moved \(jobs) to the queue of \(service)."
@@ -71,6 +74,27 @@ package struct JobActions: Sendable {
 
     private func copyForQueue(_ message: Delivery) -> OutgoingMessage {
         message.copy(exchange: topology.failures, routingKey: ServiceTopology.retryKey)
+    }
+
+    /// Otherwise, the jobs would be listed as retrying until a worker gets to them. The time follows that of the failure,
+    /// so that this outcome precedes the worker's next one, whatever this machine's clock says.
+    private func reportAsDue(_ failures: [Journey.Entry]) async {
+        let outcomes: [Outcome] = failures.compactMap { failure in
+            guard let id = failure.eventId, let time = Timestamp(failure.at).map({ $0 + .milliseconds(1) }) else {
+                return nil
+            }
+            return Outcome(
+                eventID: id,
+                eventType: failure.eventType ?? "",
+                subject: failure.subject,
+                state: .retrying,
+                attempt: failure.attempt,
+                at: time,
+                nextAt: .now,
+                detail: failure.detail
+            )
+        }
+        if !outcomes.isEmpty { _ = await report(outcomes) }
     }
 
     // MARK: - Fail
@@ -107,18 +131,22 @@ package struct JobActions: Sendable {
         }
         guard !isDryRun else { return result(id, "Would make the retrying job \(id) a dead letter.") }
         var text: String = "Job \(id) is a dead letter of \(service) now."
-        if let outcome, try await !report(outcome) { text += " Its outcome was not stored." }
+        if let outcome, await !report([outcome]) { text += " Its outcome was not stored." }
         if isTimer, (try? await change("forget", id)) == nil {
             text += " No worker has removed the row of its timer; repeat this while one is running."
         }
         return result(id, text)
     }
 
-    private func report(_ outcome: Outcome) async throws -> Bool {
-        let batch = OutcomeBatch(service: service, outcomes: [outcome])
-        return try await BrokerSession.withPublisher(client.location.broker) {
-            await $0.publish(batch.message(exchange: OrderEvents.outcomesExchange), within: .seconds(10)).isConfirmed
+    /// Returns whether the broker has confirmed them.
+    private func report(_ outcomes: [Outcome]) async -> Bool {
+        let messages: [OutgoingMessage] = stride(from: 0, to: outcomes.count, by: 256)
+            .map { OutcomeBatch(service: service, outcomes: Array(outcomes[$0...].prefix(256))) }
+            .map { $0.message(exchange: OrderEvents.outcomesExchange) }
+        let results: [PublishOutcome]? = try? await BrokerSession.withPublisher(client.location.broker) {
+            await $0.publish(contentsOf: messages, within: .seconds(30))
         }
+        return results?.allSatisfy(\.isConfirmed) == true
     }
 
     private func stop(_ job: Job, at address: WorkerAddress) async throws -> Result {
@@ -158,21 +186,22 @@ package struct JobActions: Sendable {
                 return .running(job, address)
             }
         }
-        let last: Journey.Entry? = try? await client.lastOutcome(of: service, "event_id", id)
-        if last?.outcome == .retrying, let due = last?.nextAt.flatMap({ Timestamp($0) }), due > .now {
-            return .retrying(
-                last.flatMap { Timestamp($0.at) }.map { .milliseconds(due.milliseconds - $0.milliseconds) }
-            )
-        }
+        var (last, outage): (Journey.Entry?, CommandError?) = (nil, nil)
+        do { last = try await client.lastOutcome(of: service, "event_id", id) } catch { outage = error }
+        if let last, last.outcome == .retrying, last.nextAt ?? "" > Timestamp.now.text { return .retrying(last) }
         let stored: (jobs: [Job], state: String?)? = try? await client.scheduledJobs(
             of: service,
             "id=\(id.percentEncoded)"
         )
         if let job = stored?.jobs.first { return .scheduled(job) }
         if let state = stored?.state ?? last?.state, state != Outcome.State.retrying.rawValue { return .ended(state) }
-        guard last == nil else { return .unknown("is queued, because its retry is due") }
-        let timers: String = stored == nil ? "; no worker has responded about its timers" : ""
-        return .unknown("is in an unknown state: it may be queued, or not exist\(timers)")
+        let name: String = "Job \(id) of \(service)"
+        if let outage { return .unknown(.unavailable("\(name) is in an unknown state. \(outage)")) }
+        guard last == nil else {
+            return .unknown(.negativeResult("\(name) is due for its retry, so it is probably queued."))
+        }
+        let timers: String = stored == nil ? " No worker has responded about its timers." : ""
+        return .unknown(.negativeResult("\(name) is in an unknown state: it may be queued, or not exist.\(timers)"))
     }
 
     /// Throws an error that names the job's state, unless the job is in a retry queue.
@@ -186,21 +215,25 @@ package struct JobActions: Sendable {
         switch place {
         case .running(let job, _): throw refusal("is running on \(job.worker ?? "a worker")")
         case .scheduled: throw refusal("is scheduled")
+        case .ended(Outcome.State.deadLettered.rawValue):
+            throw refusal("is dead-lettered, unless it was replayed, edited or discarded since")
         case .ended(let state): throw refusal("is \(state)")
-        case .retrying(let delay):
+        case .retrying(let last):
             guard !isDryRun else { return }
+            let times: [Int64] = [last.at, last.nextAt ?? ""].compactMap { Timestamp($0)?.milliseconds }
+            let delay: Duration? = times.count == 2 ? .milliseconds(times[1] - times[0]) : nil
             let found: Set<String> = try await withRetryQueues {
                 try await $0.replace(id, delay: delay, through: $1, with: copy)
             }
             guard !found.isEmpty else { throw refusal("has left its retry queue, so it is queued or running") }
-        case .unknown(let state):
-            guard !isDryRun else { throw refusal(state) }
+        case .unknown(let error):
+            guard !isDryRun else { throw error.adding(rule) }
             // A mistyped id must not cause all retries to be read. So search only if outcomes are missing.
-            let known: Int = (try? await client.retryingJobs(of: service, limit: 1).count) ?? 0
+            let known: Int = (try? await client.retries(of: service, limit: 1).count) ?? 0
             let found: Set<String> = try await withRetryQueues { queues, publisher in
                 try await queues.count > known ? queues.replace(id, delay: nil, through: publisher, with: copy) : []
             }
-            guard !found.isEmpty else { throw refusal(state) }
+            guard !found.isEmpty else { throw error.adding(rule) }
         }
     }
 
@@ -212,8 +245,12 @@ package struct JobActions: Sendable {
             guard try await reader.counts(of: topology.queue) != nil else {
                 throw CommandError.negativeResult("Queue \(service) does not exist; see `orderctl services`.")
             }
-            let queues: RetryQueues = try await RetryQueues(of: service, reader, client.location)
-            return try await BrokerSession.withPublisher(client.location.broker) { try await body(queues, $0) }
+            var queues: RetryQueues = try await RetryQueues(of: service, reader, client.location)
+            let api = ManagementAPI(client.location, isOptional: true)
+            queues.keepsCounts = (try? await api.get(BrokerFacts.Overview.self, "overview"))?.version.major != 3
+            return try await BrokerSession.withPublisher(client.location.broker) { [queues] in
+                try await body(queues, $0)
+            }
         }
     }
 

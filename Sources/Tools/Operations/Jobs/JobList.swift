@@ -92,12 +92,12 @@ package struct JobList: Sendable {
             lacksServer = service.retrying == nil
             guard service.retrying != 0 else { break }
             do {
-                let count: Int
-                (jobs, count) = try await client.retryingJobs(of: name, limit: limit)
+                let (outcomes, count): ([Journey.Entry], Int) = try await client.retries(of: name, limit: limit)
+                jobs = outcomes.map(Job.init(retrying:))
                 guard let queued = service.retrying, queued != count else { return count }
                 notes.append(
                     "\(name): the retry queues have \(counted(queued, "event")), but the stored outcomes show \(count). "
-                        + "Outcomes arrive a little later, and a crash can lose some."
+                        + "Outcomes arrive a little later, a crash can lose some, and a retry that is overdue is not listed."
                 )
                 return count
             } catch {

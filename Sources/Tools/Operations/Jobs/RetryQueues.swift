@@ -16,6 +16,9 @@ struct RetryQueues {
     /// The longest delay is first, so that an event that fails again is not read a second time.
     private(set) var queues: [(delay: Duration, count: Int)] = []
 
+    /// False for RabbitMQ 3, where an event leaves its retry queue without the count. No copies are needed then.
+    var keepsCounts: Bool = true
+
     var count: Int { queues.reduce(0) { $0 + $1.count } }
 
     /// Only counts the messages.
@@ -51,7 +54,7 @@ struct RetryQueues {
                 let event: String = message.properties.event(body: message.body).id ?? ""
                 if id == nil || id == event, replaced.insert(event).inserted {
                     batch.append((message.tag, copy(message)))
-                } else if PoisonMessages.returns(of: message) == 0 {
+                } else if !keepsCounts || PoisonMessages.returns(of: message) == 0 {
                     held.append(message.tag)
                 } else {
                     batch.append((message.tag, freshCopy(of: message, delay: delay)))

@@ -18,10 +18,10 @@ struct WorkerAddress: Decodable, Sendable {
 }
 
 extension ServiceClient {
-    private static let listTimeout: Duration = .seconds(3)
+    private static let listTimeout: Duration = .seconds(5)
 
     /// Asks every worker of the service. Leaves out those that do not respond, or are from an earlier release.
-    package func runningJobs(of service: String) async -> [RunningJobs] {
+    package func runningJobs(of service: String, within timeout: Duration = .seconds(5)) async -> [RunningJobs] {
         await withTaskGroup(of: RunningJobs?.self) { group in
             for url in addresses(of: service) {
                 for address in await Self.instances(behind: url) {
@@ -30,7 +30,7 @@ extension ServiceClient {
                             let response = try? await send(
                                 "/live-jobs/running",
                                 to: address,
-                                timeout: Self.listTimeout
+                                timeout: timeout
                             ),
                             response.status == 200, var running = try? RunningJobs(snakeCaseJSON: response.body)
                         else { return nil }
@@ -90,21 +90,21 @@ extension ServiceClient {
         return (list.jobs, list.state)
     }
 
-    /// The first jobs whose last outcome is a retry that is not due yet, and the number of all.
-    func retryingJobs(of service: String, limit: Int) async throws(CommandError) -> (jobs: [Job], count: Int) {
+    /// The last outcomes of the first jobs whose retry is not due yet, and the number of all.
+    func retries(of service: String, limit: Int) async throws(CommandError) -> (outcomes: [Journey.Entry], count: Int) {
         struct List: Decodable {
             var outcomes: [Journey.Entry]
             var count: Int
         }
         let path: String = "/jobs/\(service.percentEncoded)/retrying?limit=\(limit)"
         let list: List = try await get(List.self, path, from: Topology.orderServiceName)
-        return (list.outcomes.map(Job.init(retrying:)), list.count)
+        return (list.outcomes, list.count)
     }
 
     /// - Parameter name: `event_id` or `event_type`.
     func lastOutcome(of service: String, _ name: String, _ value: String) async throws(CommandError) -> Journey.Entry? {
         struct Last: Decodable { var outcome: Journey.Entry? }
         let path: String = "/jobs/\(service.percentEncoded)/last?\(name)=\(value.percentEncoded)"
-        return try await get(Last.self, path, from: Topology.orderServiceName).outcome
+        return try await get(Last.self, path, from: Topology.orderServiceName, timeout: Self.listTimeout).outcome
     }
 }

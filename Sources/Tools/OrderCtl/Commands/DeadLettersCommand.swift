@@ -148,8 +148,11 @@ struct DeadLettersCommand: AsyncParsableCommand {
             guard let letter = try await options.read().first else {
                 throw CommandError.negativeResult("\(options.service) has no dead letter \(options.id ?? "").")
             }
-            try await options.location.locate()
+            let copy: String = try await options.location.locate()
                 .withRepair { try await $0.replay(letter, of: options.service, withBody: body) }
+            if letter.orderID == nil {
+                Console.error("The copy is a new event; its result: orderctl events show \(copy)")
+            }
             guard !options.location.json else { return try Console.json(["sent": 1]) }
             Console.line("Sent the edited message to \(options.service).")
         }

@@ -79,6 +79,7 @@ struct EventsCommand: AsyncParsableCommand {
             let client = ServiceClient(try await location.locate())
             guard let (event, journey) = try await client.eventWithJourney(id) else {
                 throw CommandError.negativeResult("Event \(id) does not exist, or is older than event.retention.")
+                    .adding("A timer has no result until it has run; see `orderctl jobs list`.")
             }
             let message: MessageDetails? = event.map { MessageDetails($0.message(exchange: OrderEvents.exchange)) }
             guard !location.json else {
