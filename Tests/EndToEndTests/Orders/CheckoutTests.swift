@@ -13,7 +13,6 @@ struct CheckoutTests {
             connection.request("GET", "/health/live")
             connection.getresponse().read()
             time.sleep(pause)
-        print("reused")
         """
 
     @Test("rounded totals, guests with the id 0 and outer spaces are accepted, and errors say what to send")
