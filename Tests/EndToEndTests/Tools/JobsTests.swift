@@ -53,6 +53,11 @@ struct JobsTests {
         let reminder = try #require(try await office.jobs("scheduled", count: 2).first { $0.type == "jobs.reminder" })
         try await office.perform("run", reminder.id)
         #expect(try await office.jobs("retrying", count: 1).map(\.error) == ["no calendar"])
+        // On PostgreSQL, the row stays claimed if the handler had locked it when the broker's confirm was recorded.
+        try await office.system.change(
+            "jobs",
+            "UPDATE event_timers SET send_ms = due_ms + 600000 WHERE id = '\(reminder.id)'"
+        )
         try await office.perform("fail", reminder.id)
         #expect(try await office.result(of: reminder.id, is: "dead-lettered")?.hasSuffix("no calendar") == true)
         #expect(try await office.system.count("event_timers", of: "jobs") == 1)

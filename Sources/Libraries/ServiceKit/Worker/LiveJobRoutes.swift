@@ -148,10 +148,10 @@ struct LiveJobRoutes: Sendable {
         }
     }
 
-    /// Removes the row of a timer whose message has become a dead letter.
+    /// Removes the row of a timer whose message has become a dead letter. It is queued, or still claimed.
     private func forgetTimer(_ id: String) async throws -> String? {
         try await database.write(lock: .none, timeout: Self.timeout) {
-            try $0.enqueue(sql: "DELETE FROM event_timers WHERE id = \(id) AND send_ms IS NULL")
+            try $0.enqueue(sql: "DELETE FROM event_timers WHERE id = \(id) AND (send_ms IS NULL OR send_ms <> due_ms)")
         }
         return Outcome.State.deadLettered.rawValue
     }
