@@ -109,6 +109,12 @@ def use_events(order: str) -> None:
     assert call("list_ambiguous_payments").references == []
 
 
+def use_jobs(order: str) -> None:
+    assert call("list_retrying_jobs", "inventory", limit=5).count == 0
+    entry = next(entry for entry in call("show_order", order).journey if entry.service == "inventory")
+    assert call("show_last_outcome", "inventory", event_id=entry.event_id).outcome.state == "done"
+
+
 def use_administration(order: str) -> None:
     found = call("search_personal_data", body=models.SearchPersonalDataBody(email="bo@shop.example"))
     assert order in found.orders, found
@@ -128,6 +134,7 @@ def use_administration(order: str) -> None:
 def main() -> None:
     order = use_orders()
     use_events(order)
+    use_jobs(order)
     use_administration(order)
     assert len(used) == OPERATIONS, f"only these of {OPERATIONS} operations were used: {sorted(used)}"
     print(f"OK: {len(used)} operations")
