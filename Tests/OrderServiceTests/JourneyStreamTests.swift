@@ -11,7 +11,7 @@ import Testing
 private final class Follower: Sendable {
     private struct State {
         var text = ""
-        /// Collected as they arrive, because the text can have 100 MB.
+        /// Collected as they arrive, because the text can have 15 MB.
         var ids: [Int] = []
         var unfinishedLine: [UInt8] = []
         var status: Int?
@@ -192,17 +192,14 @@ struct JourneyStreamTests {
             let latch = Latch()
             let stuck = Follower.start(address, latch: latch)
             try await eventually("the client is connected") { rig.streams.count == 1 }
-            let detail = String(repeating: "x", count: 50_000)
-            var attempt = 1
-            while rig.streams.count == 1, attempt < 2_000 {
-                try await record(rig, order, attempt..<attempt + 20, detail: detail)
-                attempt += 20
-            }
+            // 15 MB, which is three times what the sockets hold.
+            let count = 300
+            try await record(rig, order, 1..<count + 1, detail: String(repeating: "x", count: 50_000))
             try await eventually("the client is disconnected") { rig.streams.count == 0 }
             latch.open()
             try await eventually("its stream ends") { stuck.end != nil }
             let last = try #require(stuck.ids.last)
-            #expect(stuck.ids == Array(1...last) && last < attempt - 1)
+            #expect(stuck.ids == Array(1...last) && last < count)
             // On a busy machine, this client can also need more than 200 ms for 5 MB, and then returns once more.
             var (ids, again) = (stuck.ids, Follower.start(address, after: "\(last)"))
             try await eventually("the remaining entries arrive") {
@@ -210,9 +207,9 @@ struct JourneyStreamTests {
                     ids += again.ids
                     again = Follower.start(address, after: "\(ids.last ?? 0)")
                 }
-                return (ids + again.ids).last == attempt - 1
+                return (ids + again.ids).last == count
             }
-            #expect(ids + again.ids == Array(1..<attempt))
+            #expect(ids + again.ids == Array(1...count))
         }
     }
 
