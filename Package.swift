@@ -171,7 +171,7 @@ let package = Package(
         ),
         worker("InventoryWorker", ["ProductCatalog", "RabbitMQ", hummingbird, logging, metrics]),
         worker("AnalyticsWorker", [hummingbird, logging, metrics]),
-        worker("WebhooksWorker", ["Curl", "RabbitMQ"], packageAccess: true),
+        worker("WebhooksWorker", ["Curl"], packageAccess: true),
         worker("LoyaltyWorker"),
         worker("FulfillmentWorker", ["Curl"]),
         .executableTarget(
@@ -211,7 +211,7 @@ func readmeService(of release: String) -> Target {
 }
 
 let fuzzedModules: [Target.Dependency] = [
-    "Curl", "NotificationWorker", "Operations", "OrderCtl", "OrderEvents", "OrderService", "RabbitMQ", "DataFiles",
+    "NotificationWorker", "Operations", "OrderCtl", "OrderEvents", "OrderService", "RabbitMQ", "DataFiles",
     "ServiceKit", "SMTP", system,
 ]
 
@@ -237,8 +237,7 @@ package.targets += [
     tests(
         "ServiceKitTests",
         [
-            "CrashPoints", "Curl", "Examples", "Operations", "OrderEvents", "RabbitMQ", "ServiceKit",
-            "ServiceKitTesting",
+            "Curl", "Examples", "Operations", "OrderEvents", "RabbitMQ", "ServiceKit", "ServiceKitTesting",
             coreMetrics, hummingbird, inMemoryLogging, lifecycle, logging, nioCore, system, tracing,
         ]
     ),
@@ -254,12 +253,12 @@ package.targets += [
     tests(
         "WorkerTests",
         [
-            "AnalyticsWorker", "Curl", "DataFiles", "Examples", "FulfillmentWorker", "InventoryWorker", "LoyaltyWorker",
+            "AnalyticsWorker", "DataFiles", "Examples", "FulfillmentWorker", "InventoryWorker", "LoyaltyWorker",
             "NotificationWorker", "OrderEvents", "OrderService", "ProductCatalog", "RabbitMQ", "ServiceKit",
-            "ServiceKitTesting", "SMTP", "WebhooksWorker", hummingbird, lifecycle, logging, system,
+            "ServiceKitTesting", "SMTP", "WebhooksWorker", hummingbird, logging, system,
         ]
     ),
-    tests("OperationsTests", ["Operations", "OrderCtl", "OrderEvents", "RabbitMQ", "ServiceKit", system]),
+    tests("OperationsTests", ["Operations", "OrderCtl", "OrderEvents", "RabbitMQ", "ServiceKit"]),
     tests(
         "DashboardTests",
         ["Dashboard", "Operations", "OrderEvents", "ProductCatalog", "RabbitMQ", "ServiceKit", system]
@@ -271,10 +270,7 @@ package.targets += [
             system,
         ]
     ),
-    tests(
-        "OrderCtlTests",
-        ["Curl", "Operations", "OrderCtl", "OrderEvents", "RabbitMQ", "ServiceKit", arguments, system]
-    ),
+    tests("OrderCtlTests", ["Curl", "Operations", "OrderCtl", "OrderEvents", "RabbitMQ", "ServiceKit", arguments]),
     tests(
         "BrokerTests",
         ["BrokerNode", "Curl", "Operations", "OrderEvents", "RabbitMQ", "ServiceKit", lifecycle, logging, system]
