@@ -12,7 +12,9 @@ struct Release {
     /// The releases that also have payments and service records.
     static let withPayments: [Release] = [Release(name: "a2ebc72")] + withErasures
     /// The releases that also have database ids and pending erasures.
-    static let withErasures: [Release] = [Release(name: "3e845a6")]
+    static let withErasures: [Release] = [Release(name: "3e845a6")] + withJobResults
+    /// The releases that also have handler leases and job results.
+    static let withJobResults: [Release] = [Release(name: "608263c5")]
 
     let name: String
 

@@ -18,7 +18,7 @@ from pathlib import Path
 
 from harness.basics import eventually, http, load, process
 from harness.system import NO_WORKERS, RELEASES, WORKERS, System
-from releases import amounts, baskets, behavior, erasures, interfaces, payments, timers
+from releases import amounts, baskets, behavior, erasures, interfaces, jobs, payments, timers
 
 EXAMPLES = ["Examples", "LoyaltyWorker"]
 
@@ -26,7 +26,7 @@ EXAMPLES = ["Examples", "LoyaltyWorker"]
 def record(checkout, folder):
     programs = checkout / ".build/debug"
     shutil.copytree(checkout / "Config/templates", folder / "templates")
-    record_readme_service(checkout / "Sources/LoyaltyWorker", folder / "ReadmeService")
+    shutil.copytree(checkout / "Sources/LoyaltyWorker", folder / "ReadmeService")
     for name in ["catalog.csv", "customers.csv"]:
         shutil.copy(checkout / "Config" / name, folder)
     save(folder / "migrations.json", migrations(checkout))
@@ -52,22 +52,28 @@ def record(checkout, folder):
                     record_payments(system, folder / "payments")
                 with System(*arguments, postgres) as system:
                     record_erasures(system, folder / "erasures")
+                with System(*arguments, postgres) as system:
+                    record_jobs(system, folder / "jobs")
                 if folder.name == "a2ebc72":
                     with System(*arguments, postgres) as system:
                         record_amounts(system, folder / "amounts")
+    link_identical(folder)
 
 
-def record_readme_service(source, target):
-    """Links to the same service of an earlier release, so that it is built once."""
+def link_identical(folder):
+    """Replaces fixtures with links to identical ones. A README service is then built only once."""
 
-    def files(folder):
-        return {path.name: path.read_bytes() for path in folder.iterdir()}
+    def contents(path):
+        return {file.name: file.read_bytes() for file in path.iterdir()} if path.is_dir() else path.read_bytes()
 
-    for earlier in RELEASES.glob("*/ReadmeService"):
-        if not earlier.is_symlink() and files(earlier) == files(source):
-            target.symlink_to(f"../{earlier.relative_to(RELEASES)}")
-            return
-    shutil.copytree(source, target)
+    for pattern in ["ReadmeService", "templates", "catalog.csv", "customers.csv", "*/baskets.json"]:
+        for path in sorted(folder.glob(pattern)):
+            originals = [other for other in RELEASES.glob(f"*/{pattern}") if other != path and not other.is_symlink()]
+            original = next((other for other in originals if contents(other) == contents(path)), None)
+            if original and not path.is_symlink():
+                remove = shutil.rmtree if path.is_dir() else os.remove
+                remove(path)
+                path.symlink_to(os.path.relpath(original, path.parent))
 
 
 def migrations(checkout):
@@ -181,6 +187,14 @@ def record_erasures(system, release):
         state = erasures.leave_pending(system)
         system.orderctl("backup", system.directory / "backup")
     save_data(system, release, erasures.SERVICES, {}, state)
+    save_backup(system, release / system.engine)
+
+
+def record_jobs(system, release):
+    with jobs.running(system, jobs.TYPES):
+        state = jobs.leave_results(system)
+        system.orderctl("backup", system.directory / "backup")
+    save_data(system, release, jobs.SERVICES, {}, state)
     save_backup(system, release / system.engine)
 
 

@@ -1,0 +1,273 @@
+SELECT pg_catalog.set_config('search_path', '', false);
+CREATE SCHEMA "order-service";
+CREATE TABLE "order-service".ambiguous_payments (
+    order_id text NOT NULL,
+    at_ms bigint NOT NULL
+);
+CREATE TABLE "order-service".event_keys (
+    key text NOT NULL,
+    event_id text NOT NULL,
+    is_erased bigint DEFAULT 0 NOT NULL
+);
+CREATE TABLE "order-service".events (
+    id text NOT NULL COLLATE pg_catalog."C",
+    at_ms bigint NOT NULL,
+    type text NOT NULL,
+    version bigint NOT NULL,
+    source text NOT NULL,
+    subject text NOT NULL COLLATE pg_catalog."C",
+    traceparent text,
+    body text NOT NULL
+);
+CREATE TABLE "order-service".expired_events (
+    order_id text NOT NULL,
+    type text NOT NULL
+);
+CREATE TABLE "order-service".expired_payments (
+    order_id text NOT NULL,
+    event_id text NOT NULL,
+    key text
+);
+CREATE TABLE "order-service".idempotency_keys (
+    key text NOT NULL,
+    order_id text NOT NULL,
+    requested_currency text
+);
+CREATE TABLE "order-service".instances (
+    id text NOT NULL,
+    seen_ms bigint NOT NULL
+);
+CREATE TABLE "order-service".job_outcomes (
+    event_id text NOT NULL,
+    service text NOT NULL,
+    attempt bigint NOT NULL,
+    state text NOT NULL,
+    number bigint NOT NULL,
+    event_type text NOT NULL,
+    at_ms bigint NOT NULL,
+    next_ms bigint,
+    detail text,
+    subject text NOT NULL,
+    arrived_ms bigint NOT NULL
+);
+CREATE TABLE "order-service".journey (
+    order_id text NOT NULL COLLATE pg_catalog."C",
+    service text NOT NULL COLLATE pg_catalog."C",
+    event_id text NOT NULL COLLATE pg_catalog."C",
+    attempt bigint NOT NULL,
+    state text NOT NULL COLLATE pg_catalog."C",
+    number bigint NOT NULL,
+    event_type text NOT NULL,
+    at_ms bigint NOT NULL,
+    next_ms bigint,
+    detail text
+);
+CREATE TABLE "order-service".last_start (
+    at_ms bigint NOT NULL
+);
+CREATE TABLE "order-service".orders (
+    id text NOT NULL COLLATE pg_catalog."C",
+    status text NOT NULL COLLATE pg_catalog."C",
+    event_id text NOT NULL,
+    event_version bigint NOT NULL,
+    accepted_ms bigint NOT NULL,
+    customer_id text COLLATE pg_catalog."C",
+    reference text COLLATE pg_catalog."C",
+    currency text NOT NULL,
+    shipping_minor bigint DEFAULT 0 NOT NULL,
+    tax_minor bigint DEFAULT 0 NOT NULL,
+    discount_minor bigint DEFAULT 0 NOT NULL,
+    total_minor bigint NOT NULL,
+    name text,
+    email text,
+    phone text,
+    language text,
+    traceparent text,
+    status_reason text,
+    metadata text,
+    items text NOT NULL,
+    is_erased bigint,
+    is_tax_included bigint,
+    paid_minor bigint,
+    refunded_minor bigint
+);
+CREATE TABLE "order-service".outbox (
+    event_id text NOT NULL COLLATE pg_catalog."C",
+    at_ms bigint NOT NULL,
+    owner text NOT NULL,
+    body_size bigint DEFAULT 0 NOT NULL
+);
+CREATE TABLE "order-service".pending_erasures (
+    order_id text NOT NULL,
+    customer_id text,
+    email text
+);
+CREATE TABLE "order-service".possible_poison_messages (
+    event_id text NOT NULL
+);
+CREATE TABLE "order-service".replays (
+    service text NOT NULL,
+    state text NOT NULL
+);
+CREATE TABLE "order-service".retention_horizons (
+    kind text NOT NULL,
+    before_ms bigint NOT NULL
+);
+CREATE TABLE "order-service".schema_migrations (
+    name text NOT NULL,
+    applied_at timestamp with time zone DEFAULT now() NOT NULL
+);
+CREATE TABLE "order-service".services (
+    name text NOT NULL,
+    record text,
+    at_ms bigint NOT NULL
+);
+CREATE TABLE "order-service".unclear_amounts (
+    order_id text NOT NULL,
+    event_id text NOT NULL,
+    type text NOT NULL,
+    reason text NOT NULL,
+    is_replaced bigint NOT NULL
+);
+CREATE TABLE "order-service".uncounted_orders (
+    order_id text NOT NULL
+);
+INSERT INTO "order-service".event_keys VALUES ('260e5489c9bcb5e2488060a49523d8f17eba615f73475e0cd115164ac77b3aff', '01a2c920-8b93-7000-9fe0-ff46faa5eb95', 0);
+INSERT INTO "order-service".event_keys VALUES ('aeedb1ab3aaf119a3964a773c55e3888d25c747d9ad39ff878d75551dad3abdf', '01a2c920-8c18-7000-850c-27a394f99541', 0);
+INSERT INTO "order-service".event_keys VALUES ('b3f79768e1db7da96ca5fa457841a9ccb1fa0b7b282091192589baba7785b7ec', '01a2c920-8c47-7000-8e5d-6108a062c53a', 0);
+INSERT INTO "order-service".event_keys VALUES ('720ae8aa499bb0ace0de854e6598ec1524b0ba35fe9299c7e070016b9ad42365', '01a2c920-8c99-7000-b27a-6067182211b5', 0);
+INSERT INTO "order-service".event_keys VALUES ('a8d13c9b284be5b6a9708a493a33a908a1cc5b45f322f61a81e52f438ecb0376', '01a2c920-8cc0-7000-817f-650fae6f747c', 0);
+INSERT INTO "order-service".events VALUES ('01a2c920-8b3a-7001-9517-9629e7a2e57a', 1798670682938, 'order.created', 2, '/order-service', '01a2c920-8b3a-7000-94b2-25c028161fa8', NULL, '{"id":"01a2c920-8b3a-7000-94b2-25c028161fa8","shipping":3.9,"tax":1.5,"discount":2,"total":76.4,"currency":"GBP","created_at":"2026-12-30T22:44:42.938Z","customer_id":"K-9","items":[{"sku":"10","name":"Desk Lamp","quantity":2,"price":24.5},{"sku":"12","quantity":4,"price":6}],"name":"Grace","email":"grace@customers.example","metadata":{"door":"blue"}}');
+INSERT INTO "order-service".events VALUES ('01a2c920-8b4c-7001-8635-b98196d54513', 1798670682956, 'order.created', 2, '/order-service', '01a2c920-8b4c-7000-aea3-bd3d5e7936fa', NULL, '{"id":"01a2c920-8b4c-7000-aea3-bd3d5e7936fa","shipping":3.9,"tax":1.5,"discount":2,"total":76.4,"currency":"GBP","created_at":"2026-12-30T22:44:42.956Z","customer_id":"K-9","items":[{"sku":"10","name":"Desk Lamp","quantity":2,"price":24.5},{"sku":"12","quantity":4,"price":6}],"name":"Grace","email":"grace@customers.example","metadata":{"door":"blue"}}');
+INSERT INTO "order-service".events VALUES ('01a2c920-8b93-7000-9fe0-ff46faa5eb95', 1798670683028, 'payment.completed', 1, '/order-service', '01a2c920-8b4c-7000-aea3-bd3d5e7936fa', NULL, '{"amount":50}');
+INSERT INTO "order-service".events VALUES ('01a2c920-8bec-7001-a5d3-d997081f35ae', 1798670683116, 'order.created', 2, '/order-service', '01a2c920-8bec-7000-98d3-40003eeb2a15', NULL, '{"id":"01a2c920-8bec-7000-98d3-40003eeb2a15","shipping":3.9,"tax":1.5,"discount":2,"total":76.4,"currency":"GBP","created_at":"2026-12-30T22:44:43.116Z","customer_id":"K-9","items":[{"sku":"10","name":"Desk Lamp","quantity":2,"price":24.5},{"sku":"12","quantity":4,"price":6}],"name":"Grace","email":"grace@customers.example","metadata":{"door":"blue"}}');
+INSERT INTO "order-service".events VALUES ('01a2c920-8c18-7000-850c-27a394f99541', 1798670683160, 'payment.completed', 1, '/order-service', '01a2c920-8bec-7000-98d3-40003eeb2a15', NULL, '{"amount":50}');
+INSERT INTO "order-service".events VALUES ('01a2c920-8c47-7000-8e5d-6108a062c53a', 1798670683207, 'payment.completed', 1, '/order-service', '01a2c920-8bec-7000-98d3-40003eeb2a15', NULL, '{"amount":26.4}');
+INSERT INTO "order-service".events VALUES ('01a2c920-8c68-7001-ae9c-4b0d7af831ab', 1798670683240, 'order.created', 2, '/order-service', '01a2c920-8c68-7000-8a72-5e4656cb0093', NULL, '{"id":"01a2c920-8c68-7000-8a72-5e4656cb0093","shipping":3.9,"tax":1.5,"discount":2,"total":76.4,"currency":"GBP","created_at":"2026-12-30T22:44:43.240Z","customer_id":"K-9","items":[{"sku":"10","name":"Desk Lamp","quantity":2,"price":24.5},{"sku":"12","quantity":4,"price":6}],"name":"Grace","email":"grace@customers.example","metadata":{"door":"blue"}}');
+INSERT INTO "order-service".events VALUES ('01a2c920-8c99-7000-b27a-6067182211b5', 1798670683289, 'payment.completed', 1, '/order-service', '01a2c920-8c68-7000-8a72-5e4656cb0093', NULL, '{"amount":76.4}');
+INSERT INTO "order-service".events VALUES ('01a2c920-8cc0-7000-817f-650fae6f747c', 1798670683328, 'payment.refunded', 1, '/order-service', '01a2c920-8c68-7000-8a72-5e4656cb0093', NULL, '{"amount":76.4}');
+INSERT INTO "order-service".journey VALUES ('01a2c920-8b4c-7000-aea3-bd3d5e7936fa', 'order-service', '01a2c920-8b93-7000-9fe0-ff46faa5eb95', 1, 'done', 1, 'payment.completed', 1798670683028, NULL, 'Received');
+INSERT INTO "order-service".journey VALUES ('01a2c920-8b3a-7000-94b2-25c028161fa8', 'inventory', '01a2c920-8b3a-7001-9517-9629e7a2e57a', 1, 'done', 1, 'order.created', 1798670682987, NULL, 'Reserved 6 units of 2 products');
+INSERT INTO "order-service".journey VALUES ('01a2c920-8b3a-7000-94b2-25c028161fa8', 'loyalty', '01a2c920-8b3a-7001-9517-9629e7a2e57a', 1, 'done', 2, 'order.created', 1798670683012, NULL, 'Points: +6');
+INSERT INTO "order-service".journey VALUES ('01a2c920-8b3a-7000-94b2-25c028161fa8', 'analytics', '01a2c920-8b3a-7001-9517-9629e7a2e57a', 1, 'done', 3, 'order.created', 1798670683027, NULL, 'Counted: the user''s first order');
+INSERT INTO "order-service".journey VALUES ('01a2c920-8b3a-7000-94b2-25c028161fa8', 'notification', '01a2c920-8b3a-7001-9517-9629e7a2e57a', 1, 'done', 4, 'order.created', 1798670683077, NULL, 'Email written to the maildir');
+INSERT INTO "order-service".journey VALUES ('01a2c920-8b4c-7000-aea3-bd3d5e7936fa', 'loyalty', '01a2c920-8b4c-7001-8635-b98196d54513', 1, 'done', 2, 'order.created', 1798670683057, NULL, 'Points: +6');
+INSERT INTO "order-service".journey VALUES ('01a2c920-8b4c-7000-aea3-bd3d5e7936fa', 'inventory', '01a2c920-8b4c-7001-8635-b98196d54513', 1, 'done', 3, 'order.created', 1798670683076, NULL, 'Reserved 6 units of 2 products');
+INSERT INTO "order-service".journey VALUES ('01a2c920-8b4c-7000-aea3-bd3d5e7936fa', 'analytics', '01a2c920-8b4c-7001-8635-b98196d54513', 1, 'done', 4, 'order.created', 1798670683077, NULL, 'Counted: a repeat order');
+INSERT INTO "order-service".journey VALUES ('01a2c920-8bec-7000-98d3-40003eeb2a15', 'order-service', '01a2c920-8c18-7000-850c-27a394f99541', 1, 'done', 1, 'payment.completed', 1798670683160, NULL, 'Received');
+INSERT INTO "order-service".journey VALUES ('01a2c920-8b4c-7000-aea3-bd3d5e7936fa', 'notification', '01a2c920-8b4c-7001-8635-b98196d54513', 1, 'done', 5, 'order.created', 1798670683136, NULL, 'Email written to the maildir');
+INSERT INTO "order-service".journey VALUES ('01a2c920-8bec-7000-98d3-40003eeb2a15', 'order-service', '01a2c920-8c47-7000-8e5d-6108a062c53a', 1, 'done', 2, 'payment.completed', 1798670683207, NULL, 'Received');
+INSERT INTO "order-service".journey VALUES ('01a2c920-8bec-7000-98d3-40003eeb2a15', 'analytics', '01a2c920-8bec-7001-a5d3-d997081f35ae', 1, 'done', 3, 'order.created', 1798670683189, NULL, 'Counted: a repeat order');
+INSERT INTO "order-service".journey VALUES ('01a2c920-8bec-7000-98d3-40003eeb2a15', 'loyalty', '01a2c920-8bec-7001-a5d3-d997081f35ae', 1, 'done', 4, 'order.created', 1798670683186, NULL, 'Points: +6');
+INSERT INTO "order-service".journey VALUES ('01a2c920-8bec-7000-98d3-40003eeb2a15', 'inventory', '01a2c920-8bec-7001-a5d3-d997081f35ae', 1, 'done', 5, 'order.created', 1798670683191, NULL, 'Reserved 6 units of 2 products');
+INSERT INTO "order-service".journey VALUES ('01a2c920-8c68-7000-8a72-5e4656cb0093', 'order-service', '01a2c920-8c99-7000-b27a-6067182211b5', 1, 'done', 1, 'payment.completed', 1798670683289, NULL, 'Received');
+INSERT INTO "order-service".journey VALUES ('01a2c920-8bec-7000-98d3-40003eeb2a15', 'notification', '01a2c920-8bec-7001-a5d3-d997081f35ae', 1, 'done', 6, 'order.created', 1798670683236, NULL, 'Email written to the maildir');
+INSERT INTO "order-service".journey VALUES ('01a2c920-8c68-7000-8a72-5e4656cb0093', 'order-service', '01a2c920-8cc0-7000-817f-650fae6f747c', 1, 'done', 2, 'payment.refunded', 1798670683328, NULL, 'Received');
+INSERT INTO "order-service".journey VALUES ('01a2c920-8c68-7000-8a72-5e4656cb0093', 'loyalty', '01a2c920-8c68-7001-ae9c-4b0d7af831ab', 1, 'done', 3, 'order.created', 1798670683299, NULL, 'Points: +6');
+INSERT INTO "order-service".journey VALUES ('01a2c920-8c68-7000-8a72-5e4656cb0093', 'analytics', '01a2c920-8c68-7001-ae9c-4b0d7af831ab', 1, 'done', 4, 'order.created', 1798670683296, NULL, 'Counted: a repeat order');
+INSERT INTO "order-service".journey VALUES ('01a2c920-8c68-7000-8a72-5e4656cb0093', 'inventory', '01a2c920-8c68-7001-ae9c-4b0d7af831ab', 1, 'done', 5, 'order.created', 1798670683297, NULL, 'Reserved 6 units of 2 products');
+INSERT INTO "order-service".journey VALUES ('01a2c920-8c68-7000-8a72-5e4656cb0093', 'notification', '01a2c920-8c68-7001-ae9c-4b0d7af831ab', 1, 'done', 6, 'order.created', 1798670683327, NULL, 'Email written to the maildir');
+INSERT INTO "order-service".last_start VALUES (1798670682604);
+INSERT INTO "order-service".orders VALUES ('01a2c920-8b3a-7000-94b2-25c028161fa8', 'reserved', '01a2c920-8b3a-7001-9517-9629e7a2e57a', 2, 1798670682938, 'K-9', NULL, 'GBP', 390, 150, 200, 7640, 'Grace', 'grace@customers.example', NULL, NULL, NULL, NULL, '{"door":"blue"}', '[{"sku":"10","name":"Desk Lamp","quantity":2,"price":24.5},{"sku":"12","quantity":4,"price":6}]', NULL, 0, NULL, NULL);
+INSERT INTO "order-service".orders VALUES ('01a2c920-8b4c-7000-aea3-bd3d5e7936fa', 'reserved', '01a2c920-8b4c-7001-8635-b98196d54513', 2, 1798670682956, 'K-9', NULL, 'GBP', 390, 150, 200, 7640, 'Grace', 'grace@customers.example', NULL, NULL, NULL, NULL, '{"door":"blue"}', '[{"sku":"10","name":"Desk Lamp","quantity":2,"price":24.5},{"sku":"12","quantity":4,"price":6}]', NULL, 0, 5000, NULL);
+INSERT INTO "order-service".orders VALUES ('01a2c920-8bec-7000-98d3-40003eeb2a15', 'reserved', '01a2c920-8bec-7001-a5d3-d997081f35ae', 2, 1798670683116, 'K-9', NULL, 'GBP', 390, 150, 200, 7640, 'Grace', 'grace@customers.example', NULL, NULL, NULL, NULL, '{"door":"blue"}', '[{"sku":"10","name":"Desk Lamp","quantity":2,"price":24.5},{"sku":"12","quantity":4,"price":6}]', NULL, 0, 7640, NULL);
+INSERT INTO "order-service".orders VALUES ('01a2c920-8c68-7000-8a72-5e4656cb0093', 'reserved', '01a2c920-8c68-7001-ae9c-4b0d7af831ab', 2, 1798670683240, 'K-9', NULL, 'GBP', 390, 150, 200, 7640, 'Grace', 'grace@customers.example', NULL, NULL, NULL, NULL, '{"door":"blue"}', '[{"sku":"10","name":"Desk Lamp","quantity":2,"price":24.5},{"sku":"12","quantity":4,"price":6}]', NULL, 0, 7640, 7640);
+INSERT INTO "order-service".schema_migrations VALUES ('journey-1', '2026-12-30 22:44:42.117105+00');
+INSERT INTO "order-service".schema_migrations VALUES ('journey-failures-1', '2026-12-30 22:44:42.117105+00');
+INSERT INTO "order-service".schema_migrations VALUES ('orders-1', '2026-12-30 22:44:42.117105+00');
+INSERT INTO "order-service".schema_migrations VALUES ('event-log-1', '2026-12-30 22:44:42.117105+00');
+INSERT INTO "order-service".schema_migrations VALUES ('outbox-2', '2026-12-30 22:44:42.117105+00');
+INSERT INTO "order-service".schema_migrations VALUES ('poison-messages-1', '2026-12-30 22:44:42.117105+00');
+INSERT INTO "order-service".schema_migrations VALUES ('outbox-size-1', '2026-12-30 22:44:42.117105+00');
+INSERT INTO "order-service".schema_migrations VALUES ('orders-2', '2026-12-30 22:44:42.117105+00');
+INSERT INTO "order-service".schema_migrations VALUES ('orders-3', '2026-12-30 22:44:42.117105+00');
+INSERT INTO "order-service".schema_migrations VALUES ('retention-horizons-1', '2026-12-30 22:44:42.117105+00');
+INSERT INTO "order-service".schema_migrations VALUES ('orders-life-cycle-1', '2026-12-30 22:44:42.117105+00');
+INSERT INTO "order-service".schema_migrations VALUES ('event-types-1', '2026-12-30 22:44:42.117105+00');
+INSERT INTO "order-service".schema_migrations VALUES ('orders-reports-1', '2026-12-30 22:44:42.117105+00');
+INSERT INTO "order-service".schema_migrations VALUES ('payments-1', '2026-12-30 22:44:42.117105+00');
+INSERT INTO "order-service".schema_migrations VALUES ('services-1', '2026-12-30 22:44:42.117105+00');
+INSERT INTO "order-service".schema_migrations VALUES ('journey-numbers-1', '2026-12-30 22:44:42.117105+00');
+INSERT INTO "order-service".schema_migrations VALUES ('pending-erasures-1', '2026-12-30 22:44:42.117105+00');
+INSERT INTO "order-service".schema_migrations VALUES ('payments-2', '2026-12-30 22:44:42.117105+00');
+INSERT INTO "order-service".schema_migrations VALUES ('job-outcomes-1', '2026-12-30 22:44:42.117105+00');
+INSERT INTO "order-service".services VALUES ('loyalty', '{"version":"1.4.0","types":["order.created"],"awaited":[],"has_timers":false,"has_erasure":false,"announced_at":"2026-12-30T22:44:41.468Z"}', 1798670681468);
+INSERT INTO "order-service".services VALUES ('analytics', '{"version":"1.4.0","types":["inventory.rejected","order.canceled","order.created"],"awaited":[],"has_timers":false,"has_erasure":true,"announced_at":"2026-12-30T22:44:41.724Z"}', 1798670681724);
+INSERT INTO "order-service".services VALUES ('inventory', '{"version":"1.4.0","types":["order.canceled","order.created","order.shipped"],"awaited":[],"has_timers":false,"has_erasure":false,"announced_at":"2026-12-30T22:44:41.734Z"}', 1798670681734);
+INSERT INTO "order-service".services VALUES ('notification', '{"version":"1.4.0","types":["inventory.rejected","order.canceled","order.created","order.reserved","order.shipped"],"awaited":[],"has_timers":false,"has_erasure":false,"announced_at":"2026-12-30T22:44:42.039Z"}', 1798670682039);
+ALTER TABLE ONLY "order-service".ambiguous_payments
+    ADD CONSTRAINT ambiguous_payments_pkey PRIMARY KEY (order_id);
+ALTER TABLE ONLY "order-service".event_keys
+    ADD CONSTRAINT event_keys_pkey PRIMARY KEY (key);
+ALTER TABLE ONLY "order-service".events
+    ADD CONSTRAINT events_pkey1 PRIMARY KEY (id);
+ALTER TABLE ONLY "order-service".expired_events
+    ADD CONSTRAINT expired_events_pkey PRIMARY KEY (order_id, type);
+ALTER TABLE ONLY "order-service".expired_payments
+    ADD CONSTRAINT expired_payments_pkey PRIMARY KEY (order_id, event_id);
+ALTER TABLE ONLY "order-service".idempotency_keys
+    ADD CONSTRAINT idempotency_keys_pkey PRIMARY KEY (key);
+ALTER TABLE ONLY "order-service".instances
+    ADD CONSTRAINT instances_pkey PRIMARY KEY (id);
+ALTER TABLE ONLY "order-service".job_outcomes
+    ADD CONSTRAINT job_outcomes_pkey PRIMARY KEY (event_id, service, attempt, state);
+ALTER TABLE ONLY "order-service".journey
+    ADD CONSTRAINT journey_pkey PRIMARY KEY (order_id, service, event_id, attempt, state);
+ALTER TABLE ONLY "order-service".orders
+    ADD CONSTRAINT orders_pkey1 PRIMARY KEY (id);
+ALTER TABLE ONLY "order-service".outbox
+    ADD CONSTRAINT outbox_pkey1 PRIMARY KEY (event_id);
+ALTER TABLE ONLY "order-service".pending_erasures
+    ADD CONSTRAINT pending_erasures_pkey PRIMARY KEY (order_id);
+ALTER TABLE ONLY "order-service".possible_poison_messages
+    ADD CONSTRAINT possible_poison_messages_pkey PRIMARY KEY (event_id);
+ALTER TABLE ONLY "order-service".replays
+    ADD CONSTRAINT replays_pkey PRIMARY KEY (service);
+ALTER TABLE ONLY "order-service".retention_horizons
+    ADD CONSTRAINT retention_horizons_pkey PRIMARY KEY (kind);
+ALTER TABLE ONLY "order-service".schema_migrations
+    ADD CONSTRAINT schema_migrations_pkey PRIMARY KEY (name);
+ALTER TABLE ONLY "order-service".services
+    ADD CONSTRAINT services_pkey PRIMARY KEY (name);
+ALTER TABLE ONLY "order-service".unclear_amounts
+    ADD CONSTRAINT unclear_amounts_pkey PRIMARY KEY (order_id, event_id);
+ALTER TABLE ONLY "order-service".uncounted_orders
+    ADD CONSTRAINT uncounted_orders_pkey PRIMARY KEY (order_id);
+CREATE INDEX event_keys_event ON "order-service".event_keys USING btree (event_id);
+CREATE INDEX events_other_ids ON "order-service".events USING btree (at_ms) WHERE (id !~~ '________-____-7___-____-____________'::text);
+CREATE INDEX events_subject ON "order-service".events USING btree (subject);
+CREATE INDEX idempotency_keys_order ON "order-service".idempotency_keys USING btree (order_id);
+CREATE INDEX job_outcomes_arrived ON "order-service".job_outcomes USING btree (arrived_ms);
+CREATE INDEX job_outcomes_retries ON "order-service".job_outcomes USING btree (service, next_ms) WHERE (state = 'retrying'::text);
+CREATE INDEX job_outcomes_types ON "order-service".job_outcomes USING btree (service, event_type, at_ms);
+CREATE INDEX journey_failures ON "order-service".journey USING btree (order_id) WHERE (state = ANY (ARRAY['retrying'::text, 'dead-lettered'::text]));
+CREATE INDEX journey_numbers ON "order-service".journey USING btree (order_id, number) WHERE (number > 32);
+CREATE INDEX journey_retries ON "order-service".journey USING btree (service, next_ms) WHERE (state = 'retrying'::text);
+CREATE INDEX orders_accepted ON "order-service".orders USING btree (accepted_ms, id);
+CREATE INDEX orders_customer ON "order-service".orders USING btree (customer_id, id) WHERE (customer_id IS NOT NULL);
+CREATE INDEX orders_payment ON "order-service".orders USING btree ((
+CASE
+    WHEN ((COALESCE(paid_minor, (0)::bigint) - COALESCE(refunded_minor, (0)::bigint)) >
+    CASE
+        WHEN ((status = 'canceled'::text) OR (status = 'rejected'::text)) THEN (0)::bigint
+        ELSE total_minor
+    END) THEN 'refund_due'::text
+    WHEN ((total_minor = 0) OR ((paid_minor - COALESCE(refunded_minor, (0)::bigint)) = total_minor)) THEN 'paid'::text
+    WHEN (paid_minor IS NULL) THEN 'unpaid'::text
+    WHEN (refunded_minor >= paid_minor) THEN 'refunded'::text
+    ELSE 'partial'::text
+END), id) WHERE ((paid_minor IS NOT NULL) OR (total_minor = 0));
+CREATE INDEX orders_payment_status ON "order-service".orders USING btree ((
+CASE
+    WHEN ((COALESCE(paid_minor, (0)::bigint) - COALESCE(refunded_minor, (0)::bigint)) >
+    CASE
+        WHEN ((status = 'canceled'::text) OR (status = 'rejected'::text)) THEN (0)::bigint
+        ELSE total_minor
+    END) THEN 'refund_due'::text
+    WHEN ((total_minor = 0) OR ((paid_minor - COALESCE(refunded_minor, (0)::bigint)) = total_minor)) THEN 'paid'::text
+    WHEN (paid_minor IS NULL) THEN 'unpaid'::text
+    WHEN (refunded_minor >= paid_minor) THEN 'refunded'::text
+    ELSE 'partial'::text
+END), status, id) WHERE ((paid_minor IS NOT NULL) OR (total_minor = 0));
+CREATE INDEX orders_reference ON "order-service".orders USING btree (reference, id) WHERE (reference IS NOT NULL);
+CREATE INDEX orders_status ON "order-service".orders USING btree (status, id);

@@ -1,0 +1,67 @@
+"""Uses what format 7 has added: job results and handler leases. The fixtures are in a release's folder `jobs`."""
+
+import base64
+import contextlib
+import time
+
+from harness.basics import eventually
+from harness.scenario import receiver
+from harness.system import NO_WORKERS
+from releases.comparison import assert_kept
+
+SERVICES = ["order-service", "webhooks"]
+TYPES = ["export.requested", "import.requested"]
+
+
+@contextlib.contextmanager
+def running(system, types):
+    """Runs the order service, and a webhooks worker that handles these types."""
+    with receiver() as (address, _):
+        system.settings |= {
+            "EVENT_TYPES": ",".join(TYPES),
+            "ENDPOINT_URL": address,
+            "ENDPOINT_SECRET": f"whsec_{base64.b64encode(bytes(32)).decode()}",
+            "ENDPOINT_EVENTS": ",".join(types),
+        }
+        with system.up(*NO_WORKERS, "--workers", "webhooks=1"):
+            yield
+
+
+def leave_results(system):
+    """Runs a job of each type, and returns their results by id."""
+    ids = [post(system, kind, kind) for kind in TYPES]
+    for event in ids:
+        await_done(system, event)
+    assert system.number("webhooks", "SELECT COUNT(*) FROM handler_leases") == len(TYPES)
+    return {event: journey(system, event) for event in ids}
+
+
+def post(system, kind, key):
+    return system.request("POST", "/events", {"type": kind, "subject": "march", "data": {}}, key).body["event"]["id"]
+
+
+def journey(system, event):
+    return system.get(f"/events/{event}")["journey"]
+
+
+def await_done(system, event):
+    eventually(f"the result of {event}", lambda: [entry["state"] for entry in journey(system, event)], ["done"])
+
+
+def assert_continued(system, results):
+    """The new worker lacks a handler, so it passes on the events for as long as the lease of the old one is renewed."""
+
+    def renew():
+        system.execute("webhooks", f"UPDATE handler_leases SET renewed_ms = {int(time.time() * 1000)};")
+
+    def is_passed_on():
+        renew()
+        metrics = system.get("/metrics", "webhooks").splitlines()
+        return any('outcome="postponed"' in line and not line.endswith(" 0") for line in metrics)
+
+    renew()
+    with running(system, TYPES[:1]):
+        assert_kept(results, {event: journey(system, event) for event in results})
+        await_done(system, post(system, TYPES[0], "handled"))
+        post(system, TYPES[1], "passed-on")
+        eventually("the event is passed on", is_passed_on)
