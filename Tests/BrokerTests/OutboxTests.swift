@@ -6,7 +6,7 @@ import Testing
 
 @testable import ServiceKit
 
-@Suite("The outbox on a real broker", .serialized, .broker, .tags(.postgreSQL, .rabbitMQ4))
+@Suite("The outbox on a real broker", .serialized, .broker, .tags(.core, .postgreSQL, .rabbitMQ4))
 struct OutboxTests {
     private let directory: TemporaryDirectory
     private let admin: BrokerAdmin

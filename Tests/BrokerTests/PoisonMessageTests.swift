@@ -6,7 +6,7 @@ import Testing
 
 @testable import ServiceKit
 
-@Suite("Messages that may crash their worker, on a real broker", .serialized, .broker, .tags(.rabbitMQ4))
+@Suite("Messages that may crash their worker, on a real broker", .serialized, .broker, .tags(.core, .rabbitMQ4))
 struct PoisonMessageTests {
     /// Receives messages and disconnects without an ack, as a crashing worker does.
     private func crash(_ queue: String, holding count: Int, times: Int) async throws {

@@ -1,7 +1,7 @@
 import TestSupport
 import Testing
 
-@Suite("Upgrading from an earlier release", .serialized, .broker, .tags(.postgreSQL, .long))
+@Suite("Upgrading from an earlier release", .serialized, .broker, .tags(.core, .postgreSQL, .long))
 struct UpgradeTests {
     @Test(
         "responses, events, metrics, templates, filters and the README's service work as before",
@@ -39,6 +39,11 @@ struct UpgradeTests {
     @Test("database ids and pending erasures survive an upgrade and a restore", arguments: Release.withErasures)
     func erasures(release: Release) async throws {
         try await release.check("pending_erasures")
+    }
+
+    @Test("job results and handler leases survive an upgrade and a restore", arguments: Release.withJobResults)
+    func jobResults(release: Release) async throws {
+        try await release.check("job_results_and_leases")
     }
 
     @Test("the sums of odd amounts stay after an upgrade and a restore, and the audit accepts them")

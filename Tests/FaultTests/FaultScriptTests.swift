@@ -4,7 +4,12 @@ import SystemPackage
 import TestSupport
 import Testing
 
-@Suite("Faults while orders are placed", .privateBroker, .serialized, .tags(.postgreSQL, .onDisk, .rabbitMQ4, .long))
+@Suite(
+    "Faults while orders are placed",
+    .privateBroker,
+    .serialized,
+    .tags(.core, .postgreSQL, .onDisk, .rabbitMQ4, .long)
+)
 struct FaultScriptTests {
     @Test(
         "every accepted order takes effect exactly once, no response is a 5xx, and no request hangs",

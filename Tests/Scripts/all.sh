@@ -1,11 +1,10 @@
 # shellcheck shell=bash
-# The checks of `Config/test all`.
+# The checks of `Config/test all`. Those that it shares with CI are in ci.sh.
 
 # All compilers run before or after the tests with servers, whose timeouts and rates need the cores.
 everything() {
-  unset TEST_PROGRAMS
   step 'build, lint on a fresh Debian' together build fresh_debian install_rabbitmq_4
-  step 'release build, other checks' together release static_checks
+  step 'release build, other checks' together release other_checks
   if has_passed release; then
     use_release_programs
   else
@@ -18,73 +17,9 @@ everything() {
   step 'every test has run' every_test_has_run
 }
 
-# prepare SCRIPT DESCRIPTION: creates the root file system of the script, for later steps that ask `has_passed SCRIPT`.
-prepare() {
-  local status=0
-  "$1" true || status=$?
-  case $status in
-    0) echo "$1" >>"${logs:?}/passed" ;;
-    75) cannot_run "$2" ;;
-    *) return 1 ;;
-  esac
-}
-
-install_rabbitmq_4() { prepare Config/rabbitmq-4 'the tests on RabbitMQ 4, which is not available on this machine'; }
-
-# This machine has the packages of all tests, so a gap in the everyday list would not be noticed on it.
-fresh_debian() {
-  local status=0 check
-  prepare Config/fresh-debian 'a fresh Debian, which is not available on this machine. The everyday checks ran without it' ||
-    status=1
-  if ! has_passed Config/fresh-debian; then
-    each lint_swift lint_shell lint_python && return "$status"
-    return 1
-  fi
-  no_enabled_servers || status=1
-  # Ruff is installed in the root, because its installation needs packages too.
-  for check in lint_swift lint_shell 'install_ruff && lint_python'; do
-    RUFF_PARENT=/opt Config/fresh-debian bash -c "set -euo pipefail; source Tests/Scripts/lint.sh; $check" || status=1
-  done
-  return "$status"
-}
-
-everyday_on_fresh_debian() {
-  if has_passed Config/fresh-debian; then SERVERS=Config/fresh-debian everyday_tests; else everyday_tests; fi
-}
-
-no_enabled_servers() {
-  local links
-  links=$(Config/fresh-debian find /etc/systemd/system /etc/rc2.d -type l -not -name 'K*') || return 1
-  ! grep -E 'rabbitmq|epmd' <<<"$links" || { echo 'Config/install has left these enabled at boot.' >&2 && return 1; }
-}
-
-static_checks() { each interfaces api_reference sample_data compose alerts python_types lint_javascript; }
+other_checks() { each static_checks api_reference; }
 
 api_reference() { needs build && Config/api-reference; }
-
-python_types() { .build/test-python/bin/python -m mypy --strict --cache-dir=/dev/null Sources; }
-
-lint_javascript() { NODE_PATH=/usr/share/nodejs /usr/bin/eslint --format unix Config/dashboard; }
-
-# The release build contains the catalog, and the manual shows its products.
-sample_data() {
-  cmp {Config,Tests/SampleData}/catalog.csv && cmp {Config,Tests/SampleData}/customers.csv && return
-  echo 'Config/test all checks the shipped samples: the CSV files in Config must equal those in Tests/SampleData.' >&2
-  return 1
-}
-
-# Docker cannot build one image name in several services at the same time.
-compose() {
-  local builds command=(docker compose)
-  ! command -v docker-compose >/dev/null || command=(docker-compose)
-  builds=$("${command[@]}" config | grep -c '^    build:') || return 1
-  [ "$builds" -eq 1 ] || { echo "$builds services of compose.yaml build the image; only one may" >&2 && return 1; }
-}
-
-# Each alert fires and resolves.
-alerts() {
-  promtool test rules Config/prometheus/alerts_test.yml
-}
 
 # All lanes share the machine's limit; see `ThrottleTrait`.
 tests_with_servers() {
@@ -123,11 +58,6 @@ on_rabbitmq_4() {
 
 single_checks() { with_turn each libraries_on_postgresql commands soak; }
 
-libraries_on_postgresql() {
-  TEST_SUITES=postgresql SERVERS=Config/postgresql tests --no-parallel \
-    --filter '^(ServiceKit|Worker|OrderService|Operations)Tests'
-}
-
 commands() { timed Config/commands; }
 
 # Laboratory starts the programs in the folder of its own path, without following links.
@@ -139,7 +69,7 @@ outside_package() { needs build && TEST_SUITES=package tests --filter "$WITH_SER
 every_test_has_run() {
   local missing
   needs build || return 1
-  missing=$(LC_ALL=C comm -23 <(test_names "$logs"/*.skipped) <({
+  missing=$(LC_ALL=C comm -23 <(test_names "${logs:?}"/*.skipped) <({
     grep -ahE '^(✔|✘) Test .* (passed|failed) after' "$logs"/*.tests
     # The cluster tests are exempt, because Config/laboratory runs them.
     grep -ah Config/laboratory "$logs"/*.skipped

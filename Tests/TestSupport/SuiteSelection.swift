@@ -5,6 +5,8 @@ package import Testing
 extension Tag {
     /// Part of a plain `swift test`.
     @Tag package static var everyday: Self
+    /// `Config/test --ci` runs it, in addition to the everyday suites.
+    @Tag package static var core: Self
     /// `Config/test all` runs it a second time, on that server.
     @Tag package static var postgreSQL: Self
     @Tag package static var rabbitMQ4: Self
@@ -15,7 +17,7 @@ extension Tag {
 /// The suites with servers that this process runs: those that `--filter` names, or else the everyday ones. The variable
 /// `TEST_SUITES` selects one of the cases instead.
 enum SuiteSelection: String {
-    case everyday, all, package
+    case everyday, core, all, package
     /// Each of these has its own server, in memory or on disk.
     case postgresql
     case postgresqlOnDisk = "postgresql-on-disk"
@@ -37,6 +39,7 @@ enum SuiteSelection: String {
             switch current {
             case .all: true
             case .everyday: suite.tags.contains(.everyday)
+            case .core: suite.tags.contains(.core)
             case .postgresql: suite.tags.contains(.postgreSQL) && !suite.tags.contains(.onDisk)
             case .postgresqlOnDisk: suite.tags.isSuperset(of: [.postgreSQL, .onDisk])
             case .rabbitMQ4: suite.tags.contains(.rabbitMQ4)

@@ -3,7 +3,7 @@ import ServiceKit
 import TestSupport
 import Testing
 
-@Suite("Messages that crash their worker, and workers that crash", .serialized, .broker, .crashPoints)
+@Suite("Messages that crash their worker, and workers that crash", .serialized, .broker, .crashPoints, .tags(.core))
 struct CrashingMessageTests {
     @Test("of 301 messages, only the one that crashes its worker becomes a dead letter; 300 take effect once")
     func poison() async throws {

@@ -4,7 +4,7 @@ import Glibc
 import TestSupport
 import Testing
 
-@Suite("Stopping a worker under load", .serialized, .broker)
+@Suite("Stopping a worker under load", .serialized, .broker, .tags(.core))
 struct DrainTests {
     @Test("it exits with 0 within the drain deadline, and no finished event is redelivered")
     func stopsUnderLoad() async throws {

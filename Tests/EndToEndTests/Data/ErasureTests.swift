@@ -5,7 +5,7 @@ import OrderEvents
 import TestSupport
 import Testing
 
-@Suite("orderctl erase", .serialized, .broker, .tags(.postgreSQL))
+@Suite("orderctl erase", .serialized, .broker, .tags(.core, .postgreSQL))
 struct ErasureTests {
     private struct Report: Decodable {
         var orders: [String]
