@@ -53,7 +53,7 @@ enum JobWorker {
         .main()
     }
 
-    /// The file that a variable names stands for another version of this program.
+    /// The file that a variable names stands for another version of this program, or holds a job.
     private static func exists(_ variable: String) -> Bool {
         ProcessInfo.processInfo.environment[variable].map(FileManager.default.fileExists) ?? false
     }
@@ -63,6 +63,7 @@ enum JobWorker {
         report("begins \(order.id)")
         switch job.sku {
         case "sleep": try await Task.sleep(for: .milliseconds(job.quantity))
+        case "hold": while exists("JOBS_HOLD_WHILE") { try await Task.sleep(for: .milliseconds(50)) }
         case "block" where attempt == 1: try block(seconds: Double(job.quantity) / 1_000)
         case "down": throw CallFailure("the printer is off", hint: .busy)
         default: break

@@ -1,5 +1,6 @@
 import BrokerNode
 import FoundationEssentials
+import Glibc
 import SystemPackage
 
 /// A database on a PostgreSQL server, with a login.
@@ -36,6 +37,31 @@ package struct TestPostgreSQL: Sendable {
             let server = TestPostgreSQL(url: try await script.line(containing: "postgres://"))
             try await eventually("the server accepts connections") { try await server.query("SELECT 1") == "1" }
             try await body(server)
+        }
+    }
+
+    /// Stops a server of ``withServer(standbyOf:_:)`` as `pg_ctl restart` does, and starts it again after the outage.
+    ///
+    /// The server ends after `afterStart`.
+    package func restart(outage: () async throws -> Void, afterStart: () async throws -> Void) async throws {
+        let data: String = try await query("SHOW data_directory")
+        let pidFile = "\(data)/postmaster.pid"
+        guard let pid = try Int32(String(contentsOfFile: pidFile, encoding: .utf8).prefix { $0.isNumber }) else {
+            throw TestFailure(description: "no process id in \(pidFile)")
+        }
+        kill(pid, SIGINT)
+        try await eventually("the server has stopped") { !FileManager.default.fileExists(atPath: pidFile) }
+        try await outage()
+
+        // PostgreSQL has saved its command line, and refuses to run as root.
+        let command: String = try String(contentsOfFile: "\(data)/postmaster.opts", encoding: .utf8)
+        let asUser = getuid() == 0 ? "setpriv --reuid=postgres --regid=postgres --clear-groups" : ""
+        try await ProgramUnderTest.with("/bin/sh", ["-c", #"cd "$0/.." && exec \#(asUser) \#(command)"#, data]) {
+            server in
+            // After SIGTERM, it would wait for its clients.
+            defer { server.process.send(SIGINT) }
+            try await eventually("the server accepts connections") { try await query("SELECT 1") == "1" }
+            try await afterStart()
         }
     }
 

@@ -5,7 +5,7 @@ import SystemPackage
 import TestSupport
 import Testing
 
-@Suite("Backup and restore of a system that `up` runs", .serialized, .broker, .tags(.postgreSQL, .onDisk))
+@Suite("Backup and restore of a system that `up` runs", .serialized, .broker, .tags(.core, .postgreSQL, .onDisk))
 struct BackupTests {
     private struct Audit: Decodable {
         var clean: Bool
@@ -66,6 +66,53 @@ struct BackupTests {
             }
             #expect(try await system.orderctl("dead-letters", "list", "inventory", "--json").output == deadLetters)
             try await checkReplayAfterLossOfInventory(system, order: sold)
+        }
+    }
+
+    @Test("the results of jobs survive a backup and a restore")
+    func jobResults() async throws {
+        let files = try TemporaryDirectory("backup")
+        var results: [String: String] = [:]
+        try await BackOffice.run { office in
+            let system = office.system
+            results = try await office.leaveResults()
+            let saved = try await system.orderctl("backup", files.text(of: "backup"))
+            try #require(saved.exit == .code(0), "\(saved)")
+        }
+
+        let restored = try TemporaryDirectory("order-system")
+        let url = try await database(for: restored)
+        let restore = try await ProgramUnderTest.run(
+            "orderctl",
+            ["restore", files.text(of: "backup"), "--directory", restored.text],
+            environment: ["DATABASE_URL": url],
+            within: .seconds(120)
+        )
+        try #require(restore.exit == .code(0), "\(restore)")
+        try await expect(results, in: url.isEmpty ? "sqlite:\(restored.text(of: "order-service.db"))" : url)
+        _ = consume restored
+    }
+
+    @Test("the results of jobs are copied from SQLite to PostgreSQL", .postgreSQLOnly)
+    func copiedJobResults() async throws {
+        var results: [String: String] = [:]
+        let target = try await database(for: TemporaryDirectory("copy"))
+        try await BackOffice.run(environment: ["DATABASE_URL": ""]) { office in
+            let system = office.system
+            results = try await office.leaveResults()
+            await system.up.stop()
+            let file = "sqlite:\(system.databasePath(of: "order-service"))"
+            let copy = try await ProgramUnderTest.run("orderctl", ["database", "copy", "--from", file, "--to", target])
+            try #require(copy.exit == .code(0), "\(copy)")
+        }
+        try await expect(results, in: target)
+    }
+
+    /// Reads the results through an order service without a broker, so that no job can have run again.
+    private func expect(_ results: [String: String], in database: String) async throws {
+        let system = try LooseSystem(database: database)
+        try await system.run("order-service", ["RABBITMQ_URL": "amqp://127.0.0.1:1/"]) { service, _ in
+            for (id, result) in results { #expect(try await system.get("/events/\(id)", of: service).text == result) }
         }
     }
 

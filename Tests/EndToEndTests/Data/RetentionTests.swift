@@ -5,7 +5,7 @@ import OrderEvents
 import TestSupport
 import Testing
 
-@Suite("data.retention", .broker, .tags(.postgreSQL))
+@Suite("data.retention", .serialized, .broker, .tags(.postgreSQL))
 struct RetentionTests {
     /// The rows that one round of orders adds.
     private static let rows: [(service: String, table: String, count: Int)] = [
@@ -61,6 +61,33 @@ struct RetentionTests {
                 audit.exit == .code(1) && audit.output.contains("NOT CLEAN: 0 missing, 35 double"),
                 "\(audit.output)"
             )
+        }
+    }
+
+    @Test("after the clock has jumped ahead, nothing is deleted until the program is restarted", .sqliteOnly)
+    func clockJump() async throws {
+        let system = try await LooseSystem()
+        let settings = [
+            "DATA_RETENTION": "40d", "LD_PRELOAD": try RequiredTool.library("faketime/libfaketimeMT.so.1"),
+            "FAKETIME_TIMESTAMP_FILE": try system.write("+0", to: "clock"), "FAKETIME_NO_CACHE": "1",
+            "FAKETIME_DONT_FAKE_MONOTONIC": "1",
+        ]
+        func rows() async throws -> [Int] {
+            try await [system.count("orders", of: "order-service"), system.count("events", of: "order-service")]
+        }
+        try await system.run("order-service", settings) { service, address in
+            try await system.place(orderBody(), at: address).accepted()
+            try await eventually("it is published") { try await system.count("outbox", of: "order-service") == 0 }
+            _ = try system.write("+2y", to: "clock")
+            for subject in ["data", "events"] {
+                _ = try await service.line(containing: "The clock has jumped ahead; deleting old \(subject) pauses")
+            }
+            let noticed = ContinuousClock.now
+            try await eventually("both loops have run again") { .now > noticed + .seconds(12) }
+            #expect(try await rows() == [1, 1])
+        }
+        try await system.run("order-service", settings) { _, _ in
+            try await eventually("the order and its event look old, and are deleted") { try await rows() == [0, 0] }
         }
     }
 

@@ -1,35 +1,34 @@
 import BrokerNode
 import Curl
 import FoundationEssentials
-import OrderEvents
+import Synchronization
 import TestSupport
 import Testing
 
-@Suite("Deploying another version of a worker", .serialized, .broker, .tags(.postgreSQL, .long))
+@Suite("Deploying another version of a worker", .serialized, .broker, .tags(.core, .postgreSQL, .long))
 struct DeployTests {
-    /// Repeats a step while the body runs, and returns its results.
+    /// Repeats a step while the body runs, and returns its results. Each step must succeed.
     private func flow(
         of step: @escaping @Sendable () async throws -> String,
         during body: () async throws -> Void
     ) async throws -> [String] {
-        let end = Gate()
-        async let results: [String] = withThrowingTaskGroup(of: [String].self) { group in
-            group.addTask {
-                var results: [String] = []
-                try? await eventually(within: .seconds(300), every: .milliseconds(100), "the body ends") {
-                    // Unstructured because the end of the body must not interrupt a request.
-                    results.append(try await Task { try await step() }.value)
-                    return false
-                }
-                return results
+        let hasEnded = Mutex(false)
+        async let steps: [Result<String, any Error>] = {
+            var steps: [Result<String, any Error>] = []
+            try await eventually(within: .seconds(300), every: .milliseconds(100), "the body ends") {
+                do { steps.append(.success(try await step())) } catch { steps.append(.failure(error)) }
+                return hasEnded.withLock { $0 }
             }
-            await end.wait()
-            group.cancelAll()
-            return try await group.next() ?? []
-        }
+            return steps
+        }()
         try await body()
-        end.open()
-        return try await results
+        hasEnded.withLock { $0 = true }
+        return try await steps.map { try $0.get() }
+    }
+
+    private func restartJobs(_ system: OrderSystem) async throws {
+        let result = try await system.orderctl("restart", "jobs")
+        try #require(result.exit == .code(0), "\(result)")
     }
 
     @Test("while a worker with a further handler is ready, none of its events is skipped; a rollback ends that")
@@ -69,7 +68,7 @@ struct DeployTests {
                     try await system.outcomes(of: "jobs")["postponed", default: 0] >= 5
                 }
                 try Data().write(to: URL(filePath: version))
-                try await system.prints("2", "restart", "jobs")
+                try await restartJobs(system)
             }
             try await system.waitUntilIdle()
             #expect(try await effects() == expected.sorted())
@@ -78,7 +77,7 @@ struct DeployTests {
             try await system.waitForCleanAudit()
 
             try FileManager.default.removeItem(atPath: version)
-            _ = try await flow(of: cancel) { try await system.prints("2", "restart", "jobs") }
+            _ = try await flow(of: cancel) { try await restartJobs(system) }
             _ = try await cancel()
             #expect(try await system.orderctl("audit").exit == .code(0))
             try await system.change("jobs", "UPDATE handler_leases SET renewed_ms = 0 WHERE type LIKE '%cancel%'")
@@ -135,7 +134,9 @@ struct DeployTests {
         }
         try install()
         let arguments = ["--program", program] + OrderSystem.onlyJobs.dropFirst(2)
-        let settings = ["WORKER_DRAIN": "60s", "JOBS_BROKEN_WHILE": broken]
+        let hold = directory.text(of: "hold")
+        try Data().write(to: URL(filePath: hold))
+        let settings = ["WORKER_DRAIN": "120s", "JOBS_BROKEN_WHILE": broken, "JOBS_HOLD_WHILE": hold]
         try await OrderSystem.run(arguments, environment: settings, in: directory) { system in
             let old = try system.pid(of: "jobs-worker-1")
             func expectFailure(_ reason: String) async throws {
@@ -143,9 +144,10 @@ struct DeployTests {
                 #expect(result.exit == .code(69) && result.error.contains(reason), "\(result)")
                 #expect(try system.state().processes.filter { $0.name.hasPrefix("jobs") }.map(\.pid) == [old])
             }
-            let long = try await system.place(basket("sleep", 40_000)).accepted()
+            let long = try await system.place(basket("hold")).accepted()
             _ = try await system.up.line(containing: "job begins")
-            let short = try await flow(of: { try await system.order(sku: "quick") }) {
+            let quick: @Sendable () async throws -> String = { try await system.order(sku: "quick") }
+            var short = try await flow(of: quick) {
                 try Data().write(to: URL(filePath: broken))
                 try await expectFailure("the migration jobs-2 failed")
                 try FileManager.default.removeItem(atPath: broken)
@@ -158,22 +160,20 @@ struct DeployTests {
                 try await system.host.manage("PUT", "vhost-limits/{vhost}/max-connections", #"{"value":0}"#)
                 try await expectFailure("is not ready after 5 s (broker:")
                 try await system.host.manage("DELETE", "vhost-limits/{vhost}/max-connections")
-
-                let result = try await system.orderctl("restart", "jobs")
-                #expect(result.exit == .code(0) && !isRunning(old), "\(result)")
             }
+
+            async let restart: Void = restartJobs(system)
+            short += try await flow(of: quick) { _ = try await system.up.line(containing: "Draining") }
+            for _ in 1...5 { short.append(try await quick()) }
+            try await eventually("all short jobs have ended") { system.up.count("job ends") >= short.count }
+            #expect(isRunning(old) && system.up.count("job ends \(long)") == 0)
+
+            try FileManager.default.removeItem(atPath: hold)
+            try await restart
+            #expect(!isRunning(old))
             try await system.waitUntilIdle()
             #expect([system.up.count("job begins \(long)"), system.up.count("job ends \(long)")] == [1, 1])
             #expect(system.up.count("job ends") == short.count + 1)
-            // A short job that had waited for the long one would be much later.
-            let waits =
-                try await system.rows(
-                    "SELECT event_id || ' ' || handled_at AS x FROM event_receipts ORDER BY event_id LIMIT -1 OFFSET 1",
-                    of: "jobs"
-                )
-                .map { $0.split(separator: " ") }
-                .map { (Int64($0[1]) ?? .max) - (UUIDv7(String($0[0]))?.timestamp.milliseconds ?? 0) }
-            #expect(waits.max() ?? .max < 10_000)
 
             try await system.killAndAwaitRestart("jobs-worker-1")
             let file = URL(filePath: directory.text(of: "up.json"))

@@ -1,10 +1,12 @@
 import BrokerNode
 import Curl
+import FoundationEssentials
 import Glibc
+import SystemPackage
 import TestSupport
 import Testing
 
-@Suite("Maintenance of the servers", .serialized, .broker, .tags(.postgreSQL, .rabbitMQ4, .long))
+@Suite("Maintenance of the servers", .serialized, .privateBroker, .tags(.postgreSQL, .rabbitMQ4, .long))
 struct MaintenanceTests {
     @Test(
         "calls that are in progress while PostgreSQL restarts are not repeated",
@@ -12,9 +14,8 @@ struct MaintenanceTests {
         arguments: [Caller.Kind.email, .webhooks]
     )
     func databaseRestart(kind: Caller.Kind) async throws {
-        let database = try await TestPostgreSQL.shared().createDatabase()
-        try await FaultProxy.with(upstream: database.port) { proxy in
-            let system = try LooseSystem(database: database.at(port: proxy.port).url)
+        try await TestPostgreSQL.withServer { database in
+            let system = try LooseSystem(database: database.url)
             try await system.host.declareSharedExchanges()
             let run: (PythonServer) async throws -> Void = { server in
                 let (caller, ids) = (Caller(kind: kind, system: system, server: server), Caller.ids(0..<2))
@@ -22,15 +23,15 @@ struct MaintenanceTests {
                 try await caller.workers(delays: "100ms") { workers in
                     try await caller.publish(ids)
                     try await eventually("both are being sent") { try caller.accepted() == ids }
-                    await proxy.refuseConnections()
-                    _ = await proxy.cut()
-                    try server.control("{}")
-                    try await eventually("a receipt cannot be written") {
-                        workers[0].count("Database unavailable") + workers[0].count("scheduled for retry") > 0
-                    }
-                    try await proxy.acceptConnections()
-                    try await eventually("both have receipts") {
-                        try await system.count("event_receipts", of: kind.rawValue) == 2
+                    try await database.restart {
+                        try server.control("{}")
+                        try await eventually("a receipt cannot be written") {
+                            workers[0].count("Database unavailable") + workers[0].count("scheduled for retry") > 0
+                        }
+                    } afterStart: {
+                        try await eventually("both have receipts") {
+                            try await system.count("event_receipts", of: kind.rawValue) == 2
+                        }
                     }
                     #expect(try caller.accepted() == ids)
                 }
@@ -53,11 +54,11 @@ struct MaintenanceTests {
 
             notification.process.send(SIGSTOP)
             defer { notification.process.send(SIGCONT) }
-            try await shop.host.manage("DELETE", "vhosts/{vhost}")
+            let broker = try TestBroker.current()
+            await broker.node.kill()
+            try FileManager.default.removeItem(atPath: broker.node.settings.directory.appending("mnesia").string)
             for _ in 1...5 { try await shop.order() }
-            try await shop.host.manage("PUT", "vhosts/{vhost}")
-            let permissions = #"{"configure":".*","write":".*","read":".*"}"#
-            try await shop.host.manage("PUT", "permissions/{vhost}/\(shop.host.login.user)", permissions)
+            try await broker.startAgain()
             try await eventually(within: .seconds(60), "inventory has reconnected") {
                 try await shop.get("/health/ready", of: inventory).status == 200
             }

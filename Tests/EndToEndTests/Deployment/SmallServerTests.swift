@@ -2,7 +2,7 @@ import BrokerNode
 import TestSupport
 import Testing
 
-@Suite("A small server", .serialized, .brokerInstalled)
+@Suite("A small server", .serialized, .brokerInstalled, .tags(.rabbitMQ4))
 struct SmallServerTests {
     @Test("the broker keeps a small log in memory and logs no errors, and doctor warns before the disk alarm")
     func broker() async throws {
@@ -27,5 +27,31 @@ struct SmallServerTests {
                 return false
             }
         }
+    }
+
+    @Test("without the broker's statistics, doctor says that alarms are unknown, and still checks the queues")
+    func disabledStatistics() async throws {
+        let configuration = "management.disable_stats = true\nmanagement_agent.disable_metrics_collector = true\n"
+        let broker = try await TestBroker.start(additionalConfiguration: configuration)
+        do {
+            try await TestBroker.$inScope.withValue(broker) {
+                try await OrderSystem.run { system in
+                    try await system.order()
+                    try await system.waitUntilIdle()
+                    try await broker.setMemoryAlarm(true)
+                    let doctor = try await system.orderctl("doctor", "--json")
+                    try await broker.setMemoryAlarm(false)
+                    let findings = try decode([[String: String?]].self, doctor.output)
+                    let skipped = try #require(findings.first { $0["check"] == "skipped" }, "\(doctor)")
+                    #expect(skipped["state"] == "warning" && "\(skipped)".contains("statistics are disabled"))
+                    #expect(!findings.contains { $0["check"] == "alarms" }, "\(doctor)")
+                    #expect(findings.contains { $0["check"] == "topology" && $0["state"] == "ok" }, "\(doctor)")
+                }
+            }
+        } catch {
+            await broker.stop()
+            throw error
+        }
+        await broker.stop()
     }
 }

@@ -26,10 +26,16 @@ struct BackOffice {
 
     let system: OrderSystem
 
-    static func run(delays: String = "10m,10m", _ body: (BackOffice) async throws -> Void) async throws {
+    static func run(
+        delays: String = "10m,10m",
+        environment: [String: String] = [:],
+        _ body: (BackOffice) async throws -> Void
+    ) async throws {
         let directory = try TemporaryDirectory("back-office")
         try Data().write(to: URL(filePath: directory.text(of: "outage")))
-        let settings = ["JOBS_BACK_OFFICE": directory.text(of: "outage"), "RETRY_DELAYS": delays]
+        let settings = environment.merging(["JOBS_BACK_OFFICE": directory.text(of: "outage"), "RETRY_DELAYS": delays]) {
+            $1
+        }
         try await OrderSystem.run(OrderSystem.onlyJobs, environment: settings, in: directory) {
             try await body(BackOffice(system: $0))
         }
@@ -69,14 +75,25 @@ struct BackOffice {
 
     /// Waits until the last entry in the event's journey has a state, and returns its detail.
     @discardableResult
-    func result(of id: String, is state: String) async throws -> String? {
+    func result(of id: String, is state: String, within timeout: Duration = .seconds(60)) async throws -> String? {
         struct Event: Decodable { var journey: [Job.Result]? }
         var text = ""
-        let last: Job.Result = try await eventualValue(within: .seconds(60), "\(id) is \(state): \(text)") {
+        let last: Job.Result = try await eventualValue(within: timeout, "\(id) is \(state): \(text)") {
             text = try await system.send(to: "\(system.state().order_service)/events/\(id)").text
             return try decode(Event.self, text).journey?.last.flatMap { $0.state == state ? $0 : nil }
         }
         return last.detail
+    }
+
+    /// Leaves a job that is done and one that waits for a retry, and returns the response of `/events/{id}` for each.
+    func leaveResults() async throws -> [String: String] {
+        var results: [String: String] = [:]
+        for (action, state) in [("quick", "done"), ("fail", "retrying")] {
+            let id = try await post(action)
+            try await result(of: id, is: state)
+            results[id] = try await system.send(to: "\(system.state().order_service)/events/\(id)").text
+        }
+        return results
     }
 
     /// Runs `orderctl jobs <action> jobs --id <id>`, which must succeed, and returns what it has printed.

@@ -1,10 +1,11 @@
 import BrokerNode
 import Curl
 import FoundationEssentials
+import Glibc
 import TestSupport
 import Testing
 
-@Suite("orderctl jobs", .serialized, .broker, .tags(.postgreSQL, .rabbitMQ4))
+@Suite("orderctl jobs", .serialized, .broker, .tags(.core, .postgreSQL, .rabbitMQ4))
 struct JobsTests {
     @Test("an operator finds running, retrying and scheduled jobs, changes them, and reads their results")
     func operate() async throws {
@@ -112,7 +113,7 @@ struct JobsTests {
         #expect(audit.exit == .code(0), "\(audit.output)")
     }
 
-    @Test("lists and actions make no event a suspect, and a killed command loses none")
+    @Test("lists and actions make no event a suspect, and a killed command loses none", .crashPoints)
     func harmless() async throws {
         try await BackOffice.run(delays: Array(repeating: "10m", count: 6).joined(separator: ",")) { office in
             let system = office.system
@@ -128,16 +129,14 @@ struct JobsTests {
                 try await office.result(of: job.id, is: "retrying")
             }
             try office.repair()
-            try await ProgramUnderTest.with(
+            // It has sent its first copies, and has not acked their originals.
+            let killed = try await ProgramUnderTest.run(
                 "orderctl",
                 ["jobs", "run", "jobs", "--all"],
-                environment: ["UP_DIRECTORY": system.directory.text]
-            ) { command in
-                try await eventually(every: .milliseconds(5), "the first have run") {
-                    try await system.count("jobs", of: "jobs") > 0
-                }
-                _ = await command.process.kill()
-            }
+                environment: ["UP_DIRECTORY": system.directory.text, "CRASH_AT": "publish-written"]
+            )
+            #expect(killed.exit == .signal(SIGKILL), "\(killed)")
+            #expect(try await system.messages(in: "jobs.retry.10m") == 120)
             try await eventually(within: .seconds(60), "each job has run") {
                 _ = try await system.orderctl("jobs", "run", "jobs", "--all")
                 return try await system.count("event_receipts", of: "jobs") == 120
@@ -147,20 +146,47 @@ struct JobsTests {
         }
     }
 
+    @Test(
+        "if its worker is killed while a job is being stopped, the result is unknown, and the job is kept",
+        .crashPoints
+    )
+    func killedWorker() async throws {
+        let points = try TemporaryDirectory("crash-points")
+        try await BackOffice.run(environment: ["CRASH_AT": "@\(points.text)/"]) { office in
+            let system = office.system
+            let id = try await office.post("sleep")
+            try await office.jobs("running", count: 1)
+            for (point, deadLetters) in [("outcome-decided", []), ("copy-confirmed", [id])] {
+                try Data().write(to: URL(filePath: points.text(of: point)))
+                let command = try await system.orderctl("jobs", "fail", "jobs", "--id", id)
+                #expect(command.exit == .code(69) && command.error.contains("It is unknown whether"), "\(command)")
+                #expect(!FileManager.default.fileExists(atPath: points.text(of: point)))
+                #expect(try await office.jobs("running", count: 1).map(\.id) == [id])
+                #expect(try await system.deadLetters(of: "jobs").map(\.id) == deadLetters)
+            }
+            try await office.perform("fail", id)
+            try await office.result(of: id, is: "dead-lettered")
+            #expect(try await system.messages(in: "jobs") == 0)
+            #expect(try await system.count("jobs", of: "jobs") == 0)
+        }
+    }
+
     @Test("a retry that actions have passed twice still runs by itself")
     func passedOver() async throws {
-        try await BackOffice.run(delays: "30s") { office in
+        try await BackOffice.run(delays: "1m") { office in
             var ids: [String] = []
             for _ in 1...4 {
                 ids.append(try await office.post("fail"))
                 try await office.result(of: ids[ids.count - 1], is: "retrying")
             }
             try office.repair()
-            // On a busy machine, a job can be due before its command.
             for id in ids.suffix(3).reversed() {
-                _ = try await office.system.orderctl("jobs", "run", "jobs", "--id", id)
+                try await office.perform("run", id)
+                try await office.result(of: id, is: "done")
             }
-            for id in ids { try await office.result(of: id, is: "done") }
+            #expect(try await office.jobs("retrying", count: 1).map(\.id) == [ids[0]])
+            // A copy can be late by up to its delay.
+            try await office.result(of: ids[0], is: "done", within: .seconds(120))
             #expect(try await office.system.deadLetters(of: "jobs").isEmpty && office.system.up.count("poison") == 0)
         }
     }
