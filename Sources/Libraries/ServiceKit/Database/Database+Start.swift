@@ -27,23 +27,43 @@ extension Database {
                 return database
             } catch {
                 if error.isDueToMigration { throw StartError(error.exitCode, error.explanation) }
+                let reason: String = error.kind == .busy ? error.waiting(toStore: "a new migration") : error.explanation
                 guard error.exitCode == .unavailable, .now < deadline else {
-                    throw StartError(
-                        error.exitCode,
-                        "database.url: \(location) cannot be used: \(error.explanation)"
-                    )
+                    throw StartError(error.exitCode, "database.url: \(location) cannot be used: \(reason)")
                 }
                 if isFirstFailure {
-                    logger.warning(
-                        "The database is not available yet; retrying",
-                        metadata: ["error": "\(error)"]
-                    )
+                    logger.warning("The database is not available yet; retrying", metadata: ["error": "\(reason)"])
                 }
                 isFirstFailure = false
             }
             try await Task.sleep(for: .milliseconds(500))
         }
     }
+
+    /// Runs a step of a program's start, and adds the remedy if it fails because of the lock or a privilege.
+    package func startUp<Value>(_ step: () async throws -> Value) async throws -> Value {
+        do {
+            return try await step()
+        } catch let error as DatabaseError where error.kind == .busy {
+            throw StartError(error.exitCode, error.waiting(toStore: "a new handler, product or database id"))
+        } catch let error as DatabaseError where error.hasSQLState("42501") {
+            // The server's message names only the first table, and no privilege.
+            let grants: [String] = try await read(timeout: .seconds(10)) {
+                try $0.query(sql: Self.missingGrants, as: String.self)
+            }
+            guard !grants.isEmpty else { throw error }
+            let remedy = "the login lacks privileges; as the owner of the tables, run: \(grants.joined(separator: " "))"
+            throw StartError(error.exitCode, "\(error); \(remedy)")
+        }
+    }
+
+    private static let missingGrants: SQLStatement = """
+        SELECT format('GRANT %s ON %I.%I TO %I;', string_agg(privilege, ', '), current_schema(), relname, current_user)
+        FROM pg_class, unnest(ARRAY['SELECT', 'INSERT', 'UPDATE', 'DELETE']) AS privilege
+        WHERE relnamespace = to_regnamespace(quote_ident(current_schema())) AND relkind = 'r'
+            AND relname <> 'schema_migrations' AND NOT has_table_privilege(pg_class.oid, privilege)
+        GROUP BY relname ORDER BY relname
+        """
 
     /// Only a warning, because old and new instances run together during an update.
     private func warnIfNewer(than migrations: [Migration], _ logger: Logger) async {
@@ -74,7 +94,18 @@ extension DatabaseError: ExplainedError {
 
     fileprivate var isDueToMigration: Bool { operation == .migrate && (kind == .misuse || kind == .constraint) }
 
+    fileprivate func waiting(toStore what: String) -> String {
+        "\(self); \(what) must be stored before this program is ready, and another process holds the lock, such as a "
+            + "worker with a backlog or a long job: start it again later, or stop that process"
+    }
+
     private var remedy: String? {
+        // The table exists, but its migration is not recorded.
+        if isDueToMigration, hasSQLState("42P07") {
+            return
+                "nothing was changed. If you have restored an older backup with pg_restore, first drop all tables of the "
+                + "schema, and restore it again (see \"Restore inventory alone\" in Backup.md). Otherwise, correct the migration"
+        }
         if isDueToMigration { return "correct the migration; nothing was changed" }
         return switch kind {
         case .busy, .conflict: "another process holds the lock: stop it"

@@ -19,8 +19,8 @@ public final class Database: Sendable {
 
     /// Opens a database, creates it if it does not exist, and runs the missing migrations.
     ///
-    /// Blocks its thread. If several processes start at the same time, one runs the migrations and the others wait for
-    /// it, at most 5 s.
+    /// Blocks its thread. It takes the write lock only if a migration is missing. If several processes start at the same
+    /// time, one runs the migrations and the others wait for it, at most 5 s.
     ///
     /// - Parameters:
     ///   - location: A SQLite file, or a schema of a PostgreSQL database.
@@ -101,6 +101,24 @@ public final class Database: Sendable {
         }
         for action in actions { action() }
         return value
+    }
+
+    /// A write without a lock for work that its caller repeats anyway. Returns nil if another process holds the lock,
+    /// and does not count that as an error of the database, because a long handler does so in normal operation.
+    func writeUnlessBusy<Value: Sendable>(
+        _ body: @escaping @Sendable (Transaction) throws -> Value
+    ) async throws -> Value? {
+        try await reply(within: nil, or: .writeTimeout) { (reply: Reply<Value?>) in
+            enqueue(
+                PendingWrite(.none, body) { result in
+                    if case .failure(let error as DatabaseError) = result, error.kind == .busy {
+                        _ = reply.resume(with: .success(nil))
+                    } else {
+                        _ = reply.resume(with: result.map(\.value))
+                    }
+                }
+            )
+        }
     }
 
     /// The same database, for tests; see ``RepeatingEngine``.

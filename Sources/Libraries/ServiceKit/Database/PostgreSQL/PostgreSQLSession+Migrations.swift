@@ -6,19 +6,23 @@ extension PostgreSQLSession {
         let usualTimeout = connection.responseTimeout
         defer { connection.responseTimeout = usualTimeout }
         do throws(DatabaseError) {
+            // A long handler holds the lock of the service, so it is taken only for a missing migration.
+            try begin(.none)
+            let status = try SchemaStatus(of: self)
+            try status.checkEncoding(logger)
+            if status.exists { try status.require("USAGE", if: !status.mayUse) }
+            // Without the permission to create anything, an existing schema can be used.
+            let isComplete: Bool = try missing(migrations, status).isEmpty
+            try commit()
+            if status.hasMigrations, isComplete { return }
+
             try begin(.exclusive)
             // Copying a large table or creating an index on it can take hours.
             try connection.run("SET LOCAL statement_timeout = 0", during: .migrate)
             connection.responseTimeout = .seconds(86_400)
-            let status = try SchemaStatus(of: self)
-            try status.checkEncoding(logger)
-            if status.exists { try status.require("USAGE", if: !status.mayUse) }
-            let seen = Set(
-                status.hasMigrations ? try query("SELECT name FROM schema_migrations", []).map(\.values) : []
-            )
-            let missing = migrations.filter { !seen.contains([.text($0.name)]) }
-            // Without the permission to create anything, an existing schema can be used.
-            if !missing.isEmpty || !status.hasMigrations { try apply(missing, status) }
+            let current = try SchemaStatus(of: self)
+            let missing: [Migration] = try missing(migrations, current)
+            if !missing.isEmpty || !current.hasMigrations { try apply(missing, current) }
             try commit()
         } catch {
             rollback()
@@ -26,6 +30,12 @@ extension PostgreSQLSession {
             let remedy = "the login must own the tables of the schema \(schema), or be a member of their owner"
             throw DatabaseError(.unsupported, during: .migrate, "\(error.detail); \(remedy)")
         }
+    }
+
+    private func missing(_ migrations: [Migration], _ status: SchemaStatus) throws(DatabaseError) -> [Migration] {
+        guard status.hasMigrations else { return migrations }
+        let applied = Set(try query("SELECT name FROM schema_migrations", []).map(\.values))
+        return migrations.filter { !applied.contains([.text($0.name)]) }
     }
 
     private func apply(_ migrations: [Migration], _ status: SchemaStatus) throws(DatabaseError) {

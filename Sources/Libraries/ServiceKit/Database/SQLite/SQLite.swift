@@ -83,8 +83,10 @@ final class SQLite: StorageEngine {
     /// Runs the missing migrations in one transaction.
     private static func migrate(_ pool: DatabasePool, _ migrations: [Migration]) throws {
         try pool.writeWithoutTransaction { connection in
-            // Tools that only read must not need the write lock, which a busy service hardly ever releases.
-            if migrations.isEmpty, try connection.tableExists("schema_migrations") { return }
+            // A service with a backlog hardly ever releases the write lock, so it is taken only for a missing migration.
+            if try connection.tableExists("schema_migrations"), try missing(migrations, in: connection).isEmpty {
+                return
+            }
             // IMMEDIATE: if several processes start at the same time, one migrates and the others wait.
             try connection.inTransaction(.immediate) {
                 try connection.execute(
@@ -95,8 +97,7 @@ final class SQLite: StorageEngine {
                         ) WITHOUT ROWID
                         """
                 )
-                let seen = try Set(String.fetchAll(connection, sql: "SELECT name FROM schema_migrations"))
-                for migration in migrations where !seen.contains(migration.name) {
+                for migration in try missing(migrations, in: connection) {
                     do {
                         try connection.execute(sql: migration.sql)
                     } catch {
@@ -110,6 +111,11 @@ final class SQLite: StorageEngine {
                 return .commit
             }
         }
+    }
+
+    private static func missing(_ migrations: [Migration], in connection: GRDB.Database) throws -> [Migration] {
+        let applied = try Set(String.fetchAll(connection, sql: "SELECT name FROM schema_migrations"))
+        return migrations.filter { !applied.contains($0.name) }
     }
 
     var commitCount: Int { commits.count }

@@ -15,6 +15,15 @@ package struct SQLiteFile {
         return try DatabaseQueue(path: path, configuration: configuration).read { try String.fetchOne($0, sql: sql) }
     }
 
+    /// Like ``text(selectedBy:)``, for all rows and columns.
+    func rows(selectedBy sql: String) throws -> [[String]] {
+        var configuration = Configuration()
+        configuration.readonly = true
+        configuration.busyMode = .timeout(5)
+        return try DatabaseQueue(path: path, configuration: configuration)
+            .read { try GRDB.Row.fetchAll($0, sql: sql).map { $0.databaseValues.compactMap(String.fromDatabaseValue) } }
+    }
+
     /// Writes one snapshot to a file that needs no `-wal` file, and checks it. Other processes can continue to write:
     /// https://www.sqlite.org/backup.html
     package func backUp(to target: String) throws(DatabaseError) {
