@@ -8,11 +8,27 @@ import Synchronization
 ///
 /// Each worker renews a row of `handler_leases` for each of its types. A type counts as handled for as long as its row
 /// exists, and the workers delete the rows that are no longer renewed.
+///
+/// Services with different types can share a SQLite file, so `service_leases` says whose type it is. Workers of 1.4.0 use
+/// only the first table; a type without a row in the second one counts for every service.
 final class HandlerLeases: Service {
-    static let migration: Migration = Migration(
-        "handler-leases-1",
-        sql: "CREATE TABLE handler_leases (type TEXT PRIMARY KEY, renewed_ms BIGINT NOT NULL) WITHOUT ROWID"
-    )
+    static let migrations: [Migration] = [
+        Migration(
+            "handler-leases-1",
+            sql: "CREATE TABLE handler_leases (type TEXT PRIMARY KEY, renewed_ms BIGINT NOT NULL) WITHOUT ROWID"
+        ),
+        Migration(
+            "service-leases-1",
+            sql: """
+                CREATE TABLE service_leases (
+                    service TEXT NOT NULL,
+                    type TEXT NOT NULL,
+                    renewed_ms BIGINT NOT NULL,
+                    PRIMARY KEY (service, type)
+                ) WITHOUT ROWID
+                """
+        ),
+    ]
 
     /// Longer than a restart after a crash, for which `orderctl up` waits up to 30 s.
     private static let lifetime: Duration = .seconds(60)
@@ -25,18 +41,26 @@ final class HandlerLeases: Service {
     private let logger: Logger
     private let lastRead: Mutex<(start: ContinuousClock.Instant, types: Task<Set<String>?, Never>)?> = Mutex(nil)
 
+    private var service: String { subscriptions.service }
+
     init(_ subscriptions: Subscriptions, database: Database, logger: Logger) {
-        (self.subscriptions, self.database, self.logger) = (subscriptions, database, logger)
+        self.subscriptions = subscriptions
+        self.database = database
+        self.logger = logger
     }
 
     /// Stores this worker's types if one is new, and waits until the caches of the other workers have expired.
     func acquire() async throws {
-        let (leased, subscribed): ([String], [String]) = try await database.read(timeout: .seconds(10)) {
-            (try Self.types(in: $0), try $0.query(sql: "SELECT type FROM event_subscriptions", as: String.self))
+        let select: SQLStatement = """
+            SELECT type FROM service_leases JOIN handler_leases USING (type) JOIN event_subscriptions USING (type)
+            WHERE service = \(service)
+            """
+        let stored: [String] = try await database.read(timeout: .seconds(10)) {
+            try $0.query(sql: select, as: String.self)
         }
-        guard !Set(leased).intersection(subscribed).isSuperset(of: subscriptions.handled) else { return }
+        guard !Set(stored).isSuperset(of: subscriptions.handled) else { return }
         let hasOthers: Bool = try await database.write(timeout: .seconds(30)) { tx in
-            let hasOthers: Bool = try !Self.types(in: tx).isEmpty
+            let hasOthers: Bool = try !self.types(in: tx).isEmpty
             try self.renew(in: tx)
             return hasOthers
         }
@@ -50,8 +74,8 @@ final class HandlerLeases: Service {
             if let last, .now < last.start + Self.cacheTime { return last.types }
             let start: ContinuousClock.Instant = .now
             // Unstructured because all events that arrive in the meantime share this read.
-            let read: Task<Set<String>?, Never> = Task { [database] in
-                try? await database.read(timeout: .seconds(5)) { Set(try Self.types(in: $0)) }
+            let read: Task<Set<String>?, Never> = Task {
+                try? await database.read(timeout: .seconds(5)) { Set(try self.types(in: $0)) }
             }
             last = (start, read)
             return read
@@ -65,7 +89,7 @@ final class HandlerLeases: Service {
             while !Task.isCancelled {
                 // The write's own timeout would count as a database error, although it may only wait for a long handler.
                 let isRenewed: Bool? = await withTimeout(Self.renewalInterval) {
-                    (try? await self.database.write(lock: .none) { try self.renew(in: $0) }) != nil
+                    (try? await self.database.writeUnlessBusy { try self.renew(in: $0) }) != nil
                 }
                 // After an outage of the database, the other workers need time to renew their rows.
                 if isRenewed == true, let renewedAt, .now < renewedAt + Self.renewalInterval * 2 {
@@ -80,15 +104,22 @@ final class HandlerLeases: Service {
 
     /// The condition for a row of `event_subscriptions` whose type has a running worker. The audit must not expect the
     /// events of a type whose lease is about to expire.
-    static func isRenewed(in tx: Transaction) -> SQLStatement {
-        "type IN (SELECT type FROM handler_leases WHERE \(sql: age(in: tx)) < \((lifetime / 2).milliseconds))"
+    static func isRenewed(by service: String, in tx: Transaction) -> SQLStatement {
+        "type IN (\(sql: selectTypes(of: service)) AND \(sql: age(in: tx)) < \((lifetime / 2).milliseconds))"
     }
 
     /// ABS also expires rows that were written before the clock was set back.
     private static func age(in tx: Transaction) -> SQLStatement { "ABS(renewed_ms - \(unescaped: tx.currentTime))" }
 
-    private static func types(in tx: Transaction) throws -> [String] {
-        try tx.query(sql: "SELECT type FROM handler_leases", as: String.self)
+    private static func selectTypes(of service: String) -> SQLStatement {
+        """
+        SELECT type FROM handler_leases WHERE (type IN (SELECT type FROM service_leases WHERE service = \(service))
+            OR type NOT IN (SELECT type FROM service_leases))
+        """
+    }
+
+    private func types(in tx: Transaction) throws -> [String] {
+        try tx.query(sql: Self.selectTypes(of: service), as: String.self)
     }
 
     private func renew(in tx: Transaction) throws {
@@ -99,26 +130,37 @@ final class HandlerLeases: Service {
                     ON CONFLICT (type) DO UPDATE SET renewed_ms = excluded.renewed_ms
                     """
             )
+            try tx.enqueue(
+                sql: """
+                    INSERT INTO service_leases (service, type, renewed_ms)
+                    VALUES (\(service), \(type), \(unescaped: tx.currentTime))
+                    ON CONFLICT (service, type) DO UPDATE SET renewed_ms = excluded.renewed_ms
+                    """
+            )
         }
     }
 
     private func deleteExpired() async throws {
-        let expired: [String] = try await database.write(lock: .none) { tx in
+        let expired: [String]? = try await database.writeUnlessBusy { tx in
             let isExpired: SQLStatement = "\(sql: Self.age(in: tx)) > \(Self.lifetime.milliseconds)"
             let types: [String] = try tx.query(
                 sql: "DELETE FROM handler_leases WHERE \(sql: isExpired) RETURNING type",
                 as: String.self
             )
+            try tx.enqueue(sql: "DELETE FROM service_leases WHERE \(sql: isExpired)")
             if !types.isEmpty { try tx.enqueue(sql: "DELETE FROM event_subscriptions WHERE type \(in: types)") }
             return types
         }
-        for type in expired {
+        for type in expired ?? [] {
             logger.info("No worker handles this type any longer; its events are skipped", metadata: ["type": "\(type)"])
         }
     }
 
+    /// It also keeps the types of other services in the same file.
     private func storeSubscriptions() async throws {
-        let leased: [String] = try await database.read(timeout: .seconds(10)) { try Self.types(in: $0) }
+        let leased: [String] = try await database.read(timeout: .seconds(10)) {
+            try $0.query(sql: "SELECT type FROM handler_leases", as: String.self)
+        }
         try await subscriptions.store(in: database, keeping: leased)
     }
 }

@@ -9,12 +9,14 @@ package struct Subscriptions: Sendable {
         sql: "CREATE TABLE event_subscriptions (type TEXT PRIMARY KEY, since_ms BIGINT NOT NULL) WITHOUT ROWID"
     )
 
+    let service: String
     let handled: [String]
     /// Those that the order service's setting `event.types` must list.
     package let awaited: [String]
 
     /// The types that begin with the service's name are its own, such as those of its timers.
     package init(service: String, handled: [String], optional: Set<String>) {
+        self.service = service
         self.handled = handled.sorted()
         awaited = self.handled.filter { type in
             !OrderEvents.builtInTypes.contains(type) && type != EventHandler.anyType && !optional.contains(type)
@@ -25,7 +27,8 @@ package struct Subscriptions: Sendable {
     func addRoute(to routes: Router<ServiceRequestContext>, database: Database, permitsRepeats: Bool) {
         routes.get("/event-types") { _, _ in
             let rows = try await database.read(timeout: .seconds(10)) {
-                let isHandled: SQLStatement = "type \(in: handled) OR \(sql: HandlerLeases.isRenewed(in: $0))"
+                let isHandled: SQLStatement =
+                    "type \(in: handled) OR \(sql: HandlerLeases.isRenewed(by: service, in: $0))"
                 return try $0.query(
                     sql: "SELECT type, since_ms FROM event_subscriptions WHERE \(sql: isHandled)",
                     as: (String, Timestamp).self

@@ -1,5 +1,7 @@
+internal import FoundationEssentials
 internal import Hummingbird
 public import Logging
+internal import OrderEvents
 package import RabbitMQ
 internal import ServiceLifecycle
 internal import Synchronization
@@ -100,10 +102,11 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
 
     var name: String { "\(service)-worker" }
 
-    var allMigrations: [Migration] {
+    var allMigrations: [Migration] { libraryMigrations + migrations }
+
+    private var libraryMigrations: [Migration] {
         EventReceipts.migrations + [PoisonMessages.migration] + Outbox.migrations + Timers.migrations
-            + [RateLimit.migration, Subscriptions.migration, ServerRecord.migration, HandlerLeases.migration]
-            + migrations
+            + [RateLimit.migration, Subscriptions.migration, ServerRecord.migration] + HandlerLeases.migrations
     }
 
     func runSetUp(
@@ -159,6 +162,13 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
     private func services(_ settings: AllSettings, _ context: ProgramContext) async throws -> [any Service] {
         let logger: Logger = context.logger
         settings.system?.logUse(broker: settings.broker, database: settings.database, to: logger)
+        let shared: [Migration] = libraryMigrations + [.databaseID, .durableOutcomes]
+        try await SharedFile.checkBeforeJoining(
+            settings.database,
+            as: service,
+            migrations: Set(migrations.map(\.name)).subtracting(shared.map(\.name)),
+            handledTypes: { try? await handledTypes(settings) }
+        )
         let database = try await Database.openAtStart(
             settings.database,
             migrations: allMigrations,
@@ -172,9 +182,11 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
             settings.system.map { InstanceFolder(in: $0.directory) } ?? .standalone(broker: settings.broker)
         var keys: APIKeys = settings.admin.keys
         if settings.system == nil, settings.admin.port != nil { folder?.addKey(to: &keys, host: settings.admin.host) }
-        let setup = try await runSetUp(settings, database: database, outbox: outbox, keys: keys, context: context)
+        let setup: WorkerSetup = try await database.startUp {
+            try await runSetUp(settings, database: database, outbox: outbox, keys: keys, context: context)
+        }
         let leases = HandlerLeases(setup.subscriptions, database: database, logger: logger)
-        try await leases.acquire()
+        try await database.startUp { try await leases.acquire() }
         broker.clientProperties[BrokerSettings.awaitedTypesProperty] =
             .string(setup.subscriptions.awaited.joined(separator: ","))
         setup.shareHandlers(settings.worker(for: setup).concurrency)
@@ -226,8 +238,31 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
             logger: logger
         )
         let recovery: RecoveryService = RecoveryService(breakers: setup.breakers)
+        let sharedFile = SharedFile(subscriptions: setup.subscriptions, database: database, logger: logger)
         // They stop in the reverse order.
-        return [DatabaseService(database: database), retention, recovery, leases, admin, outbox, deadline, worker]
+        return [
+            DatabaseService(database: database), retention, recovery, sharedFile, leases, admin, outbox, deadline,
+            worker,
+        ]
+    }
+
+    /// Runs the setup on a temporary database, because only the setup registers the handlers, and it needs the tables.
+    private func handledTypes(_ settings: AllSettings) async throws -> [String] {
+        let folder: URL = URL.temporaryDirectory.appending(path: "\(name)-\(UUIDv7.next())")
+        defer { try? FileManager.default.removeItem(at: folder) }
+        let database: Database = try .open(.sqlite(path: "\(folder.path)/trial.db"), migrations: allMigrations)
+        defer { database.close() }
+        let context = ProgramContext(name: name, logger: .silent)
+        let outbox = Outbox(database, broker: settings.broker, metrics: context.metrics, logger: .silent)
+        return try await runSetUp(
+            settings,
+            database: database,
+            outbox: outbox,
+            keys: .open,
+            context: context,
+            isOffline: true
+        )
+        .subscriptions.handled
     }
 
     private func addHealthChecks(_ worker: Worker, _ outbox: Outbox, _ setup: WorkerSetup) {

@@ -1,3 +1,6 @@
+import OrderEvents
+import ServiceKit
+
 extension Finding {
     /// Reports the recent database errors in the metrics of one instance.
     ///
@@ -18,6 +21,35 @@ extension Finding {
                     "orderctl doctor  # after you have fixed the cause, which is in the log of \(instance)"
                 )
             }
+    }
+
+    /// Reports the running services that share a SQLite file, and a type or timers.
+    ///
+    /// - Parameter types: The types that each service has announced.
+    static func sharedFiles(of consumers: [BrokerFacts.Consumer], types: [String: [String]]) -> [Finding] {
+        let standard: [(String, [String])] = StandardService.allCases.map { ($0.name, $0.eventTypes) }
+        let types: [String: [String]] = types.merging(standard) { announced, _ in announced }
+        let workers: [BrokerFacts.Consumer] = consumers.filter {
+            $0.databaseID != nil && $0.database?.hasPrefix("sqlite:") == true && !$0.queue.contains(".")
+        }
+        var findings: [Finding] = []
+        for workers in Dictionary(grouping: workers, by: \.databaseID).values {
+            let services: [String] = Set(workers.map(\.queue)).sorted()
+            let check = "database \(workers[0].database ?? "")"
+            let remedy = "orderctl audit  # first stop them, and \(SharedFile.remedy)"
+            for (index, first) in services.enumerated() {
+                for second in services[(index + 1)...] {
+                    if let conflict = SharedFile.conflict(between: first, and: second, types: types) {
+                        findings.problem(check, conflict, remedy)
+                    } else if types[first] == nil || types[second] == nil {
+                        let detail =
+                            "\(first) and \(second) share it; whether they also share a type or timers is unknown"
+                        findings.append(.warning(check, detail, remedy))
+                    }
+                }
+            }
+        }
+        return findings.sorted { $0.detail < $1.detail }
     }
 
     /// By the name of the `DatabaseError.Kind`.
