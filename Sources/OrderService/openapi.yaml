@@ -624,7 +624,7 @@ paths:
                   enum: [key, email]
                   description: >-
                     The search finds these orders again until they are erased without this member. With `email`, it
-                    also returns their addresses.
+                    also returns their addresses, and the results of a job that waits for a retry stay unchanged.
       responses:
         '200':
           description: The changes are on disk.
@@ -638,7 +638,12 @@ paths:
                   retrying:
                     description: The jobs without an order that wait for a retry, and still have the data.
                     type: array
-                    items: { type: object, properties: { service: { type: string }, event_id: { type: string } } }
+                    items:
+                      type: object
+                      properties:
+                        service: { type: string }
+                        event_id: { type: string }
+                        is_linked: { type: boolean, description: False if only the job's subject equals the customer id. }
         '400': { $ref: '#/components/responses/Problem' }
         '401': { $ref: '#/components/responses/Unauthorized' }
         '403': { $ref: '#/components/responses/Problem' }

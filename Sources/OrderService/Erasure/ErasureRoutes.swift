@@ -42,13 +42,19 @@ struct ErasureRoutes: Sendable {
             $0.string.flatMap { PendingErasure.Kept(rawValue: $0) }
         }
         let erasure = try reader.finishWithErasure()
-        var (events, retrying): (Int, [JourneyEntry]) = (0, [])
+        var (events, retrying): (Int, [RetryingJob]) = (0, [])
         // One transaction each, because new orders wait for it.
         for subject in subjects {
-            let (count, jobs): (Int, [JourneyEntry]) = try await database.write(timeout: Self.timeout) { tx in
+            let (count, jobs): (Int, [RetryingJob]) = try await database.write(timeout: Self.timeout) { tx in
                 try PendingErasure.update(order: subject, keeping: kept, erasure, in: tx)
-                var jobs: [JourneyEntry] = []
-                return (try erasure.apply(toSubject: subject, retrying: &jobs, in: tx), jobs)
+                var jobs: [RetryingJob] = []
+                let count: Int = try erasure.apply(
+                    toSubject: subject,
+                    keepsWaitingJob: kept == .email,
+                    retrying: &jobs,
+                    in: tx
+                )
+                return (count, jobs)
             }
             (events, retrying) = (events + count, retrying + jobs)
         }
@@ -57,6 +63,7 @@ struct ErasureRoutes: Sendable {
             json.member("retrying", objects: retrying) { json, entry in
                 json.member("service", entry.service)
                 json.member("event_id", entry.eventID)
+                json.member("is_linked", entry.isLinked)
             }
         }
     }

@@ -22,6 +22,14 @@ package struct SystemEraser {
         var next: String?
     }
 
+    /// A job without an order that waits for a retry.
+    private struct Retry: Decodable, Hashable {
+        var service: String
+        var eventId: String
+        /// False if only its subject equals the customer id. Missing in earlier releases.
+        var isLinked: Bool?
+    }
+
     private static let timeout: Duration = .seconds(90)
 
     private let erasure: Erasure
@@ -29,6 +37,7 @@ package struct SystemEraser {
     private var report: ErasureReport
     /// The event ids of the person's dead letters without an order. Only they show whose timers these were.
     private var failedJobs: [String] = []
+    private var retries: Set<Retry> = []
 
     package init(_ erasure: Erasure, at location: SystemLocation, isDryRun: Bool) {
         self.erasure = erasure
@@ -37,7 +46,8 @@ package struct SystemEraser {
     }
 
     package mutating func run() async throws -> ErasureReport {
-        let found = try await search()
+        try await client.checkLiveness()
+        let found = try await search(for: erasure)
         let mentions = Set(found.mentions).subtracting(found.orders).sorted()
         (report.orders, report.mentions) = (found.orders, mentions.count)
         report.paidUnshipped = found.paidUnshipped ?? 0
@@ -73,15 +83,20 @@ package struct SystemEraser {
             }
             if report.failures.count > failures, known.records[service]?.hasErasure != false { needsEmails = true }
         }
-        let kept: String? = report.failures.isEmpty ? nil : needsEmails ? "email" : "key"
+        let failures: Int = report.failures.count
+        await attempt("The results of jobs") { try await $0.eraseJobResults(withAddressesIn: found) }
+        // The next outcome of a waiting job has the address again.
+        if report.failures.count > failures || !retries.isEmpty { needsEmails = true }
+        let kept: String? = needsEmails ? "email" : report.failures.isEmpty ? nil : "key"
         await purgeWorkers(of: services, known, customerIDs: found.customerIds)
         if kept != nil {
             report.notReached.append("The email address or customer id by which the next run finds these orders.")
         }
         await attempt(Topology.orderServiceName) { eraser in
-            try await eraser.eraseOrders(mentions + eraser.failedJobs + found.orders, keeping: kept)
+            try await eraser.apply(eraser.erasure, to: mentions + eraser.failedJobs + found.orders, keeping: kept)
             try await eraser.purge(Topology.orderServiceName, customerIDs: [])
         }
+        reportRetries()
         return report
     }
 
@@ -93,11 +108,10 @@ package struct SystemEraser {
         }
     }
 
-    private func search() async throws -> Found {
-        try await client.checkLiveness()
-        var all = Found()
+    private func search(for erasure: Erasure, after position: String? = nil) async throws -> Found {
+        var all = Found(next: position)
         repeat {
-            let part = try await post(Found.self, "/erasures/search") { $0.member("after", all.next) }
+            let part = try await post(Found.self, "/erasures/search", erasure) { $0.member("after", all.next) }
             all.orders += part.orders
             all.mentions += part.mentions
             all.emails += part.emails
@@ -168,27 +182,48 @@ package struct SystemEraser {
         if try await !store.database.purge() { reportLargeFile(of: "the dashboard") }
     }
 
-    private mutating func eraseOrders(_ subjects: [String], keeping kept: String?) async throws {
-        struct Retry: Decodable, Hashable {
-            var service: String
-            var eventId: String
+    /// A timer's key can be an address from an order, also if the command was given only the customer id. Other people
+    /// can use the same address, so it selects no orders or events.
+    private mutating func eraseJobResults(withAddressesIn found: Found) async throws {
+        let texts: [String] = found.emails + found.customerIds + [erasure.customerID].compactMap(\.self)
+        for address in Set(texts.filter(Contact.isEmail).map { $0.lowercased() }) where address != erasure.email {
+            let owner = Erasure(customerID: nil, email: address, personalData: erasure.personalData)
+            // This table is the last one of a search.
+            let jobs: [String] = try await search(for: owner, after: "job_outcomes:").mentions
+            try await apply(owner, to: Set(jobs).sorted(), keeping: "email")
         }
+    }
+
+    /// Changes the order service's rows about orders, other subjects, and the event ids of jobs.
+    private mutating func apply(_ erasure: Erasure, to subjects: [String], keeping kept: String?) async throws {
         struct Changes: Decodable {
             var events: Int
             var retrying: [Retry]?
         }
-        var retries: Set<Retry> = []
         for start in stride(from: 0, to: subjects.count, by: 100) {
             let part = JSONValue.array(subjects[start...].prefix(100).map { .string($0) })
-            let changes = try await post(Changes.self, "/erasures") {
+            let changes = try await post(Changes.self, "/erasures", erasure) {
                 $0.member("subjects", part)
                 if let kept { $0.member("keep", kept) }
             }
             report.events += changes.events
             retries.formUnion(changes.retrying ?? [])
         }
-        report.waitingEvents += Set(retries.map(\.eventId)).count
-        report.waitingFor = Set(report.waitingFor + retries.map(\.service)).sorted()
+    }
+
+    private mutating func reportRetries() {
+        let linked: Set<String> = Set(
+            retries.filter { $0.isLinked != false || failedJobs.contains($0.eventId) }.map(\.eventId)
+        )
+        report.waitingEvents += linked.count
+        report.waitingFor = Set(report.waitingFor + retries.filter { linked.contains($0.eventId) }.map(\.service))
+            .sorted()
+        report.notReached += retries.filter { !linked.contains($0.eventId) }
+            .map {
+                "Job \($0.eventId) of \($0.service), which waits for a retry, and whose subject equals the customer id. "
+                    + "If it concerns this person, run the command again after it has ended."
+            }
+            .sorted()
     }
 
     /// The standard services need neither of these routes, and a worker of an earlier release may lack them.
@@ -218,7 +253,7 @@ package struct SystemEraser {
                 timeout: Self.timeout
             )
             guard [204, 404].contains(result.status) else { throw ServiceClient.error(result, from: service) }
-            let body = request { $0.member("orders", part) }
+            let body = request(erasure) { $0.member("orders", part) }
             let response = try await client.post(body, "/erasures/timers", to: service, timeout: Self.timeout)
             guard response.status != 404 else { return }
             report.timers += try ServiceClient.decode(Changes.self, response, to: "/erasures/timers", from: service)
@@ -265,13 +300,14 @@ package struct SystemEraser {
     private func post<Value: Decodable>(
         _ type: Value.Type,
         _ path: String,
+        _ erasure: Erasure,
         _ members: (inout JSONWriter) -> Void
     ) async throws -> Value {
-        let response = try await client.post(request(members), path, timeout: Self.timeout)
+        let response = try await client.post(request(erasure, members), path, timeout: Self.timeout)
         return try ServiceClient.decode(type, response, to: path, from: Topology.orderServiceName)
     }
 
-    private func request(_ members: (inout JSONWriter) -> Void) -> [UInt8] {
+    private func request(_ erasure: Erasure, _ members: (inout JSONWriter) -> Void) -> [UInt8] {
         JSONWriter.object { writer in
             writer.member("customer_id", erasure.customerID)
             writer.member("email", erasure.email)
