@@ -140,8 +140,9 @@ services:
           until (</dev/tcp/rabbitmq/5672) 2>/dev/null; do sleep 1; done
         exec docker-entrypoint.sh rabbitmq-server
     environment:
-      # Otherwise, a retry that is due while the broker starts can wait for 3 more minutes.
-      RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: -rabbit dead_letter_worker_publisher_confirm_timeout 10000
+      # Without the first, a retry that is due while the broker starts can wait for 3 more minutes. The second limits the
+      # memory of quorum queues; see Config/rabbitmq/rabbitmq.conf.
+      RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: -rabbit dead_letter_worker_publisher_confirm_timeout 10000 -rabbit quorum_wal_max_size_bytes 33554432
     # Quorum queues store the node's name.
     hostname: rabbitmq
     # Programs connect to any node of a cluster.
@@ -246,6 +247,8 @@ services:
       HTTP_HOST: 0.0.0.0
       HTTP_PORT: "8001"
       EVENT_TYPES: ${EVENT_TYPES:-}
+      # The container `topology` declares the workers' queues, and this login may not.
+      ORDER_EVENTS_TOPOLOGY_DECLARED: "1"
     volumes:
       - *config
       - order-service-login:/run/login:ro

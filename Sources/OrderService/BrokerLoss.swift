@@ -1,4 +1,5 @@
 import Logging
+import Metrics
 import OrderEvents
 import RabbitMQ
 import ServiceKit
@@ -24,6 +25,18 @@ struct BrokerLoss: Sendable {
                     "limit": "\(Self.maxHold.text)", "remedy": "run `orderctl audit`, and replay the missing events",
                 ]
             )
+        }
+    }
+
+    /// Lets `orderctl doctor` report the hold.
+    func addMetric(to metrics: PrometheusRegistry) {
+        let remaining = metrics.gauge(
+            "outbox_hold_remaining_seconds",
+            help: "The longest time for which the outbox is still held after a loss of the broker's queues."
+        )
+        metrics.addCollector {
+            let age: Duration? = await holdsOutbox() ? watch.lostAt?.duration(to: .now) : nil
+            remaining.set(age.map { max(.zero, Self.maxHold - $0) / .seconds(1) } ?? 0)
         }
     }
 

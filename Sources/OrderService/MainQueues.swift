@@ -12,7 +12,8 @@ enum MainQueues {
     static func topologies(_ database: Database) async throws -> [Topology] {
         // `orderctl up` and `compose.yaml` have declared the queues, and give this service a login that may not.
         let environment: [String: String] = ProcessInfo.processInfo.environment
-        guard environment[RunningSystem.processVariable] == nil, environment["ORDER_EVENTS_CONTAINER"] == nil else {
+        guard environment[RunningSystem.processVariable] == nil, environment["ORDER_EVENTS_TOPOLOGY_DECLARED"] == nil
+        else {
             return []
         }
         let retired: [String] = try await database.read(timeout: .seconds(10)) {

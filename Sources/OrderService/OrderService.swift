@@ -36,17 +36,18 @@ enum OrderService {
             logger: logger
         )
         if settings.eventTypes.countsPayments {
-            try await Payments.start(database, logger: logger)
+            try await database.startUp { try await Payments.start(database, logger: logger) }
             context.metrics.addPaymentMetrics(database)
         }
         let databaseHealth = DatabaseHealth(logger: logger)
-        let isUsed: Bool = try await hasPublished(database)
-        let loss = BrokerLoss(database: database, hasPublished: isUsed, logger: logger)
+        let published: (order: Bool, event: Bool) = try await database.startUp { try await hasPublished(database) }
+        let loss = BrokerLoss(database: database, hasPublished: published.event, logger: logger)
+        loss.addMetric(to: context.metrics)
         var settings: OrderServiceSettings = settings
         settings.broker.queueWatch = loss.watch
         let outbox = try await openOutbox(
             settings,
-            declaring: isUsed ? [] : MainQueues.topologies(database),
+            declaring: published.order ? [] : MainQueues.topologies(database),
             database: database,
             health: databaseHealth,
             loss: loss,
@@ -115,10 +116,17 @@ enum OrderService {
         ]
     }
 
-    private static func hasPublished(_ database: Database) async throws -> Bool {
+    private static func hasPublished(_ database: Database) async throws -> (order: Bool, event: Bool) {
         try await database.read(timeout: .seconds(10)) { tx in
-            let unpublished: SQLStatement = "SELECT 1 FROM outbox WHERE outbox.event_id = orders.event_id"
-            return try !tx.query(sql: "SELECT 1 FROM orders WHERE NOT EXISTS (\(sql: unpublished)) LIMIT 1").isEmpty
+            func hasPublishedRow(in table: SQLStatement, id: SQLStatement) throws -> Bool {
+                let unpublished: SQLStatement = "SELECT 1 FROM outbox WHERE outbox.event_id = \(sql: table).\(sql: id)"
+                return try tx.queryOne(
+                    sql: "SELECT 1 FROM \(sql: table) WHERE NOT EXISTS (\(sql: unpublished)) LIMIT 1"
+                ) != nil
+            }
+            // An order outlives its event.
+            let order: Bool = try hasPublishedRow(in: "orders", id: "event_id")
+            return (order, try order || hasPublishedRow(in: "events", id: "id"))
         }
     }
 

@@ -19,9 +19,9 @@ struct BrokerContainerTests {
         #expect(limits.contains("\ndisk_free_limit.absolute = \(memory.1)\n"))
     }
 
-    @Test("it has the same dead-letter timeout as the private broker")
-    func deadLetterTimeout() throws {
+    @Test("it has the same Erlang arguments as the private broker")
+    func erlangArguments() throws {
         let compose = try String(contentsOfFile: "\(PackageLayout.root)/compose.yaml", encoding: .utf8)
-        #expect(compose.contains("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: \(NodeSettings.deadLetterArguments)\n"))
+        #expect(compose.contains("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: \(NodeSettings.erlangArguments)\n"))
     }
 }

@@ -115,7 +115,7 @@ struct NodeFiles {
             "RABBITMQ_CTL_DIST_PORT_MIN": "\(ports.commandLine)",
             "RABBITMQ_CTL_DIST_PORT_MAX": "\(ports.commandLine)",
             "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS":
-                "-kernel inet_dist_use_interface {127,0,0,1} \(NodeSettings.deadLetterArguments)",
+                "-kernel inet_dist_use_interface {127,0,0,1} \(NodeSettings.erlangArguments)",
             "ERL_EPMD_PORT": "\(ports.epmd)",
             "ERL_EPMD_ADDRESS": "127.0.0.1",
         ]

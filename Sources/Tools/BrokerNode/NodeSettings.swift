@@ -2,9 +2,12 @@ package import SystemPackage
 
 /// The settings of a private node.
 package struct NodeSettings: Sendable {
+    /// What `rabbitmq.conf` cannot set on all versions.
+    ///
     /// A starting broker recovers its queues before its exchanges, so it can fail to return a retry that is due. It then
-    /// tries again after 10 s instead of 3 minutes. `rabbitmq.conf` has no key for this.
-    package static let deadLetterArguments: String = "-rabbit dead_letter_worker_publisher_confirm_timeout 10000"
+    /// tries again after 10 s instead of 3 minutes. The second argument replaces `raft.wal_max_size_bytes` on RabbitMQ 4.3.
+    package static let erlangArguments: String =
+        "-rabbit dead_letter_worker_publisher_confirm_timeout 10000 -rabbit quorum_wal_max_size_bytes 33554432"
 
     /// The directory of its data, logs and copied configuration; created if missing, kept when the node stops.
     package var directory: FilePath

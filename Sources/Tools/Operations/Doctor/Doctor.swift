@@ -37,7 +37,7 @@ package struct Doctor {
         for service in known.addressed {
             findings += await LostTimers(of: service, at: location).findings()
         }
-        findings += ofBroker
+        findings += ofBroker + Finding.sharedFiles(of: consumers, types: known.records.mapValues(\.types))
         for index in findings.indices { findings[index].remedy = findings[index].remedy.map(adapted) }
         return findings
     }
@@ -113,6 +113,7 @@ package struct Doctor {
         }
         return Finding.databaseErrors(in: metrics, of: instance, check: check)
             + Finding.oversizedEvents(in: metrics, of: instance, check: check) + Finding.payments(in: metrics)
+            + Finding.heldOutbox(in: metrics, of: instance, check: check)
     }
 
     private func broker(_ known: KnownServices) async -> ([Finding], [BrokerFacts.Consumer]) {
