@@ -1,10 +1,12 @@
 package import Operations
 import OrderEvents
 import ServiceKit
+import Synchronization
 package import SystemPackage
+import UnixSignals
 
 /// Asks the running `up` to replace the workers of services, and waits until it has.
-package struct Restart {
+package final class Restart: Sendable {
     package struct Row: Encodable {
         package var service: String
         package var replaced: Int
@@ -17,8 +19,13 @@ package struct Restart {
     /// In seconds, for each new worker.
     private let timeout: Int
 
+    /// The signal that the command has received.
+    private let interruption: Mutex<Int32?> = Mutex(nil)
+
     package init(_ services: [String], in directory: FilePath, timeout: Int) {
-        (self.services, self.directory, self.timeout) = (services, directory, timeout)
+        self.services = services
+        self.directory = directory
+        self.timeout = timeout
     }
 
     /// Restarts one service after the other, up to the first failure.
@@ -31,10 +38,18 @@ package struct Restart {
             )
         }
         for service in services where !known.contains(service) {
+            if let process = file.processes.first(where: { $0.name == service && $0.service == nil }) {
+                throw CommandError.usage(
+                    "`orderctl restart` replaces only workers, so nothing was changed. To restart \(service), run "
+                        + "`kill \(process.pid)`: `orderctl up` then starts it again, and it is unavailable until it is ready."
+                )
+            }
             throw CommandError.usage(
                 "unknown service \(service); the system in \(directory) has workers of \(known.joined(separator: ", "))"
             )
         }
+        let signals = await UnixSignalsSequence(trapping: .sigint, .sigterm)
+        async let _: Void = { for await signal in signals { interruption.withLock { $0 = signal.rawValue } } }()
         let others: [String] = InstanceFolder(in: directory.string).instances.filter(\.hasJoinedUp).map(\.service)
         var rows: [Row] = []
         for service in services {
@@ -42,11 +57,20 @@ package struct Restart {
             rows.append(Row(service: service, replaced: result.replaced, startedByHand: others.count { $0 == service }))
             guard let failure = result.failure else { continue }
             let done: [String] = rows.filter { $0.replaced > 0 }.map { "\($0.replaced) of \($0.service)" }
+            let replaced: String = done.isEmpty ? "" : "Replaced: \(done.joined(separator: ", ")). "
             let rest: String =
-                done.isEmpty ? "The old workers" : "Replaced: \(done.joined(separator: ", ")). The other workers"
-            throw CommandError.unavailable("\(failure)\n\(rest) keep running.")
+                result.isBusy == true
+                ? "That restart goes on; see the log of `orderctl up`. If the program has changed since it began, "
+                    + "repeat this command when it has ended.\(notStarted(after: service))"
+                : "The \(done.isEmpty ? "old" : "other") workers keep running."
+            throw CommandError.unavailable("\(failure)\n\(replaced)\(rest)")
         }
         return rows
+    }
+
+    private func notStarted(after service: String) -> String {
+        let later: [String] = Array(services.drop { $0 != service }.dropFirst())
+        return later.isEmpty ? "" : " Not restarted: \(later.joined(separator: ", "))."
     }
 
     /// Names the services that now wait for a type of event that the order service does not list.
@@ -68,6 +92,13 @@ package struct Restart {
         while .now < deadline {
             if let result = requests.takeResult(of: id) { return result }
             _ = try runningSystem()
+            if let signal = interruption.withLock({ $0 }) {
+                let state: String =
+                    requests.takeRequest(id) == nil
+                    ? "`orderctl up` goes on replacing the workers of \(service); its log shows the result."
+                    : "The workers of \(service) were not replaced, and keep running."
+                throw CommandError.interrupted(by: signal, "Interrupted. \(state)\(notStarted(after: service))")
+            }
             try await Task.sleep(for: .milliseconds(100))
         }
         _ = requests.takeRequest(id)

@@ -13,6 +13,8 @@ struct RestartRequests {
     struct Result: Codable {
         var replaced: Int = 0
         var failure: String?
+        /// Whether the request was refused because an earlier one is still in progress.
+        var isBusy: Bool?
     }
 
     private let folder: FilePath

@@ -86,7 +86,8 @@ package struct Scaling {
     }
 
     private func defaultTimeout(_ file: UpFile) -> Int {
-        requests.filter { $0.count < file.workers[$0.service]?.count ?? 0 }
+        let services: [String] = file.processes.compactMap { $0.service ?? $0.replacedWorker?.service }
+        return requests.filter { request in request.count < services.count { $0 == request.service } }
             .map { Duration.stopTimeout(of: $0.service, environment: file.environments?[$0.service] ?? [:]) }
             .reduce(60) { max($0, Int($1.components.seconds) + 5) }
     }
@@ -119,7 +120,9 @@ package struct Scaling {
                     )
                 }
                 pending += names.filter { !ready.contains($0) }.map { "\($0) is not ready\(reasons[$0] ?? "")" }
-                pending += running.filter { !names.contains($0.name) }.map { "\($0.name) has not ended" }
+                let replaced = file.processes.compactMap(\.replacedWorker).filter { $0.service == request.service }
+                pending += Set((running + replaced).map(\.name)).subtracting(names).sorted()
+                    .map { "\($0) has not ended" }
             }
             if pending.isEmpty { return file }
             guard .now < deadline else {

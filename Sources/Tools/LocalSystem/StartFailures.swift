@@ -19,7 +19,7 @@ struct StartFailures {
         guard .now < start + Self.startTime else { return remove(name) }
         guard let first = failingSince[name] else { return failingSince[name] = start }
         guard .now >= first + .seconds(3) else { return }
-        all[name] = UpFile.StartFailure(pid: pid, reason: error.isEmpty ? "\(exit)" : "\(exit); \(error.prefix(500))")
+        all[name] = UpFile.StartFailure(pid: pid, reason: error.isEmpty ? "\(exit)" : "\(exit); \(error)")
     }
 
     mutating func remove(_ name: String) {

@@ -24,7 +24,7 @@ extension Supervisor {
     /// Returns nil if `up` is stopping, which the command notices by itself.
     private func restart(_ request: RestartRequests.Request) async -> RestartRequests.Result? {
         guard restarting.insert(request.service).inserted else {
-            return RestartRequests.Result(failure: "Another command is restarting \(request.service).")
+            return RestartRequests.Result(failure: "Another command is restarting \(request.service).", isBusy: true)
         }
         defer { restarting.remove(request.service) }
         var result = RestartRequests.Result()
@@ -80,8 +80,8 @@ extension Supervisor {
         var (new, reason): (Running, String) = (try await launch(), "no response")
         while .now < deadline {
             if let exit = new.process.exit {
-                reason = ["\(exit)", String(new.lastError().prefix(500))].filter { !$0.isEmpty }.joined(separator: "; ")
-                // A long handler of an old worker can hold the lock of the database.
+                reason = ["\(exit)", new.lastError()].filter { !$0.isEmpty }.joined(separator: "; ")
+                // A new migration or handler must wait for the lock of the database, which an old worker can hold.
                 guard exit == .code(ExitCode.unavailable.rawValue) else {
                     throw CommandError.unavailable("The new \(program.name) cannot start: \(reason)")
                 }

@@ -336,7 +336,7 @@ package actor Supervisor {
             port = try FreePort.reserve()
             environment["ADMIN_PORT"] = "\(port)"
         }
-        let lastLine: Mutex<String> = Mutex("")
+        let lastError: Mutex<LastError> = Mutex(LastError(of: program.service))
         let process = try await ChildProcess.start(
             ChildCommand(
                 executable: program.executable,
@@ -345,16 +345,13 @@ package actor Supervisor {
                 workingDirectory: plan.workingDirectory,
                 output: .lines { [printer] lines in
                     printer.print(lines, from: program.name)
-                    // The error comes through standard error, so the log's last lines can arrive after it.
-                    if let line = lines.last(where: { $0.hasPrefix(program.service) }) {
-                        lastLine.withLock { $0 = line }
-                    }
+                    lastError.withLock { $0.read(lines) }
                 }
             )
         )
         let stopTimeout: Duration = .stopTimeout(of: program.service, environment: environment)
         return Running(process: process, program: program, port: port, stopTimeout: stopTimeout) {
-            lastLine.withLock { $0 }
+            lastError.withLock(\.text)
         }
     }
 

@@ -29,6 +29,11 @@ package struct CommandError: Error, Equatable, CustomStringConvertible {
         CommandError(code: ServiceKit.ExitCode.failure.rawValue, message: message)
     }
 
+    /// Has the exit code that a shell reports for a program that this signal has ended.
+    package static func interrupted(by signal: Int32, _ message: String) -> CommandError {
+        CommandError(code: 128 + signal, message: message)
+    }
+
     package static func settings(_ message: String) -> CommandError {
         CommandError(code: ExitCode.settings.rawValue, message: message)
     }

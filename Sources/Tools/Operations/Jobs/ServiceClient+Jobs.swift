@@ -22,8 +22,9 @@ extension ServiceClient {
 
     /// Asks every worker of the service. Leaves out those that do not respond, or are from an earlier release.
     package func runningJobs(of service: String, within timeout: Duration = .seconds(5)) async -> [RunningJobs] {
-        await withTaskGroup(of: RunningJobs?.self) { group in
-            for url in addresses(of: service) {
+        let replaced: [String] = location.replacedWorkers(of: service)
+        return await withTaskGroup(of: RunningJobs?.self) { group in
+            for url in addresses(of: service) + replaced {
                 for address in await Self.instances(behind: url) {
                     group.addTask {
                         guard
@@ -40,9 +41,11 @@ extension ServiceClient {
                     }
                 }
             }
-            // A worker can have several addresses.
+            // A worker can have several addresses, and both processes of a restart have the same name.
             var workers: [String: RunningJobs] = [:]
-            for await case let running? in group { workers[running.worker] = running }
+            for await case let running? in group {
+                workers[replaced.first { $0 == running.address?.url } ?? running.worker] = running
+            }
             return Array(workers.values)
         }
     }

@@ -59,6 +59,12 @@ package struct SystemLocation: Sendable {
         return listed + startedByHand.filter { $0.service == service && !known.contains($0.admin) }.map(\.admin)
     }
 
+    /// The base URLs of the second processes of workers that `orderctl restart` is replacing. They run jobs, but need
+    /// not be ready.
+    func replacedWorkers(of service: String) -> [String] {
+        processes.compactMap(\.replacedWorker).filter { $0.service == service }.compactMap(\.admin)
+    }
+
     private static func numeric(_ url: String) -> String { url.replacing("//localhost:", with: "//127.0.0.1:") }
 
     /// Describes the instance with a base URL so that an operator can find its log.

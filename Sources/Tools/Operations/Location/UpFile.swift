@@ -18,6 +18,13 @@ package struct UpFile: Codable, Equatable, Sendable {
 
         /// `inventory` for `inventory-worker-2`; nil if the process is not a worker.
         package var service: String? { name.wholeMatch(of: /(.+)-worker-[0-9]+/).map { String($0.1) } }
+
+        /// While `orderctl restart` replaces a worker, its second process is listed as `<name>-new`, and then as
+        /// `<name>-old`. This is that worker; nil for all other processes.
+        package var replacedWorker: Process? {
+            name.wholeMatch(of: /(.+-worker-[0-9]+)-(?:old|new)/)
+                .map { Process(name: String($0.1), pid: pid, admin: admin) }
+        }
     }
 
     /// A program that has ended repeatedly soon after its start.
