@@ -10,7 +10,7 @@ let batch = WorkerProgram(service: "numbers", summary: "numbers the orders", mig
         var last = try tx.query(sql: "SELECT last FROM counter", as: Int.self)[0]
         let results: [HandlerResult] = try events.map { event in
             last += 1
-            try tx.enqueue(sql: "INSERT INTO numbers VALUES (\(last), \(event.payload.id))")
+            try tx.enqueue(sql: "INSERT INTO numbers (number, order_id) VALUES (\(last), \(event.payload.id))")
             return .done("Number \(last)")
         }
         try tx.enqueue(sql: "UPDATE counter SET last = \(last)")

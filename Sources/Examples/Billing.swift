@@ -29,7 +29,8 @@ let billing = WorkerProgram<String>(
         let request = try HTTPClient.Request("POST", url, headers: headers, body: bill.json(), timeout: .seconds(12))
         try await client.call(request, urlSetting: "accounting.url")
         context.store { tx in
-            let insert: SQLStatement = "INSERT INTO bills VALUES (\(order.id), \(order.total)) ON CONFLICT DO NOTHING"
+            let insert: SQLStatement =
+                "INSERT INTO bills (order_id, amount) VALUES (\(order.id), \(order.total)) ON CONFLICT DO NOTHING"
             if try tx.execute(sql: insert) == 1 { tx.onCommit { billed.increment() } }
         }
         return .done("Billed")

@@ -13,7 +13,9 @@ let cancellation: WorkerProgram<Void> = WorkerProgram(
     ]
 ) { worker in
     worker.on(Order.Created.self) { order, tx in
-        let added = try tx.execute(sql: "INSERT INTO invoices VALUES (\(order.id), 'open') ON CONFLICT DO NOTHING")
+        let added = try tx.execute(
+            sql: "INSERT INTO invoices (order_id, state) VALUES (\(order.id), 'open') ON CONFLICT DO NOTHING"
+        )
         return .done(added == 1 ? "Invoice opened" : "No invoice needed")
     }
     worker.on(Order.Canceled.self) { event, tx in try voidInvoice(of: event.order, in: tx) }
@@ -22,7 +24,10 @@ let cancellation: WorkerProgram<Void> = WorkerProgram(
 
 private func voidInvoice(of order: Order, in tx: Transaction) throws -> HandlerResult {
     try tx.execute(
-        sql: "INSERT INTO invoices VALUES (\(order.id), 'void') ON CONFLICT (order_id) DO UPDATE SET state = 'void'"
+        sql: """
+            INSERT INTO invoices (order_id, state) VALUES (\(order.id), 'void')
+            ON CONFLICT (order_id) DO UPDATE SET state = 'void'
+            """
     )
     return .done("Invoice voided")
 }

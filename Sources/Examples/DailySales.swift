@@ -16,7 +16,7 @@ let dailySales: WorkerProgram<Mailer.Settings> = WorkerProgram(
     worker.on(Order.Created.self) { order, tx in
         try tx.execute(
             sql: """
-                INSERT INTO sums VALUES (\(order.currency), \(order.total))
+                INSERT INTO sums (currency, total) VALUES (\(order.currency), \(order.total))
                 ON CONFLICT (currency) DO UPDATE SET total = sums.total + excluded.total
                 """
         )

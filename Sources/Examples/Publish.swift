@@ -26,7 +26,7 @@ let publish = WorkerProgram(
     worker.on(Order.Created.self) { order, tx in
         guard order.currency == "USD", order.total >= Money(minorUnits: 100_000) else { return .done("No coupon") }
         let coupon = CouponIssued(orderID: order.id, customerID: order.customerID, percent: 10)
-        try tx.execute(sql: "INSERT INTO coupons VALUES (\(order.id), \(coupon.percent))")
+        try tx.execute(sql: "INSERT INTO coupons (order_id, percent) VALUES (\(order.id), \(coupon.percent))")
         try tx.publish(coupon)
         return .done("Coupon: \(coupon.percent)%")
     }

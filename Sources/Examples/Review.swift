@@ -13,7 +13,12 @@ let reviews: WorkerProgram<Mailer.Settings> = WorkerProgram(
         guard let email = order.email else { return .done("No address") }
         try await mailer.send(to: email, subject: "How was it?", text: "https://shop.example/reviews/\(order.id)")
         context.store {
-            try $0.execute(sql: "INSERT INTO requests VALUES (\(order.id), \(order.customerID), \(email))")
+            try $0.execute(
+                sql: """
+                    INSERT INTO requests (order_id, customer_id, email)
+                    VALUES (\(order.id), \(order.customerID), \(email))
+                    """
+            )
         }
         return .done("Review requested")
     }

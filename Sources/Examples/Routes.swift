@@ -30,7 +30,7 @@ let routes: WorkerProgram<Void> = WorkerProgram(
         guard let customer = order.customerID else { return .done("A guest has no account") }
         try tx.execute(
             sql: """
-                INSERT INTO spending VALUES (\(customer), \(order.currency), \(order.total))
+                INSERT INTO spending (customer, currency, total) VALUES (\(customer), \(order.currency), \(order.total))
                 ON CONFLICT (customer, currency) DO UPDATE SET total = spending.total + excluded.total
                 """
         )

@@ -27,7 +27,7 @@ let twoEvents = WorkerProgram(
         guard let customer = order.customerID else { return .done("A guest has no profile") }
         try tx.execute(
             sql: """
-                INSERT INTO profiles VALUES (\(customer), 1, 0)
+                INSERT INTO profiles (user_id, orders, coupons) VALUES (\(customer), 1, 0)
                 ON CONFLICT (user_id) DO UPDATE SET orders = profiles.orders + 1
                 """
         )
@@ -38,7 +38,7 @@ let twoEvents = WorkerProgram(
         guard let customer = coupon.customerID else { return .done("A guest has no profile") }
         try tx.execute(
             sql: """
-                INSERT INTO profiles VALUES (\(customer), 0, 1)
+                INSERT INTO profiles (user_id, orders, coupons) VALUES (\(customer), 0, 1)
                 ON CONFLICT (user_id) DO UPDATE SET coupons = profiles.coupons + 1
                 """
         )

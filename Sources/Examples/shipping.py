@@ -35,7 +35,8 @@ store = sqlite3.connect("shipping.db")
 store.execute("CREATE TABLE IF NOT EXISTS parcels (event_id TEXT PRIMARY KEY, order_id TEXT)")
 store.execute("CREATE INDEX IF NOT EXISTS parcels_by_order ON parcels (order_id)")
 store.execute("CREATE TABLE IF NOT EXISTS stopped (order_id TEXT PRIMARY KEY)")
-connection = pika.BlockingConnection(pika.URLParameters(os.environ["RABBITMQ_URL"]))
+broker = pika.URLParameters(os.environ["RABBITMQ_URL"])
+connection = pika.BlockingConnection(broker)
 channel, reports = connection.channel(), connection.channel()
 channel.confirm_delivery()  # basic_publish then waits until the broker has the message
 channel.basic_qos(prefetch_count=64)  # maximum number of unacknowledged messages
@@ -44,7 +45,9 @@ channel.basic_qos(prefetch_count=64)  # maximum number of unacknowledged message
 def has_retry_queues() -> bool:
     """Without `orderctl topology apply`, this declares the two queues that are enough to receive events."""
     try:
-        connection.channel().exchange_declare("shipping.failures", passive=True)
+        # On its own connection, because pika 1.5 raises a channel's error again in the connection's next call.
+        with pika.BlockingConnection(broker) as probe:
+            probe.channel().exchange_declare("shipping.failures", passive=True)
         return True
     except ChannelClosedByBroker:
         print("No delayed retries and no outcomes; run `orderctl topology apply shipping`, and start this program again")
@@ -62,13 +65,14 @@ def pack(event_id: str, order: dict[str, Any]) -> str | None:
     # A cancellation can arrive before the reservation.
     if store.execute("SELECT 1 FROM stopped WHERE order_id = ?", (order["id"],)).fetchone():
         return None
-    if store.execute("INSERT OR IGNORE INTO parcels VALUES (?, ?)", (event_id, order["id"])).rowcount:
+    insert = "INSERT OR IGNORE INTO parcels (event_id, order_id) VALUES (?, ?)"
+    if store.execute(insert, (event_id, order["id"])).rowcount:
         return "Packing " + ", ".join(f"{item['quantity']} of product {item['sku']}" for item in order["items"])
     return None
 
 
 def stop(order_id: str) -> str | None:
-    store.execute("INSERT OR IGNORE INTO stopped VALUES (?)", (order_id,))
+    store.execute("INSERT OR IGNORE INTO stopped (order_id) VALUES (?)", (order_id,))
     if store.execute("DELETE FROM parcels WHERE order_id = ?", (order_id,)).rowcount:
         return f"Unpacking order {order_id}"
     return None

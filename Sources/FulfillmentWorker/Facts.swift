@@ -53,8 +53,9 @@ struct Facts {
         try tx.enqueue(sql: "DELETE FROM fulfillments WHERE order_id = \(id)")
         try tx.enqueue(
             sql: """
-                INSERT INTO fulfillments VALUES (\(id), \(facts.isReserved), \(facts.isPaid), \(facts.isShipped),
-                    \(facts.endedBy), \(facts.hasBooking), \(facts.lastRefund))
+                INSERT INTO fulfillments (order_id, is_reserved, is_paid, is_shipped, ended_by, has_booking, last_refund)
+                VALUES (\(id), \(facts.isReserved), \(facts.isPaid), \(facts.isShipped), \(facts.endedBy),
+                    \(facts.hasBooking), \(facts.lastRefund))
                 """
         )
         return result
