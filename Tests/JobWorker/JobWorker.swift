@@ -80,6 +80,7 @@ enum JobWorker {
         let job = order.items[0]
         switch job.sku {
         case "block": Thread.sleep(forTimeInterval: Double(job.quantity) / 1_000)
+        case "hold": while exists("JOBS_HOLD_WHILE") { Thread.sleep(forTimeInterval: 0.05) }
         case "print": print("printed \(order.id)")
         case "jam": throw PaperJam()
         case "publish": try tx.publish(Invoiced())

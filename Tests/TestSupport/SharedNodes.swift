@@ -31,11 +31,8 @@ actor SharedNodes {
 
     private func begin() -> (Int, Task<TestBroker, any Error>) {
         if nodes.last.map({ $0.begun == Self.testsPerNode }) ?? true {
-            // Messages stay in memory until the write-ahead log is full. With the default of 512 MB, the messages of
-            // all tests together could raise the memory alarm.
-            let configuration = "raft.wal_max_size_bytes = 64000000\n"
             // Unstructured because several tests wait for one start, and none of them may cancel it for the others.
-            nodes.append(Node(start: Task { try await TestBroker.start(additionalConfiguration: configuration) }))
+            nodes.append(Node(start: Task { try await TestBroker.start() }))
         }
         let index = nodes.count - 1
         nodes[index].begun += 1

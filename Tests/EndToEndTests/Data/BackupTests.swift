@@ -1,6 +1,7 @@
 import BrokerNode
 import Curl
 import FoundationEssentials
+import ServiceKit
 import SystemPackage
 import TestSupport
 import Testing
@@ -111,8 +112,20 @@ struct BackupTests {
     /// Reads the results through an order service without a broker, so that no job can have run again.
     private func expect(_ results: [String: String], in database: String) async throws {
         let system = try LooseSystem(database: database)
-        try await system.run("order-service", ["RABBITMQ_URL": "amqp://127.0.0.1:1/"]) { service, _ in
-            for (id, result) in results { #expect(try await system.get("/events/\(id)", of: service).text == result) }
+        let key = BrokerLogins.secret()
+        let settings = [
+            "RABBITMQ_URL": "amqp://127.0.0.1:1/", "HTTP_KEYS": APIKeys.entry(name: "test", scopes: "admin", key: key),
+        ]
+        try await system.run("order-service", settings) { _, address in
+            for (id, result) in results {
+                let request = HTTPRequest(
+                    "GET",
+                    "\(address)/events/\(id)",
+                    headers: [("Authorization", "Bearer \(key)")]
+                )
+                let response = try await system.http.send(request)
+                #expect(response.text == result)
+            }
         }
     }
 

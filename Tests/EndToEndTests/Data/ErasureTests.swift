@@ -132,6 +132,66 @@ struct ErasureTests {
         }
     }
 
+    @Test(
+        "with only the customer id, the addresses of the orders are removed from job results, and select nothing else"
+    )
+    func addressesOfOrders() async throws {
+        try await BackOffice.run(withStandardWorkers: true) { office in
+            let system = office.system
+            var orders: [String] = []
+            for customer in [71, 72] {
+                let body =
+                    #"{"user_id":\#(customer),"email":"Mira@home.example","product_id":1,"quantity":1,"price":1}"#
+                orders.append(try await system.place(body).accepted())
+                try await system.journey(of: orders[orders.count - 1], has: "jobs", "done")
+            }
+            func subjects() async throws -> [String] {
+                try await system.rows("SELECT DISTINCT subject AS x FROM job_outcomes", of: "order-service").sorted()
+            }
+            func erase() async throws -> FinishedProgram { try await system.orderctl("erase", "--customer", "71") }
+            for subject in ["mira@home.example", "otto@home.example"] {
+                try await office.result(of: office.post("quick", subject: subject), is: "done")
+            }
+            let failing = try await office.post("fail", subject: "mira@home.example")
+            try await office.result(of: failing, is: "retrying")
+
+            for _ in 1...2 {
+                let result = try await erase()
+                #expect(result.exit == .code(69) && result.output.contains("on their way: 1 event"), "\(result)")
+            }
+            #expect(try await system.count("job_outcomes WHERE subject LIKE 'mira%'", of: "order-service") == 1)
+            try office.repair()
+            try await office.perform("run", failing)
+            try await office.result(of: failing, is: "done")
+            #expect(try await erase().exit == .code(0))
+            #expect(try await system.count("pending_erasures", of: "order-service") == 0)
+            #expect(try await subjects() == ["[erased]", "otto@home.example"])
+            #expect(try await system.count("orders WHERE email IS NOT NULL", of: "order-service") == 1)
+            #expect(try await system.count("events WHERE subject = 'mira@home.example'", of: "order-service") == 2)
+        }
+    }
+
+    @Test("a waiting job whose subject only equals the customer id is named, and a job of the customer is waited for")
+    func unrelatedJob() async throws {
+        try await BackOffice.run(withStandardWorkers: true) { office in
+            func erase() async throws -> FinishedProgram {
+                try await office.system.orderctl("erase", "--customer", "71")
+            }
+            let unrelated = try await office.post("fail", subject: "71")
+            try await office.result(of: unrelated, is: "retrying")
+            let first = try await erase()
+            #expect(first.exit == .code(0) && first.output.contains("Job \(unrelated) of jobs"), "\(first)")
+            #expect(try await office.result(of: unrelated, is: "retrying") == "[erased]")
+
+            let own = try await office.post("fail", subject: "71", #","customer_id":"71","name":"Mira""#)
+            try await office.result(of: own, is: "retrying")
+            for _ in 1...2 {
+                let result = try await erase()
+                #expect(result.exit == .code(69) && result.output.contains("on their way: 1 event"), "\(result)")
+            }
+        }
+    }
+
     /// A sale, a rejection, a discarded order, an order with an address in `customers.csv`, and another person's gift.
     private func placeOrders(_ system: OrderSystem) async throws -> [String] {
         let bodies = [

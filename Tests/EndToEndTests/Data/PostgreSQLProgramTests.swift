@@ -104,6 +104,39 @@ struct PostgreSQLProgramTests {
 
     // MARK: - Settings of the database
 
+    @Test("a login with only row privileges gets the GRANT that it lacks, and then works")
+    func rowPrivileges() async throws {
+        let database = try await server.createDatabase()
+        let system = try LooseSystem(database: database.url)
+        try await system.runWorker(of: "inventory") { _ in }
+        let role = try await server.createRole()
+        try await database.query(
+            "GRANT USAGE ON SCHEMA inventory TO \(role)",
+            "GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA inventory TO \(role)",
+            "REVOKE SELECT, UPDATE ON inventory.handler_leases FROM \(role)"
+        )
+        let login = ["DATABASE_URL": database.login(as: role).url]
+        let refused = try await system.start("inventory-worker", login)
+        let grant = "GRANT SELECT, UPDATE ON inventory.handler_leases TO \(role);"
+        #expect(try await refused.exit() == .code(70))
+        #expect(refused.count(grant) == 1, "\(refused.transcript)")
+        try await database.query(grant)
+        try await system.runWorker(of: "inventory", login) { _ in }
+    }
+
+    @Test("a worker with nothing new to store starts while another one holds the lock of its service")
+    func startWhileLocked() async throws {
+        let database = try await server.createDatabase()
+        let system = try LooseSystem(database: database.url)
+        try await system.runWorker(of: "inventory") { _ in }
+        let lock = ["-c", "SELECT 'locked', pg_advisory_lock(hashtext('order-events inventory'))"]
+        try await ProgramUnderTest.with("/usr/bin/psql", [database.url] + lock + ["-c", "SELECT pg_sleep(60)"]) {
+            holder in
+            _ = try await holder.line(containing: "locked")
+            try await system.runWorker(of: "inventory") { _ in }
+        }
+    }
+
     @Test("a program does not create its tables in a database with the encoding LATIN1")
     func latin1() async throws {
         let database = try await server.createDatabase("TEMPLATE template0 ENCODING LATIN1")

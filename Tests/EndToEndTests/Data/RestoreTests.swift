@@ -9,6 +9,36 @@ import Testing
 
 @Suite("Restoring services that are started by hand", .serialized, .broker, .tags(.postgreSQL, .onDisk))
 struct RestoreTests {
+    @Test("inventory alone is restored from a backup that lacks newer tables, as the manual says", .postgreSQLOnly)
+    func inventoryAlone() async throws {
+        let system = try await LooseSystem()
+        let url = try #require(system.databaseURL)
+        func shell(_ script: String) async throws {
+            let path = system.directory.path
+            let result = try await ProgramUnderTest.run(
+                "/bin/sh",
+                ["-ec", script],
+                environment: ["DATABASE_URL": url],
+                in: path
+            )
+            try #require(result.exit == .code(0), "\(result)")
+        }
+        let archive = "\(PackageLayout.root)/Tests/CompatibilityTests/Releases/3e845a6/postgresql/backup.tar.gz"
+        try await shell("mkdir -p backups/monday && tar xf '\(archive)' -C backups/monday --strip-components=1")
+        try await system.runWorker(of: "inventory") { _ in }
+        let blocks = try DocumentationPage("Sources/Manual/Guides/Backup.md").blocks
+        let steps = try #require(blocks.first { $0.heading.contains("Restore inventory alone") }).text
+
+        try await shell(String(try #require(steps.split(separator: "\n").last)))
+        let refused = try await system.start("inventory-worker")
+        #expect(try await refused.exit() == .code(70))
+        #expect(refused.count("first drop all tables of the schema") == 1, "\(refused.transcript)")
+
+        try await shell(steps)
+        try await system.runWorker(of: "inventory") { _ in }
+        #expect(try await system.count("reservations", of: "inventory") > 0)
+    }
+
     @Test("every event ends in the right place, wherever it was during the backup")
     func catchUp() async throws {
         var rig = try await RestoreRig()

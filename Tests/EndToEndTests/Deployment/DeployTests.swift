@@ -1,6 +1,7 @@
 import BrokerNode
 import Curl
 import FoundationEssentials
+import Glibc
 import Synchronization
 import TestSupport
 import Testing
@@ -103,21 +104,123 @@ struct DeployTests {
         }
     }
 
-    @Test("a restart waits while a database handler has the lock, and no error is recorded", .sqliteOnly)
+    /// Runs a system whose job `hold` lasts while the file `hold` exists. The file `new-version` adds a handler.
+    private func withHeldJobs(handler: String, _ body: (OrderSystem) async throws -> Void) async throws {
+        let directory = try TemporaryDirectory("order-system")
+        let hold = directory.text(of: "hold")
+        try Data().write(to: URL(filePath: hold))
+        let settings = [
+            "JOBS_HANDLER": handler, "JOBS_HOLD_WHILE": hold, "WORKER_DRAIN": "120s",
+            "JOBS_CANCELS_WHILE": directory.text(of: "new-version"),
+        ]
+        try await OrderSystem.run(OrderSystem.withJobs, environment: settings, in: directory) { system in
+            defer { try? FileManager.default.removeItem(atPath: hold) }
+            try await body(system)
+        }
+    }
+
+    private func holdWriteLock(_ system: OrderSystem) async throws {
+        try await system.order(sku: "hold")
+        try await system.prints("running", "jobs", "list", "jobs", "--state", "running", "--json")
+    }
+
+    @Test("while a database handler has the lock, a worker starts unless it has something new to store", .sqliteOnly)
+    func startWhileLocked() async throws {
+        try await withHeldJobs(handler: "database") { system in
+            try await holdWriteLock(system)
+            let scaled = try await system.orderctl("scale", "jobs=2", "--timeout", "20")
+            #expect(scaled.exit == .code(0), "\(scaled)")
+
+            try Data().write(to: URL(filePath: system.directory.text(of: "new-version")))
+            let waiting = try await system.orderctl("restart", "jobs", "--timeout", "15")
+            #expect(waiting.exit == .code(69) && waiting.error.contains("a new handler"), "\(waiting)")
+            try FileManager.default.removeItem(atPath: system.directory.text(of: "hold"))
+            try await restartJobs(system)
+        }
+    }
+
+    @Test("doctor reports events that wait for the lock, but not the lease of an idle worker", .sqliteOnly)
     func longTransaction() async throws {
-        try await OrderSystem.run(OrderSystem.onlyJobs, environment: ["JOBS_HANDLER": "database"]) { system in
-            try await system.place(basket("block", 23_000)).accepted()
-            let old = try system.admin(of: "jobs")
-            try await eventually("the job runs") {
-                try await system.metric(#"worker_busy_handlers{service="jobs"}"#, at: old) == 1
+        try await withHeldJobs(handler: "database") { system in
+            try await system.scale("jobs=2")
+            try await holdWriteLock(system)
+            let locked = ContinuousClock.now
+            try await eventually("a renewal has timed out") { .now > locked + .seconds(17) }
+            for admin in try system.admins(of: "jobs") {
+                #expect(
+                    try await !system.send(to: "\(admin)/metrics").text.contains("database_last_error_age_seconds{")
+                )
             }
-            async let restart = system.orderctl("restart", "jobs")
-            while let metrics = try? await system.send(to: "\(old)/metrics").text {
-                try #require(!metrics.contains("database_last_error_age_seconds{"))
-                _ = await system.up.process.waitForExit(within: .milliseconds(300))
+            let doctor = try await system.orderctl("doctor")
+            #expect(doctor.exit == .code(0), "\(doctor)")
+
+            for _ in 1...2 { try await system.order() }
+            try await system.prints("had a database error (busy)", "doctor")
+        }
+    }
+
+    @Test(
+        "the job of a worker that is being replaced is listed, can be stopped, and delays only scaling down",
+        .sqliteOnly
+    )
+    func oldWorker() async throws {
+        try await withHeldJobs(handler: "external") { system in
+            let office = BackOffice(system: system)
+            try await system.order(sku: "hold")
+            let old = try await office.jobs("running", count: 1)[0]
+            async let restart: Void = restartJobs(system)
+            _ = try await system.up.line(containing: "Draining")
+            try await system.order(sku: "hold")
+            let running = try await office.jobs("running", count: 2)
+            #expect(running.map(\.worker) == ["jobs-worker-1", "jobs-worker-1"])
+            try await office.perform("fail", running[1].id)
+
+            #expect(try await system.orderctl("doctor").exit == .code(0))
+            #expect(try await system.orderctl("scale", "jobs=2", "--timeout", "20").exit == .code(0))
+            let early = try await system.orderctl("scale", "jobs=0", "--timeout", "5")
+            #expect(early.exit == .code(69) && early.error.contains("jobs-worker-1 has not ended"), "\(early)")
+            try await office.perform("fail", old.id)
+            try await system.scale("jobs=0")
+            try await restart
+            #expect(try await system.deadLetters(of: "jobs").map(\.id) == [running[1].id, old.id])
+        }
+    }
+
+    @Test("an interrupted, a second and an impossible restart say what goes on", .sqliteOnly)
+    func restartMessages() async throws {
+        try await withHeldJobs(handler: "external") { system in
+            let refused = try await system.orderctl("restart", "order-service")
+            let kill = "kill \(try system.pid(of: "order-service"))"
+            #expect(refused.exit == .code(64) && refused.error.contains(kill), "\(refused)")
+
+            let old = try system.pid(of: "jobs-worker-1")
+            try await system.order(sku: "hold")
+            _ = try await system.up.line(containing: "job begins")
+            let environment = ["UP_DIRECTORY": system.directory.text]
+            try await ProgramUnderTest.with("orderctl", ["restart", "jobs"], environment: environment) { first in
+                _ = try await system.up.line(containing: "Draining")
+                let second = try await system.orderctl("restart", "jobs")
+                #expect(second.exit == .code(69) && second.error.contains("That restart goes on"), "\(second)")
+                #expect(!second.error.contains("keep running"))
+                first.process.send(SIGINT)
+                #expect(try await first.exit() == .code(130))
+                #expect(first.count("goes on replacing the workers of jobs") == 1, "\(first.transcript)")
             }
-            let result = try await restart
-            #expect(result.exit == .code(0), "\(result)")
+            try FileManager.default.removeItem(atPath: system.directory.text(of: "hold"))
+            try await eventually("the old worker has ended") { !isRunning(old) }
+        }
+    }
+
+    @Test("a restart gives the whole reason if a setting of the new worker is invalid", .sqliteOnly)
+    func invalidSetting() async throws {
+        let configuration = try TemporaryDirectory("configuration")
+        try await OrderSystem.run(OrderSystem.onlyJobs, environment: ["CONFIG_DIRECTORY": configuration.text]) {
+            system in
+            let settings = "jobs:\n  handler: nonsense\nworker:\n  prefetch: many\n"
+            try Data(settings.utf8).write(to: URL(filePath: configuration.text(of: "jobs-worker.yaml")))
+            let result = try await system.orderctl("restart", "jobs")
+            #expect(result.exit == .code(69))
+            #expect(["jobs.handler", "worker.prefetch"].allSatisfy(result.error.contains), "\(result)")
         }
     }
 

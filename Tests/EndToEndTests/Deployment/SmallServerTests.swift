@@ -10,7 +10,8 @@ struct SmallServerTests {
             func rabbitmqctl(_ arguments: String...) async throws -> String {
                 try await ProgramUnderTest.run(system.directory.text(of: "rabbitmq/rabbitmqctl"), arguments).output
             }
-            #expect(try await rabbitmqctl("eval", "application:get_env(ra, wal_max_size_bytes).") == "{ok,33554432}")
+            let size = "maps:get(wal_max_size_bytes, ra_system:fetch(quorum_queues))."
+            #expect(try await rabbitmqctl("eval", size) == "33554432")
             #expect(try await system.orderctl("doctor").exit == .code(0))
             let search = try await ProgramUnderTest.run(
                 "/bin/grep",

@@ -1,6 +1,7 @@
 import BrokerNode
 import Curl
 import FoundationEssentials
+import SystemPackage
 import TestSupport
 import Testing
 
@@ -40,6 +41,41 @@ struct StartedByHandTests {
             _ = try await shop.start("order-service").line(containing: "Published to")
             try await shop.start("inventory-worker")
             try await eventually("the stock is reduced") { try await shop.stock() == 48 }
+        }
+    }
+
+    @Test("outside compose, the container's order service declares the main queues", arguments: [false, true])
+    func container(isCompose: Bool) async throws {
+        try await Terminals.run { shop in
+            let file = shop.directory.text(of: "url")
+            try Data(shop.host.url.utf8).write(to: URL(filePath: file))
+            var settings = ["RABBITMQ_URL_FILE": file]
+            if isCompose { settings["ORDER_EVENTS_TOPOLOGY_DECLARED"] = "1" }
+            let entry = PackageLayout.configuration.appending("container/entry").string
+            let service = try await shop.launch(entry, settings, arguments: ["\(PackageLayout.programs)/order-service"])
+            try await eventually("it is ready") { try await shop.get("/health/ready", of: service).status == 200 }
+            #expect(try await shop.management("GET", "queues/{vhost}/inventory").status == (isCompose ? 404 : 200))
+        }
+    }
+
+    @Test("after its queue is deleted, an order service with only posted events holds its outbox, and doctor says so")
+    func heldOutbox() async throws {
+        try await Terminals.run { shop in
+            let settings = ["EVENT_TYPES": "export.requested"]
+            let first = try await shop.startReady("order-service", settings)
+            let posted = try await shop.orderctl("events", "publish", "export.requested", "--data", "{}")
+            try #require(posted.exit == .code(0), "\(posted)")
+            try await eventually("it is published") { try await shop.count("outbox", of: "order-service") == 0 }
+            #expect(try await !shop.orderctl("doctor").output.contains("holds its outbox"))
+            await first.stop()
+            for queue in ["order-service", "inventory"] {
+                try await shop.host.manage("DELETE", "queues/{vhost}/\(queue)")
+            }
+
+            try await shop.startReady("order-service", settings)
+            let doctor = try await shop.orderctl("doctor")
+            #expect(doctor.output.contains(/holds its outbox.* ends in [0-9]+ s/), "\(doctor)")
+            #expect(try await shop.management("GET", "queues/{vhost}/inventory").status == 200)
         }
     }
 

@@ -29,6 +29,7 @@ struct BackOffice {
     static func run(
         delays: String = "10m,10m",
         environment: [String: String] = [:],
+        withStandardWorkers: Bool = false,
         _ body: (BackOffice) async throws -> Void
     ) async throws {
         let directory = try TemporaryDirectory("back-office")
@@ -36,7 +37,8 @@ struct BackOffice {
         let settings = environment.merging(["JOBS_BACK_OFFICE": directory.text(of: "outage"), "RETRY_DELAYS": delays]) {
             $1
         }
-        try await OrderSystem.run(OrderSystem.onlyJobs, environment: settings, in: directory) {
+        let arguments = withStandardWorkers ? OrderSystem.withJobs : OrderSystem.onlyJobs
+        try await OrderSystem.run(arguments, environment: settings, in: directory) {
             try await body(BackOffice(system: $0))
         }
     }

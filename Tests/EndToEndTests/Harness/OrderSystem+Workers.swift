@@ -5,10 +5,10 @@ import OrderEvents
 import TestSupport
 
 extension OrderSystem {
-    /// The arguments of `up` for a system whose only worker is `Tests/JobWorker`.
-    static let onlyJobs =
-        ["--program", "\(PackageLayout.programs)/JobWorker"]
-        + ["inventory", "notification", "analytics"].map { "--\($0)-workers=0" }
+    /// The arguments of `up` that add `Tests/JobWorker`.
+    static let withJobs = ["--program", "\(PackageLayout.programs)/JobWorker"]
+    /// The arguments of `up` for a system whose only worker is that one.
+    static let onlyJobs = withJobs + ["inventory", "notification", "analytics"].map { "--\($0)-workers=0" }
 
     /// The number of events per outcome that all workers of a service have counted since they started.
     func outcomes(of service: String) async throws -> [String: Int] {

@@ -16,13 +16,15 @@ import Testing
 )
 struct PythonConsumerTests {
     @Test(
-        "the documented Python program packs each reserved order once although it is killed"
+        "the documented Python program packs each reserved order once although it is killed",
+        // With Debian's pika, and with the current one.
+        arguments: [Scenario.systemPython, Scenario.pythonWithPackages]
     )
-    func everyEventOnce() async throws {
+    func everyEventOnce(python: String) async throws {
         let folder = try TemporaryDirectory("python-consumer")
         let workers = ["--notification-workers", "0", "--analytics-workers", "0"]
         try await OrderSystem.run(workers, environment: ["EVENT_TYPES": "order.reserved"]) { system in
-            let first = try await start(in: folder, system)
+            let first = try await start(in: folder, system, python: python)
             _ = try await first.line(containing: "Waiting for orders")
             let rejected = try await system.place(orderBody(user: 1, product: 1, quantity: 999)).accepted()
             for number in 1...300 {
@@ -30,7 +32,7 @@ struct PythonConsumerTests {
                 // The events that the program has not acknowledged are redelivered.
                 if number == 150 { _ = await first.process.kill() }
             }
-            let second = try await start(in: folder, system)
+            let second = try await start(in: folder, system, python: python)
             try await eventually("each order has a parcel; \(second.transcript)") {
                 try await parcels(in: folder).count == 300
             }
@@ -84,9 +86,13 @@ struct PythonConsumerTests {
         }
     }
 
-    private func start(in folder: TemporaryDirectory, _ system: OrderSystem) async throws -> ProgramUnderTest {
+    private func start(
+        in folder: TemporaryDirectory,
+        _ system: OrderSystem,
+        python: String = Scenario.systemPython
+    ) async throws -> ProgramUnderTest {
         try await ProgramUnderTest.start(
-            Python.interpreter,
+            python,
             ["-u", "\(PackageLayout.root)/Sources/Examples/shipping.py"],
             environment: ["RABBITMQ_URL": try system.state().rabbitmq],
             in: folder.path
@@ -140,8 +146,6 @@ struct PythonConsumerTests {
 }
 
 private enum Python {
-    static let interpreter = "/usr/bin/python3"
-
     /// Under `Config/test`, the tests run and fail if pika is not installed.
     static let hasPika =
         RequiredTool.isEnforced
