@@ -20,14 +20,6 @@ package enum RequiredTool {
         if !FileManager.default.isExecutableFile(atPath: path) { try missing(path) }
     }
 
-    /// The path of a file in Debian's folder for the libraries of this processor.
-    package static func library(_ name: String) throws -> String {
-        let paths: [String] = try FileManager.default.contentsOfDirectory(atPath: "/usr/lib")
-            .map { "/usr/lib/\($0)/\(name)" }
-        guard let path = paths.first(where: FileManager.default.fileExists) else { try missing(name) }
-        return path
-    }
-
     /// Reads the errors of a program that has ended.
     static func check(errors: [String]) throws {
         guard let module = errors.last?.wholeMatch(of: /ModuleNotFoundError: No module named '(.+)'/) else { return }

@@ -67,10 +67,12 @@ struct RetentionTests {
     @Test("after the clock has jumped ahead, nothing is deleted until the program is restarted", .sqliteOnly)
     func clockJump() async throws {
         let system = try await LooseSystem()
+        let library = system.directory.text(of: "clock_ahead.so")
+        let source = "\(PackageLayout.root)/Tests/Servers/clock_ahead.c"
+        let compiled = try await ProgramUnderTest.run("/usr/bin/gcc", ["-shared", "-fPIC", "-o", library, source])
+        try #require(compiled.exit == .code(0), "\(compiled)")
         let settings = [
-            "DATA_RETENTION": "40d", "LD_PRELOAD": try RequiredTool.library("faketime/libfaketimeMT.so.1"),
-            "FAKETIME_TIMESTAMP_FILE": try system.write("+0", to: "clock"), "FAKETIME_NO_CACHE": "1",
-            "FAKETIME_DONT_FAKE_MONOTONIC": "1",
+            "DATA_RETENTION": "40d", "LD_PRELOAD": library, "CLOCK_AHEAD_WHILE": system.directory.text(of: "ahead"),
         ]
         func rows() async throws -> [Int] {
             try await [system.count("orders", of: "order-service"), system.count("events", of: "order-service")]
@@ -78,7 +80,7 @@ struct RetentionTests {
         try await system.run("order-service", settings) { service, address in
             try await system.place(orderBody(), at: address).accepted()
             try await eventually("it is published") { try await system.count("outbox", of: "order-service") == 0 }
-            _ = try system.write("+2y", to: "clock")
+            _ = try system.write("", to: "ahead")
             for subject in ["data", "events"] {
                 _ = try await service.line(containing: "The clock has jumped ahead; deleting old \(subject) pauses")
             }

@@ -1,0 +1,18 @@
+// For LD_PRELOAD: while the file CLOCK_AHEAD_WHILE exists, the process sees a wall clock that is two years ahead.
+// libfaketime also changes timers and waits, and a program then often hangs at its start.
+#define _GNU_SOURCE
+#include <errno.h>
+#include <stdlib.h>
+#include <sys/syscall.h>
+#include <time.h>
+#include <unistd.h>
+
+int clock_gettime(clockid_t clock, struct timespec *time) {
+    int result = (int)syscall(SYS_clock_gettime, clock, time);
+    if (result != 0 || clock != CLOCK_REALTIME) return result;
+    int earlier_error = errno;
+    const char *file = getenv("CLOCK_AHEAD_WHILE");
+    if (file != NULL && access(file, F_OK) == 0) time->tv_sec += 2 * 365 * 86400;
+    errno = earlier_error;
+    return 0;
+}
