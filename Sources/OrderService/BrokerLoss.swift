@@ -32,7 +32,7 @@ struct BrokerLoss: Sendable {
     func addMetric(to metrics: PrometheusRegistry) {
         let remaining = metrics.gauge(
             "outbox_hold_remaining_seconds",
-            help: "The longest time for which the outbox is still held after a loss of the broker's queues."
+            help: "Maximum time until publishing resumes after the broker has lost its queues."
         )
         metrics.addCollector {
             let age: Duration? = await holdsOutbox() ? watch.lostAt?.duration(to: .now) : nil

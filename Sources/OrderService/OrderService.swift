@@ -36,11 +36,15 @@ enum OrderService {
             logger: logger
         )
         if settings.eventTypes.countsPayments {
-            try await database.startUp { try await Payments.start(database, logger: logger) }
+            try await database.runAtStart(storing: "the state of payments") {
+                try await Payments.start(database, logger: logger)
+            }
             context.metrics.addPaymentMetrics(database)
         }
         let databaseHealth = DatabaseHealth(logger: logger)
-        let published: (order: Bool, event: Bool) = try await database.startUp { try await hasPublished(database) }
+        let published: (order: Bool, event: Bool) = try await database.runAtStart(storing: "its data") {
+            try await hasPublished(database)
+        }
         let loss = BrokerLoss(database: database, hasPublished: published.event, logger: logger)
         loss.addMetric(to: context.metrics)
         var settings: OrderServiceSettings = settings

@@ -1,14 +1,6 @@
 import OrderEvents
 import ServiceKit
 
-/// A job that an erasure has found, and whose message waits for a retry.
-struct RetryingJob: Sendable {
-    let service: String
-    let eventID: String
-    /// False if only its subject equals the customer id, which can be the id of anything else.
-    let isLinked: Bool
-}
-
 extension Erasure {
     /// Changes an order, its events, its journey and its idempotency key together, and returns the number of events
     /// that it changed. Events can exist without their order.

@@ -5,7 +5,7 @@ struct LastError {
     private static let maxLength: Int = 8_000
 
     private let service: String
-    private var isOpen: Bool = false
+    private var isReadingError: Bool = false
     private(set) var text: String = ""
 
     init(of service: String) {
@@ -16,11 +16,11 @@ struct LastError {
         for line in lines {
             if line.hasPrefix(service) {
                 text = String(line.prefix(Self.maxLength))
-                isOpen = true
-            } else if isOpen, line.hasPrefix("  ") {
+                isReadingError = true
+            } else if isReadingError, line.hasPrefix("  ") {
                 text = String("\(text)\n\(line)".prefix(Self.maxLength))
             } else {
-                isOpen = false
+                isReadingError = false
             }
         }
     }

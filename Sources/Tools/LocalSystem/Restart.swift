@@ -60,15 +60,15 @@ package final class Restart: Sendable {
             let replaced: String = done.isEmpty ? "" : "Replaced: \(done.joined(separator: ", ")). "
             let rest: String =
                 result.isBusy == true
-                ? "That restart goes on; see the log of `orderctl up`. If the program has changed since it began, "
-                    + "repeat this command when it has ended.\(notStarted(after: service))"
+                ? "That restart continues; see the log of `orderctl up`. If the program has changed since it began, "
+                    + "repeat this command when it has ended.\(skippedNote(after: service))"
                 : "The \(done.isEmpty ? "old" : "other") workers keep running."
             throw CommandError.unavailable("\(failure)\n\(replaced)\(rest)")
         }
         return rows
     }
 
-    private func notStarted(after service: String) -> String {
+    private func skippedNote(after service: String) -> String {
         let later: [String] = Array(services.drop { $0 != service }.dropFirst())
         return later.isEmpty ? "" : " Not restarted: \(later.joined(separator: ", "))."
     }
@@ -95,9 +95,9 @@ package final class Restart: Sendable {
             if let signal = interruption.withLock({ $0 }) {
                 let state: String =
                     requests.takeRequest(id) == nil
-                    ? "`orderctl up` goes on replacing the workers of \(service); its log shows the result."
+                    ? "`orderctl up` continues to replace the workers of \(service); its log shows the result."
                     : "The workers of \(service) were not replaced, and keep running."
-                throw CommandError.interrupted(by: signal, "Interrupted. \(state)\(notStarted(after: service))")
+                throw CommandError.interrupted(by: signal, "Interrupted. \(state)\(skippedNote(after: service))")
             }
             try await Task.sleep(for: .milliseconds(100))
         }

@@ -200,11 +200,11 @@ struct DeployTests {
             try await ProgramUnderTest.with("orderctl", ["restart", "jobs"], environment: environment) { first in
                 _ = try await system.up.line(containing: "Draining")
                 let second = try await system.orderctl("restart", "jobs")
-                #expect(second.exit == .code(69) && second.error.contains("That restart goes on"), "\(second)")
+                #expect(second.exit == .code(69) && second.error.contains("That restart continues"), "\(second)")
                 #expect(!second.error.contains("keep running"))
                 first.process.send(SIGINT)
                 #expect(try await first.exit() == .code(130))
-                #expect(first.count("goes on replacing the workers of jobs") == 1, "\(first.transcript)")
+                #expect(first.count("continues to replace the workers of jobs") == 1, "\(first.transcript)")
             }
             try FileManager.default.removeItem(atPath: system.directory.text(of: "hold"))
             try await eventually("the old worker has ended") { !isRunning(old) }

@@ -27,7 +27,8 @@ extension Database {
                 return database
             } catch {
                 if error.isDueToMigration { throw StartError(error.exitCode, error.explanation) }
-                let reason: String = error.kind == .busy ? error.waiting(toStore: "a new migration") : error.explanation
+                let isMigrating: Bool = error.kind == .busy && error.operation != .open
+                let reason: String = isMigrating ? error.explainingLock(storing: "a new migration") : error.explanation
                 guard error.exitCode == .unavailable, .now < deadline else {
                     throw StartError(error.exitCode, "database.url: \(location) cannot be used: \(reason)")
                 }
@@ -41,17 +42,19 @@ extension Database {
     }
 
     /// Runs a step of a program's start, and adds the remedy if it fails because of the lock or a privilege.
-    package func startUp<Value>(_ step: () async throws -> Value) async throws -> Value {
+    ///
+    /// - Parameter change: What the step may have to store, for the error message.
+    package func runAtStart<Value>(storing change: String, _ step: () async throws -> Value) async throws -> Value {
         do {
             return try await step()
         } catch let error as DatabaseError where error.kind == .busy {
-            throw StartError(error.exitCode, error.waiting(toStore: "a new handler, product or database id"))
+            throw StartError(error.exitCode, error.explainingLock(storing: change))
         } catch let error as DatabaseError where error.hasSQLState("42501") {
             // The server's message names only the first table, and no privilege.
-            let grants: [String] = try await read(timeout: .seconds(10)) {
+            let grants: [String]? = try? await read(timeout: .seconds(10)) {
                 try $0.query(sql: Self.missingGrants, as: String.self)
             }
-            guard !grants.isEmpty else { throw error }
+            guard let grants, !grants.isEmpty else { throw error }
             let remedy = "the login lacks privileges; as the owner of the tables, run: \(grants.joined(separator: " "))"
             throw StartError(error.exitCode, "\(error); \(remedy)")
         }
@@ -94,8 +97,8 @@ extension DatabaseError: ExplainedError {
 
     fileprivate var isDueToMigration: Bool { operation == .migrate && (kind == .misuse || kind == .constraint) }
 
-    fileprivate func waiting(toStore what: String) -> String {
-        "\(self); \(what) must be stored before this program is ready, and another process holds the lock, such as a "
+    fileprivate func explainingLock(storing change: String) -> String {
+        "\(self); \(change) must be stored before this program is ready, and another process holds the lock, such as a "
             + "worker with a backlog or a long job: start it again later, or stop that process"
     }
 

@@ -103,8 +103,10 @@ public final class Database: Sendable {
         return value
     }
 
-    /// A write without a lock for work that its caller repeats anyway. Returns nil if another process holds the lock,
-    /// and does not count that as an error of the database, because a long handler does so in normal operation.
+    /// Like a write with `WriteLock.none`, but returns nil if the database is busy, and records no error for that.
+    ///
+    /// It is for periodic writes, which a long handler of another process blocks in normal operation. It has no timeout,
+    /// and does not run commit actions.
     func writeUnlessBusy<Value: Sendable>(
         _ body: @escaping @Sendable (Transaction) throws -> Value
     ) async throws -> Value? {

@@ -182,11 +182,11 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
             settings.system.map { InstanceFolder(in: $0.directory) } ?? .standalone(broker: settings.broker)
         var keys: APIKeys = settings.admin.keys
         if settings.system == nil, settings.admin.port != nil { folder?.addKey(to: &keys, host: settings.admin.host) }
-        let setup: WorkerSetup = try await database.startUp {
+        let setup: WorkerSetup = try await database.runAtStart(storing: "a new product, database id or other data") {
             try await runSetUp(settings, database: database, outbox: outbox, keys: keys, context: context)
         }
         let leases = HandlerLeases(setup.subscriptions, database: database, logger: logger)
-        try await database.startUp { try await leases.acquire() }
+        try await database.runAtStart(storing: "a new handler") { try await leases.acquire() }
         broker.clientProperties[BrokerSettings.awaitedTypesProperty] =
             .string(setup.subscriptions.awaited.joined(separator: ","))
         setup.shareHandlers(settings.worker(for: setup).concurrency)

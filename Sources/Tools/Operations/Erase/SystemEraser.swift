@@ -87,7 +87,7 @@ package struct SystemEraser {
         await attempt("The results of jobs") { try await $0.eraseJobResults(withAddressesIn: found) }
         // The next outcome of a waiting job has the address again.
         if report.failures.count > failures || !retries.isEmpty { needsEmails = true }
-        let kept: String? = needsEmails ? "email" : report.failures.isEmpty ? nil : "key"
+        let kept: String? = if needsEmails { "email" } else if report.failures.isEmpty { nil } else { "key" }
         await purgeWorkers(of: services, known, customerIDs: found.customerIds)
         if kept != nil {
             report.notReached.append("The email address or customer id by which the next run finds these orders.")
