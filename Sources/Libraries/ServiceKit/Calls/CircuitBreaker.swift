@@ -21,7 +21,8 @@ public final class CircuitBreaker: Sendable {
         case inconclusive(HandlerResult)
     }
 
-    enum Wait: String {
+    /// What an event waits for. The raw value is `waits_for` in a list of jobs.
+    package enum Wait: String {
         case server
         case rateLimit = "rate-limit"
     }

@@ -27,14 +27,14 @@ struct LiveJobRoutes: Sendable {
                 let id: String = reader.value("id", isRequired: true, "must be an event's id", Self.id) ?? ""
                 let newID: String? = reader.value("new_id", "must be an event's id", Self.id)
                 try reader.finish()
-                let state: String? =
-                    switch context.parameters.get("action") {
-                    case "stop": try await stop(id)
-                    case "run": try await runTimer(id, as: newID)
-                    case "forget": try await forgetTimer(id)
-                    default: throw HTTPProblem(.notFound, "Not found.")
+                let reply: JobRequest.Reply? =
+                    switch context.parameters.get("action").flatMap({ JobRequest(rawValue: $0) }) {
+                    case .stop: try await stop(id)
+                    case .run: try await runTimer(id, as: newID)
+                    case .forget: try await forgetTimer(id)
+                    case nil: throw HTTPProblem(.notFound, "Not found.")
                     }
-                return Response.json { $0.member("state", state) }
+                return Response.json { $0.member("state", reply?.rawValue) }
             }
         }
     }
@@ -44,6 +44,7 @@ struct LiveJobRoutes: Sendable {
     // MARK: - Running jobs
 
     private func running() -> Response {
+        // A message that cannot be decoded never reaches a handler; the worker makes it a dead letter.
         let jobs: [(event: EventEnvelope, start: ContinuousClock.Instant)] = worker.inProgress
             .withLock { Array($0.values) }
             .compactMap { delivery, start in (try? EventEnvelope(delivery)).map { ($0, start) } }
@@ -68,12 +69,12 @@ struct LiveJobRoutes: Sendable {
     }
 
     /// Returns the job's state afterwards; nil if it is unknown.
-    private func stop(_ id: String) async throws -> String? {
+    private func stop(_ id: String) async throws -> JobRequest.Reply? {
         func tags() -> [DeliveryTag] {
             worker.inProgress.withLock { $0 }.filter { (try? EventEnvelope($0.value.delivery))?.id == id }.map(\.key)
         }
         let stopped: [DeliveryTag] = tags()
-        guard attempts.stop(id) else { return try await result(of: id) ?? "unchanged" }
+        guard attempts.stop(id) else { return try await result(of: id) ?? .unchanged }
         let deadline: ContinuousClock.Instant = .now + Self.timeout
         while worker.inProgress.withLock({ all in stopped.contains { all[$0] != nil } }) {
             guard .now < deadline else { return nil }
@@ -81,14 +82,13 @@ struct LiveJobRoutes: Sendable {
         }
         if let result = try await result(of: id) { return result }
         // After a lost connection, the broker delivers the event again.
-        return stopped.contains(where: worker.consumer.isStale) ? nil : Outcome.State.deadLettered.rawValue
+        return stopped.contains(where: worker.consumer.isStale) ? nil : .deadLettered
     }
 
-    private func result(of id: String) async throws -> String? {
-        try await database.read(timeout: Self.timeout) { try EventReceipts.results(of: [id], in: $0) }
-            .first?
-            .value.finalOutcome?
-            .state.rawValue
+    /// The state in the event's receipt, if it has one.
+    private func result(of id: String) async throws -> JobRequest.Reply? {
+        let results = try await database.read(timeout: Self.timeout) { try EventReceipts.results(of: [id], in: $0) }
+        return results.first.map { $0.value.finalOutcome?.state == .done ? .done : .rejected }
     }
 
     // MARK: - Timers
@@ -96,22 +96,16 @@ struct LiveJobRoutes: Sendable {
     /// The next timers of each type, or the one with an id. For an id, it adds the state in the event's receipt.
     private func scheduled(_ request: Request) async throws -> Response {
         var query = QueryReader(request)
-        let (id, limit): (String?, Int) = (query.text("id"), query.integer("limit", in: 1...100_001, default: 50))
+        let id: String? = query.text("id")
+        let limit: Int = query.integer("limit", in: 1...100_001, default: 50)
         try query.finish()
-        let select: SQLStatement = "SELECT id, type, subject, key, due_ms FROM event_timers WHERE send_ms >= 0"
-        typealias Timer = (id: String, type: String, subject: String, key: String, due: Timestamp)
-        let timers: [Timer] = try await database.read(timeout: Self.timeout) { tx in
-            let types: SQLStatement = "\(sql: Timers.withTypes) SELECT name FROM types WHERE name IS NOT NULL"
-            let conditions: [SQLStatement] =
-                try id.map { ["id = \($0)"] }
-                ?? tx.query(sql: types, as: String.self).map { "type = \($0) ORDER BY send_ms LIMIT \(limit)" }
-            return try conditions.flatMap {
-                try tx.query(sql: "\(sql: select) AND \(sql: $0)", as: (String, String, String, String, Timestamp).self)
-            }
+        let timers: [Timers.Scheduled] = try await database.read(timeout: Self.timeout) { tx in
+            if let id { return try Timers.scheduled(id: id, in: tx) }
+            return try Timers.scheduled(limit: limit, in: tx)
         }
-        let state: String? = if let id { try await result(of: id) } else { nil }
+        let state: JobRequest.Reply? = if let id { try await result(of: id) } else { nil }
         return Response.json { json in
-            json.member("state", state)
+            json.member("state", state?.rawValue)
             json.member("jobs", objects: timers) { json, timer in
                 json.member("service", service)
                 json.member("state", "scheduled")
@@ -120,39 +114,27 @@ struct LiveJobRoutes: Sendable {
                 json.member("subject", PersonalData.withoutAddresses(timer.subject))
                 json.member("attempt", 1)
                 json.member("due_at", timer.due)
-                json.member("is_repeating", timer.key.hasPrefix(RepeatingTimer.keyPrefix))
+                json.member("is_repeating", timer.isRepeating)
             }
         }
     }
 
     /// Makes a timer due. With a new id, it adds a copy that is due instead. Repeating it changes nothing.
-    private func runTimer(_ id: String, as newID: String?) async throws -> String? {
+    private func runTimer(_ id: String, as newID: String?) async throws -> JobRequest.Reply {
         let now: Timestamp = .now
         return try await database.write(lock: .none, timeout: Self.timeout) { tx in
-            guard try tx.queryOne(sql: "SELECT 1 FROM event_timers WHERE id = \(id)") != nil else { return "unchanged" }
-            // While both times are equal, no instance has claimed the timer.
-            let change: SQLStatement =
-                newID.map {
-                    """
-                    INSERT INTO event_timers (id, type, key, version, subject, body, due_ms, send_ms)
-                    SELECT \($0), type, \("extra run \($0)"), version, subject, body, \(now), \(now) FROM event_timers
-                    WHERE id = \(id) ON CONFLICT DO NOTHING
-                    """
-                }
-                    ?? """
-                    UPDATE event_timers SET due_ms = \(now), send_ms = \(now)
-                    WHERE id = \(id) AND send_ms = due_ms AND due_ms > \(now)
-                    """
-            try tx.execute(sql: change)
-            return "due"
+            guard try Timers.exists(id: id, in: tx) else { return .unchanged }
+            if let newID {
+                try Timers.addExtraRun(of: id, as: newID, at: now, in: tx)
+            } else {
+                try Timers.makeDue(id: id, at: now, in: tx)
+            }
+            return .due
         }
     }
 
-    /// Removes the row of a timer whose message has become a dead letter. It is queued, or still claimed.
-    private func forgetTimer(_ id: String) async throws -> String? {
-        try await database.write(lock: .none, timeout: Self.timeout) {
-            try $0.enqueue(sql: "DELETE FROM event_timers WHERE id = \(id) AND (send_ms IS NULL OR send_ms <> due_ms)")
-        }
-        return Outcome.State.deadLettered.rawValue
+    private func forgetTimer(_ id: String) async throws -> JobRequest.Reply {
+        try await database.write(lock: .none, timeout: Self.timeout) { try Timers.removeSent(id: id, in: $0) }
+        return .deadLettered
     }
 }

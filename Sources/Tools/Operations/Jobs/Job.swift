@@ -1,4 +1,5 @@
 import OrderEvents
+import ServiceKit
 
 /// One event at one service, while it is running, waits for a retry, or is a timer that is not due yet.
 package struct Job: Codable, Sendable {
@@ -14,14 +15,14 @@ package struct Job: Codable, Sendable {
     /// The attempt that is running, has failed last, or is the first.
     package var attempt: Int
 
-    // Of a running job.
+    // Only a running job has these.
     package var worker: String?
     package var runningMs: Int64?
     /// `server` or `rate-limit`; nil while its handler runs.
     package var waitsFor: String?
     package var canStop: Bool?
 
-    // Of the others.
+    // Only a retrying or scheduled job has these.
     package var dueAt: String?
     package var error: String?
     package var isRepeating: Bool?
@@ -38,7 +39,8 @@ package struct Job: Codable, Sendable {
     }
 
     package var activity: String {
-        waitsFor.map { $0 == "server" ? "waits for a server" : "waits for a rate limit" } ?? "running"
+        guard let waitsFor else { return "running" }
+        return CircuitBreaker.Wait(rawValue: waitsFor) == .server ? "waits for a server" : "waits for a rate limit"
     }
 
     /// `72 s`, `3 min 5 s`

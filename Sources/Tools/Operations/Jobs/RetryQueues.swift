@@ -16,19 +16,40 @@ struct RetryQueues {
     /// The longest delay is first, so that an event that fails again is not read a second time.
     private(set) var queues: [(delay: Duration, count: Int)] = []
 
-    /// False for RabbitMQ 3, where an event leaves its retry queue without the count. No copies are needed then.
-    var keepsCounts: Bool = true
+    /// Whether a message that was returned to its retry queue brings that delivery count to the worker. On RabbitMQ 3, it
+    /// does not, so it can be returned any number of times.
+    private var returnsCountAsDeliveries: Bool = true
 
     var count: Int { queues.reduce(0) { $0 + $1.count } }
 
     /// Only counts the messages.
     init(of service: String, _ reader: QueueReader, _ location: SystemLocation) async throws {
-        (topology, broker) = (ServiceTopology(service), reader.broker)
+        topology = ServiceTopology(service)
+        broker = reader.broker
         let prefix: String = "\(service).retry."
         let listed: [Duration] = reader.entries.keys.filter { $0.hasPrefix(prefix) }
             .compactMap { Duration(text: String($0.dropFirst(prefix.count))) }
         for delay in Set(reader.error == nil ? listed : location.retry.delays).sorted(by: >) {
             queues.append((delay, try await reader.counts(of: topology.retryQueue(delay))?.ready ?? 0))
+        }
+    }
+
+    /// Gives access to the retry queues. Two readers would hide messages from each other, so they take the lock of the dead letters.
+    static func withLock<Value: Sendable>(
+        of service: String,
+        at location: SystemLocation,
+        _ body: (RetryQueues, Publisher) async throws -> Value
+    ) async throws -> Value {
+        try await DeadLetterQueue.withLock(of: service, at: location) { _, reader in
+            guard try await reader.counts(of: ServiceTopology(service).queue) != nil else {
+                throw CommandError.negativeResult("Queue \(service) does not exist; see `orderctl services`.")
+            }
+            var queues: RetryQueues = try await RetryQueues(of: service, reader, location)
+            // If the version is unknown, the method for RabbitMQ 4 applies, which is safe on every broker.
+            let overview = try? await ManagementAPI(location, isOptional: true)
+                .get(BrokerFacts.Overview.self, "overview")
+            queues.returnsCountAsDeliveries = overview?.version.major != 3
+            return try await BrokerSession.withPublisher(location.broker) { [queues] in try await body(queues, $0) }
         }
     }
 
@@ -45,7 +66,8 @@ struct RetryQueues {
         var replaced: Set<String> = []
         let expected: [(delay: Duration, count: Int)] = queues.filter { $0.delay == delay }
         for (delay, count) in expected.isEmpty ? queues : expected {
-            var (held, batch): ([DeliveryTag], [(tag: DeliveryTag, copy: OutgoingMessage)]) = ([], [])
+            var held: [DeliveryTag] = []
+            var batch: [(tag: DeliveryTag, copy: OutgoingMessage)] = []
             defer { for tag in held { broker.settle(tag, .requeue) } }
             for _ in 0..<count where id == nil || replaced.isEmpty {
                 guard let message = try await broker.get(from: topology.retryQueue(delay), within: .seconds(10)) else {
@@ -54,7 +76,7 @@ struct RetryQueues {
                 let event: String = message.properties.event(body: message.body).id ?? ""
                 if id == nil || id == event, replaced.insert(event).inserted {
                     batch.append((message.tag, copy(message)))
-                } else if !keepsCounts || PoisonMessages.returns(of: message) == 0 {
+                } else if !returnsCountAsDeliveries || PoisonMessages.returns(of: message) == 0 {
                     held.append(message.tag)
                 } else {
                     batch.append((message.tag, freshCopy(of: message, delay: delay)))
@@ -85,7 +107,8 @@ struct RetryQueues {
         for (entry, outcome) in zip(batch, outcomes) {
             broker.settle(entry.tag, outcome.isConfirmed ? .acknowledge : .requeue)
         }
-        // An ack has no reply, but the reply to a later request shows that the broker has received it.
+        // An ack has no reply, but the reply to a later request shows that the broker has received it. If the
+        // connection was lost instead, the last guard reports that.
         _ = try? await broker.queue(topology.queue, within: .seconds(10))
         if let failure = outcomes.first(where: { !$0.isConfirmed }) {
             throw CommandError.unavailable(

@@ -56,7 +56,9 @@ extension ServiceClient {
         guard let parts = url.wholeMatch(of: /http:\/\/([^:\/\[]+)(:[0-9]+)?(.*)/), parts.1 != "localhost" else {
             return [WorkerAddress(url: url)]
         }
-        let (name, port, path): (String, String, String) = (String(parts.1), String(parts.2 ?? ""), String(parts.3))
+        let name = String(parts.1)
+        let port = String(parts.2 ?? "")
+        let path = String(parts.3)
         let hosts: [String] = await withTimeout(listTimeout) { await HostAddresses.of(name) } ?? []
         guard hosts.count > 1 else { return [WorkerAddress(url: url)] }
         return hosts.map { WorkerAddress(url: "http://\($0)\(port)\(path)", host: name + port) }
@@ -76,21 +78,38 @@ extension ServiceClient {
     }
 
     /// The timers that are not due yet: the next ones of each type, or the one with an id.
-    ///
-    /// - Returns: For an id, also the state in its receipt.
-    func scheduledJobs(of service: String, _ query: String) async throws(CommandError) -> (jobs: [Job], state: String?)
-    {
-        struct List: Decodable {
-            var jobs: [Job]
-            var state: String?
+    func scheduledJobs(of service: String, _ query: String) async throws(CommandError) -> StoredJobs {
+        try await get(StoredJobs.self, "/live-jobs/scheduled?\(query)", from: service, timeout: Self.listTimeout)
+    }
+
+    /// Sends a request about a timer to any worker of its service.
+    func changeTimer(
+        _ request: JobRequest,
+        id: String,
+        newID: String? = nil,
+        at service: String
+    ) async throws(CommandError) -> JobRequest.Reply? {
+        let body: [UInt8] = JSONWriter.object { json in
+            json.member("id", id)
+            json.member("new_id", newID)
         }
-        let list: List = try await get(
-            List.self,
-            "/live-jobs/scheduled?\(query)",
-            from: service,
-            timeout: Self.listTimeout
-        )
-        return (list.jobs, list.state)
+        return try Self.reply(in: try await send("POST", request.path, to: service, body: body), from: service)
+    }
+
+    /// Returns nil if the outcome is unknown, which includes that the worker has not responded.
+    func stop(_ job: Job, at worker: WorkerAddress) async throws(CommandError) -> JobRequest.Reply? {
+        let body: [UInt8] = JSONWriter.object { $0.member("id", job.id) }
+        guard let response = try? await send(JobRequest.stop.path, to: worker, body: body, timeout: .seconds(30)) else {
+            return nil
+        }
+        return try Self.reply(in: response, from: job.service)
+    }
+
+    private static func reply(in response: HTTPResponse, from service: String) throws(CommandError) -> JobRequest.Reply?
+    {
+        struct Body: Decodable { var state: String? }
+        return try decode(Body.self, response, to: "/live-jobs", from: service).state
+            .flatMap { JobRequest.Reply(rawValue: $0) }
     }
 
     /// The last outcomes of the first jobs whose retry is not due yet, and the number of all.
@@ -110,4 +129,8 @@ extension ServiceClient {
         let path: String = "/jobs/\(service.percentEncoded)/last?\(name)=\(value.percentEncoded)"
         return try await get(Last.self, path, from: Topology.orderServiceName, timeout: Self.listTimeout).outcome
     }
+}
+
+extension JobRequest {
+    fileprivate var path: String { "/live-jobs/\(rawValue)" }
 }

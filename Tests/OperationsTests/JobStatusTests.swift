@@ -1,0 +1,57 @@
+import OrderEvents
+import Testing
+
+@testable import Operations
+
+@Suite("The state of a job")
+struct JobStatusTests {
+    private static let now = Timestamp(milliseconds: 1_767_322_800_000)
+    private static let job = Job(service: "shop", state: .scheduled, id: "7", type: "shop.deadline", attempt: 1)
+    private static let running = (job: job, worker: WorkerAddress(url: "http://127.0.0.1:1"))
+    private static let nothing = StoredJobs(jobs: [])
+    private static let timer = StoredJobs(jobs: [job])
+    private static let receipt = StoredJobs(jobs: [], state: "rejected")
+
+    private static func outcome(_ state: String, dueIn seconds: Int? = nil) -> Result<Journey.Entry?, CommandError> {
+        let next = seconds.map { (now + .seconds($0)).text }
+        return .success(Journey.Entry(service: "shop", state: state, attempt: 1, at: now.text, nextAt: next))
+    }
+
+    private static let outage: Result<Journey.Entry?, CommandError> = .failure(.unavailable("No response."))
+
+    private static let cases: [(JobStatus.Facts, String)] = [
+        (.init(running: running, lastOutcome: outcome("retrying", dueIn: 5)), "running"),
+        (.init(running: running, lastOutcome: outcome("dead-lettered")), "running"),
+        (.init(lastOutcome: outcome("retrying", dueIn: 5), stored: timer), "retrying"),
+        (.init(stored: timer), "scheduled"),
+        (.init(lastOutcome: outage, stored: timer), "scheduled"),
+        (.init(stored: receipt), "rejected"),
+        (.init(lastOutcome: outcome("retrying", dueIn: -5), stored: receipt), "rejected"),
+        (.init(lastOutcome: outcome("dead-lettered"), stored: receipt), "rejected"),
+        (.init(lastOutcome: outcome("dead-lettered"), stored: nothing), "dead-lettered"),
+        (.init(lastOutcome: outcome("done")), "done"),
+        (
+            .init(lastOutcome: outcome("retrying", dueIn: 0), stored: nothing),
+            "1: It is due for its retry, so it is probably queued."
+        ),
+        (.init(lastOutcome: outage, stored: nothing), "69: It is in an unknown state. No response."),
+        (.init(stored: nothing), "1: It is in an unknown state: it may be queued, or not exist."),
+        (
+            .init(),
+            "1: It is in an unknown state: it may be queued, or not exist. No worker has responded about its timers."
+        ),
+    ]
+
+    @Test("it follows from what the workers and the order service report", arguments: cases)
+    func status(facts: JobStatus.Facts, expected: String) {
+        let text =
+            switch JobStatus(of: "It", facts, at: Self.now) {
+            case .running: "running"
+            case .scheduled: "scheduled"
+            case .retrying: "retrying"
+            case .ended(let state): state
+            case .unknown(let error): "\(error.code): \(error.message)"
+            }
+        #expect(text == expected)
+    }
+}
