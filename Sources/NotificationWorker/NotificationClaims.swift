@@ -92,7 +92,8 @@ struct NotificationClaims: Sendable {
         let records: ClaimRecords = try ClaimRecords(for: requests, in: tx)
         let decisions: [ClaimDecision] = requests.map { ClaimDecision($0, records) }
         let closings: [Request] = decisions.filter(\.closesOrder).map(\.request)
-        var (granted, superseded): ([Claim], [Completion]) = ([], [])
+        var granted: [Claim] = []
+        var superseded: [Completion] = []
         for decision in decisions {
             switch decision.result {
             case .granted(let claim): granted.append(claim)
@@ -124,6 +125,7 @@ struct NotificationClaims: Sendable {
         var claim = claim
         while (try? await Task.sleep(for: interval)) != nil {
             let expiry = Timestamp.now.milliseconds + Self.lifetime.components.seconds * 1_000
+            // If the claim expires, the worker that takes it logs that the message may be sent twice.
             let renewed = try? await database.write { [claim] in
                 try $0.execute(
                     sql: "UPDATE notification_claims SET expires_at = \(expiry) WHERE \(sql: SQL.matches(claim))"

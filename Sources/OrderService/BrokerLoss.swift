@@ -17,7 +17,8 @@ struct BrokerLoss: Sendable {
     private let logger: Logger
 
     init(database: Database, hasPublished: Bool, logger: Logger) {
-        (self.database, self.logger) = (database, logger)
+        self.database = database
+        self.logger = logger
         watch = QueueWatch(queue: Topology.orderServiceName, isUsed: hasPublished) {
             logger.error(
                 "The queue order-service is gone, so the broker may have lost its data; holding the outbox for the workers",
@@ -53,7 +54,8 @@ struct BrokerLoss: Sendable {
         return false
     }
 
-    /// A worker registers again when it has reconnected. Nil if the services are unknown.
+    /// A worker registers again when it has reconnected. Nil if the services are unknown; the health check reports a
+    /// database that cannot be read.
     private func servicesWithoutWorker(since loss: Timestamp) async -> [String]? {
         let rows: [(String, Timestamp)]? = try? await database.read(timeout: .seconds(5)) {
             try $0.query(sql: "SELECT name, at_ms FROM services WHERE record IS NOT NULL", as: (String, Timestamp).self)

@@ -21,7 +21,8 @@ struct JobOutcomeTests {
         key: String? = nil
     ) async throws -> TestResponse {
         var headers = OrderRig.json
-        (headers[.authorization], headers[.idempotencyKey]) = ("Bearer \(Self.key)", key)
+        headers[.authorization] = "Bearer \(Self.key)"
+        headers[.idempotencyKey] = key
         return try await rig.send(body == nil ? .get : .post, path, headers: headers, body: Array((body ?? "").utf8))
     }
 

@@ -14,7 +14,8 @@ extension TestSystem {
     ///
     /// It throws if two readings differ, because a message that moves between queues can be missing from one.
     package func depths() async throws -> [String: Int] {
-        let (first, second) = (try await queueDepths().totals, try await queueDepths().totals)
+        let first = try await queueDepths().totals
+        let second = try await queueDepths().totals
         guard first == second else { throw TestFailure(description: "messages are moving: \(first), \(second)") }
         return second
     }

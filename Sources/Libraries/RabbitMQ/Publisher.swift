@@ -111,12 +111,12 @@ public final class Publisher: Service {
         }
         let outcomes: [PublishOutcome] =
             await reply.wait() ?? messages.map { _ in .unknown("the caller was cancelled") }
-        guard outcomes.last?.isConfirmed == false, case .blocked(let alarm) = status else { return outcomes }
+        guard deadline.isPast(at: .now), case .blocked(let alarm) = status else { return outcomes }
         let cause: String = ", because an alarm of the broker blocks publishing: \(alarm)"
         return outcomes.map { outcome in
             switch outcome {
-            case .unknown("timed out"): .unknown("timed out\(cause)")
-            case .notSent("timed out"): .notSent("timed out\(cause)")
+            case .unknown(let reason): .unknown(reason + cause)
+            case .notSent(let reason): .notSent(reason + cause)
             default: outcome
             }
         }

@@ -19,7 +19,8 @@ package final class QueueWatch: Sendable {
 
     /// - Parameter isUsed: Whether an earlier process has used the queue. Otherwise, see ``markUsed()``.
     package init(queue: String, isUsed: Bool, onLoss: @escaping @Sendable () -> Void) {
-        (self.queue, self.onLoss) = (queue, onLoss)
+        self.queue = queue
+        self.onLoss = onLoss
         state = Mutex(State(isUsed: isUsed, hasExisted: isUsed))
     }
 
@@ -38,7 +39,8 @@ package final class QueueWatch: Sendable {
     func markMissing() {
         let isNew: Bool = state.withLock { state in
             guard state.hasExisted else { return false }
-            (state.hasExisted, state.lostAt) = (false, .now)
+            state.hasExisted = false
+            state.lostAt = .now
             return true
         }
         if isNew { onLoss() }

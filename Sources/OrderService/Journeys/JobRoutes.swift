@@ -33,7 +33,8 @@ struct JobRoutes: Sendable {
             ("subject", waiting(in: "job_outcomes", key: "event_id")),
         ]
         let (count, entries): (Int, [JourneyEntry]) = try await database.read(timeout: Self.timeout) { tx in
-            var (count, entries): (Int, [JourneyEntry]) = (0, [])
+            var count = 0
+            var entries: [JourneyEntry] = []
             for (subject, rows) in sources {
                 count += try tx.queryOne(sql: "SELECT COUNT(*) \(sql: rows)", as: Int.self) ?? 0
                 let columns: SQLStatement = "\(sql: subject) AS subject, \(sql: JourneyEntry.columns)"
@@ -51,7 +52,8 @@ struct JobRoutes: Sendable {
     /// The last outcome of one event, or that of all events of a type that concern no order.
     private func last(_ request: Request, of service: String) async throws -> Response {
         var query = QueryReader(request)
-        let (id, type): (String?, String?) = (query.text("event_id"), query.text("event_type"))
+        let id: String? = query.text("event_id")
+        let type: String? = query.text("event_type")
         try query.finish()
         let entry: JourneyEntry? = try await database.read(timeout: Self.timeout) { tx in
             guard let id else {

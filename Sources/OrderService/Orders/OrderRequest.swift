@@ -105,7 +105,8 @@ extension OrderDraft {
     }
 
     private mutating func readAmounts(_ reader: inout FieldReader) {
-        let (currency, errorCount) = (order.currency, reader.errors.count)
+        let currency: String = order.currency
+        let errorCount: Int = reader.errors.count
         order.items = reader.objects("items", count: 1...Order.maxLines) { line in
             let sku = line.identifier("sku", isRequired: true, limit: 64)
             let name = line.text("name", limit: 1_000)

@@ -139,7 +139,8 @@ struct OrderStore: Sendable {
             case .cancel(let reason, let unless):
                 guard ![.canceled, .rejected, .shipped].contains(stored.status) else { return .unchanged(stored) }
                 if let unless, types[id]?.contains(unless) == true { return .prevented(stored) }
-                (stored.status, stored.statusReason) = (.canceled, reason)
+                stored.status = .canceled
+                stored.statusReason = reason
                 payload = Order.Canceled(stored.order, createdEventID: stored.eventID, reason: reason, canceledAt: now)
             case .ship(let shipment):
                 guard stored.status == .reserved else { return .unchanged(stored) }

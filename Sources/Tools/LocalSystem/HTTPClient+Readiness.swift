@@ -2,6 +2,7 @@ import Curl
 import OrderEvents
 
 extension HTTPClient {
+    /// Nil while the program does not respond. Callers repeat the request, and report when their time is over.
     func readiness(at address: String) async -> HTTPResponse? {
         try? await send(HTTPRequest("GET", "\(address)/health/ready", timeout: .seconds(1)))
     }

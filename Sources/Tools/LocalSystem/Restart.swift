@@ -75,12 +75,14 @@ package final class Restart: Sendable {
 
     /// Names the services that now wait for a type of event that the order service does not list.
     package func warnings() async -> [Finding] {
+        // The restart has just read this folder, so this fails only if `up` has stopped, and then no service waits.
         guard let location = try? SystemLocation.find(directory: directory.string) else { return [] }
         return await AwaitedTypes(at: location).findings(for: services)
     }
 
     private func restart(_ service: String, _ file: UpFile) async throws -> RestartRequests.Result {
-        let (requests, id): (RestartRequests, String) = (RestartRequests(in: directory), UUIDv7.next().description)
+        let requests = RestartRequests(in: directory)
+        let id: String = UUIDv7.next().description
         do {
             try requests.save(RestartRequests.Request(service: service, timeout: timeout), as: id)
         } catch {

@@ -23,7 +23,7 @@ struct RestartRequests {
         folder = directory.appending("restart")
     }
 
-    /// The ids of the requests that `up` has not taken.
+    /// The ids of the requests that `up` has not taken. The folder exists only after the first request.
     var waiting: [String] {
         ((try? FileManager.default.contentsOfDirectory(atPath: folder.string)) ?? []).sorted().map { FilePath($0) }
             .filter { $0.extension == "request" }.compactMap(\.stem)
@@ -34,6 +34,7 @@ struct RestartRequests {
     func takeRequest(_ id: String) -> Request? { take("\(id).request") }
     func takeResult(of id: String) -> Result? { take("\(id).result") }
 
+    /// The folder usually does not exist, so a failure is ignored.
     func removeAll() {
         try? FileManager.default.removeItem(atPath: folder.string)
     }
@@ -43,6 +44,7 @@ struct RestartRequests {
         try PrivateFile.write(JSONEncoder().encode(value), to: folder.appending(name))
     }
 
+    /// Nil if the file does not exist yet, or if another process has taken it. The command reports a result that never comes.
     private func take<Value: Decodable>(_ name: String) -> Value? {
         let path: String = folder.appending(name).string
         guard let data = FileManager.default.contents(atPath: path),

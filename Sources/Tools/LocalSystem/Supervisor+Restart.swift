@@ -61,7 +61,9 @@ extension Supervisor {
             await stop("\(name)-new")
             throw error
         }
-        (programs["\(name)-old"], programs[name], programs["\(name)-new"]) = (programs[name], new, nil)
+        programs["\(name)-old"] = programs[name]
+        programs[name] = new
+        programs["\(name)-new"] = nil
         failures.remove(name)
         saveFile()
         printer.print("The new \(name) is ready; stopping the old one after its events in progress.")
@@ -77,7 +79,8 @@ extension Supervisor {
             return new
         }
         let deadline: ContinuousClock.Instant = .now + .seconds(timeout)
-        var (new, reason): (Running, String) = (try await launch(), "no response")
+        var new: Running = try await launch()
+        var reason = "no response"
         while .now < deadline {
             if let exit = new.process.exit {
                 reason = ["\(exit)", new.lastError()].filter { !$0.isEmpty }.joined(separator: "; ")

@@ -93,7 +93,8 @@ struct DeployTests {
     func otherTypes() async throws {
         let system = try await LooseSystem()
         try await PythonServer.runEndpoint { endpoint in
-            let (old, new) = (["ENDPOINT_EVENTS": "a.b"], ["ENDPOINT_EVENTS": "a.b,order.created"])
+            let old = ["ENDPOINT_EVENTS": "a.b"]
+            let new = ["ENDPOINT_EVENTS": "a.b,order.created"]
             try await system.runWorker(of: "webhooks", endpoint.endpointSettings.merging(old) { $1 }) { _ in
                 try await system.runWorker(of: "webhooks", endpoint.endpointSettings.merging(new) { $1 }) { _ in
                     let caller = Caller(kind: .webhooks, system: system, server: endpoint)
@@ -227,7 +228,8 @@ struct DeployTests {
     @Test("a restart lets a long job finish and delays no short one, also if the new worker fails", .sqliteOnly)
     func restart() async throws {
         let directory = try TemporaryDirectory("order-system")
-        let (program, broken) = (directory.text(of: "JobWorker"), directory.text(of: "broken"))
+        let program = directory.text(of: "JobWorker")
+        let broken = directory.text(of: "broken")
         func install() throws {
             try? FileManager.default.removeItem(atPath: program)
             try FileManager.default.createSymbolicLink(

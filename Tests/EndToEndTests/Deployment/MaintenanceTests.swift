@@ -18,7 +18,8 @@ struct MaintenanceTests {
             let system = try LooseSystem(database: database.url)
             try await system.host.declareSharedExchanges()
             let run: (PythonServer) async throws -> Void = { server in
-                let (caller, ids) = (Caller(kind: kind, system: system, server: server), Caller.ids(0..<2))
+                let caller = Caller(kind: kind, system: system, server: server)
+                let ids = Caller.ids(0..<2)
                 try server.control(kind == .email ? #"{"hold": true}"# : #"{"delay": 4}"#)
                 try await caller.workers(delays: "100ms") { workers in
                     try await caller.publish(ids)

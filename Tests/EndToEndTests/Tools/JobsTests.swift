@@ -20,7 +20,8 @@ struct JobsTests {
 
     private func stopRunningJobs(_ office: BackOffice) async throws {
         let system = office.system
-        let (long, other) = (try await office.post("sleep"), try await office.post("sleep"))
+        let long = try await office.post("sleep")
+        let other = try await office.post("sleep")
         let running = try await office.jobs("running", count: 2)
         #expect(running.allSatisfy { $0.worker?.hasPrefix("jobs-worker-") == true && $0.waits_for == nil })
         try await office.refuses("run", long, because: "is running")

@@ -28,7 +28,9 @@ struct GeneratedCase: CustomStringConvertible {
         var random = SeededGenerator(seed: seed, name: "generated")
         func pick<Value>(from values: [Value]) -> Value { values[Int.random(in: values.indices, using: &random)] }
         func pick<Value>(_ values: Value...) -> Value { pick(from: values) }
-        (self.seed, client, flow) = (seed, pick(from: Client.allCases), pick(from: Flow.allCases))
+        self.seed = seed
+        client = pick(from: Client.allCases)
+        flow = pick(from: Flow.allCases)
         instances = pick(1, 1, 2, 3)
         retryDelays = pick([1, 5, 30], [1, 5, 30, 120, 600]).map { .seconds($0) }
         server = CallSimulation.Server(latency: .milliseconds(flow == .endless ? 800 : pick(20, 200, 800)))
@@ -109,7 +111,8 @@ struct GeneratedCase: CustomStringConvertible {
             policy: policy,
             seed: seed
         )
-        (simulation.prefetch, simulation.maxHold) = (limits.prefetch, .seconds(300))
+        simulation.prefetch = limits.prefetch
+        simulation.maxHold = .seconds(300)
         simulation.hasTimers = client == .carrier
         simulation.isPlain = isPlain
         if flow == .endless { simulation.backlogEnd = endOfOverload ?? .seconds(Int32.max) }

@@ -5,7 +5,9 @@ import Testing
 
 @Suite("The clock of retention")
 struct RetentionClockTests {
-    private static let (hour, day, year) = (3_600, 86_400, 365 * 86_400)
+    private static let hour = 3_600
+    private static let day = 86_400
+    private static let year = 365 * 86_400
 
     /// Each step has the seconds since the start, and by how many the wall clock is ahead.
     @Test(
@@ -18,7 +20,8 @@ struct RetentionClockTests {
         ] as [([Int], [Int], [Bool])]
     )
     func jumps(times: [Int], offsets: [Int], deletes: [Bool]) {
-        let (start, origin) = (Timestamp.now, ContinuousClock.now)
+        let start = Timestamp.now
+        let origin = ContinuousClock.now
         var clock = RetentionClock(wall: start, at: origin)
         var jumps = 0
         let results = zip(times, offsets)

@@ -83,6 +83,7 @@ final class HandlerLeases: Service {
         return await read.value.map { $0.contains(type) || $0.contains(EventHandler.anyType) }
     }
 
+    /// Renews the leases. A failed step is repeated in the next round, and the health check reports an unavailable database.
     func run() async {
         await cancelWhenGracefulShutdown {
             var renewedAt: ContinuousClock.Instant?

@@ -73,7 +73,8 @@ package struct SharedFile: Service {
         }
     }
 
-    /// A lease outlives its worker, so this waits for its next renewal, unless that is overdue.
+    /// A lease outlives its worker, so this waits for its next renewal, unless that is overdue. If the file cannot be
+    /// read, opening it reports that.
     private static func isRunning(_ service: String, in file: SQLiteFile) async -> Bool {
         func renewal() -> Int64? {
             let select = "SELECT service, CAST(MAX(renewed_ms) AS TEXT) FROM service_leases GROUP BY service"

@@ -181,7 +181,9 @@ struct CallScheduler: Sendable {
         }
         remove(ticket)
         breaker.begin(ticket.id, isNew: ticket.isNew)
-        (ticket.phase, ticket.failure, newInARow) = (.starting, nil, ticket.isNew ? newInARow + 1 : 0)
+        ticket.phase = .starting
+        ticket.failure = nil
+        newInARow = ticket.isNew ? newInARow + 1 : 0
         admitted[ticket.id] = ticket
         return .call
     }
@@ -225,7 +227,8 @@ struct CallScheduler: Sendable {
     private func isHeld(_ ticket: Ticket) -> Bool { ticket.history.unknownOutcomes > 0 && record.isOutage }
 
     private mutating func enqueue(_ ticket: inout Ticket, _ phase: Ticket.Phase, at now: Duration) -> Step {
-        (ticket.phase, ticket.since) = (phase, now)
+        ticket.phase = phase
+        ticket.since = now
         waiting.append(ticket)
         return .wait
     }
@@ -299,7 +302,8 @@ struct CallScheduler: Sendable {
             remove(ticket)
             return enqueue(&ticket, .waiting, at: now)
         }
-        (ticket.phase, ticket.since) = (.calling(followsAcceptance: record.hasAcceptance(since: ticket.history)), now)
+        ticket.phase = .calling(followsAcceptance: record.hasAcceptance(since: ticket.history))
+        ticket.since = now
         admitted[ticket.id] = ticket
         return .call
     }
@@ -337,7 +341,8 @@ struct CallScheduler: Sendable {
 
     /// Decides about a failure that is part of `record` already.
     mutating func failed(_ ticket: inout Ticket, _ failure: CallFailure, at now: Duration) -> Step {
-        let (isNew, isProbe): (Bool, Bool) = (ticket.isNew, breaker.isProbe(ticket.id))
+        let isNew: Bool = ticket.isNew
+        let isProbe: Bool = breaker.isProbe(ticket.id)
         let othersPassed: Bool = ticket.phase == .calling(followsAcceptance: true)
         // If a later call was accepted while this one ran, the server works, and has room.
         let isOvertaken: Bool = latest.accepted > ticket.since

@@ -82,8 +82,8 @@ public final class CircuitBreaker: Sendable {
     public var outage: String? {
         state.withLock { state in
             guard state.scheduler.isOpen else { return nil }
-            var (text, since): (String, Duration?) = state.scheduler.lastFailure
-            if let since {
+            var text: String = state.scheduler.lastFailure.summary
+            if let since = state.scheduler.lastFailure.since {
                 let seconds: Int64 = (origin.duration(to: .now) - since).components.seconds
                 let unit: Int64 = seconds < 120 ? 1 : seconds < 7_200 ? 60 : 3_600
                 text += " (failing for \(Duration.seconds(seconds / unit * unit).text))"
@@ -231,7 +231,8 @@ public final class CircuitBreaker: Sendable {
 
     /// Changes the state, wakes the event whose turn has come, and logs what has happened.
     private func update<Value>(_ change: (inout State, _ now: Duration) -> Value) -> Value {
-        var (next, notices): (Task<Void, Never>?, [CallScheduler.Notice]) = (nil, [])
+        var next: Task<Void, Never>?
+        var notices: [CallScheduler.Notice] = []
         let value: Value = state.withLock { state in
             let now: Duration = origin.duration(to: .now)
             let value: Value = change(&state, now)
@@ -267,6 +268,8 @@ public final class CircuitBreaker: Sendable {
     }
 
     // MARK: - The other instances
+
+    // A database error is ignored here: this instance then decides by its own calls, and the health check reports the database.
 
     /// Closes the breaker of an instance without events if the server works again for another one.
     func checkRecovery() async {
@@ -315,7 +318,10 @@ public final class CircuitBreaker: Sendable {
 
     /// Limits the calls at the same time to the value of a setting.
     package func limitConnections(to count: Int, setting: String) {
-        state.withLock { ($0.scheduler.limits.connections, $0.connectionsSetting) = (count, setting) }
+        state.withLock { state in
+            state.scheduler.limits.connections = count
+            state.connectionsSetting = setting
+        }
     }
 
     /// Lets the events of another server pass while this one is unavailable, although the same handlers send both.

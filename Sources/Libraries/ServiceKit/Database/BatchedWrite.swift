@@ -139,8 +139,10 @@ public final class BatchedWrite<Item: Sendable, Output: Sendable>: Sendable {
     }
 
     private func take(from waiting: inout [Entry]) -> [Entry] {
-        var (batch, rest): ([Entry], [Entry]) = ([], [])
-        var (bytes, taken) = (0, Set<String>())
+        var batch: [Entry] = []
+        var rest: [Entry] = []
+        var bytes = 0
+        var taken: Set<String> = []
         for entry in waiting {
             let isFull = batch.count == Self.itemLimit || bytes >= Self.byteLimit
             guard !isFull, taken.isDisjoint(with: entry.keys) else {

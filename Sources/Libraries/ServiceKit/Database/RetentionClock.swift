@@ -12,7 +12,8 @@ package struct RetentionClock: Sendable {
     private var pausedUntil: ContinuousClock.Instant?
 
     package init(wall: Timestamp = .now, at instant: ContinuousClock.Instant = .now) {
-        (origin, wallOrigin) = (instant, wall)
+        origin = instant
+        wallOrigin = wall
     }
 
     /// Nil during the pause.
@@ -27,7 +28,8 @@ package struct RetentionClock: Sendable {
         let gain: Duration = .seconds((implied.milliseconds - wallOrigin.milliseconds) / 1_000)
         wallOrigin = min(wallOrigin, implied)
         if gain > Self.maxGain {
-            (wallOrigin, pausedUntil) = (implied, instant + Self.pause)
+            wallOrigin = implied
+            pausedUntil = instant + Self.pause
             onJump(gain)
         }
         return instant >= pausedUntil ?? instant ? wall : nil

@@ -51,7 +51,8 @@ public struct EventReceipts: Sendable {
 
     /// Reads the rows of ``select(_:)``.
     public init(_ rows: [Row]) throws {
-        var (results, time): ([ExactText: HandlerResult], Timestamp?) = ([:], nil)
+        var results: [ExactText: HandlerResult] = [:]
+        var time: Timestamp?
         for row in rows {
             if let eventID = try row.textIfPresent("event_id") {
                 results[eventID] = try Self.result(in: row)

@@ -142,6 +142,7 @@ final class OutboxRelay: Sendable {
             let delay = Self.backoff.delay(attempt: attempt)
             let hasWaited = (try? await cancelWhenGracefulShutdown { try await Task.sleep(for: delay) }) != nil
             if !hasWaited || isStopping {
+                // If the rows cannot be deleted, their events are published again, and the workers recognize them.
                 _ = try? await nextBatch(removing: confirmed, onRemoved)
                 return
             }

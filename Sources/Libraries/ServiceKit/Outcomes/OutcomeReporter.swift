@@ -76,6 +76,7 @@ final class OutcomeReporter: Sendable {
             await publishAll()
             group.cancelAll()
         }
+        // If this fails, the next worker publishes these outcomes again, which changes nothing.
         try? await durable?.deleteConfirmed()
     }
 
@@ -100,11 +101,15 @@ final class OutcomeReporter: Sendable {
     ///
     /// - Parameter isReady: Whether the worker consumes, which shows that the exchanges exist.
     func announce(_ record: ServiceRecord, database: Database, isReady: () -> Bool) async {
-        var (record, next): (ServiceRecord, ContinuousClock.Instant) = (record, .now)
+        var record: ServiceRecord = record
+        var next: ContinuousClock.Instant = .now
         repeat {
             if !isReady() { next = .now }
             while !isReady(), !Task.isCancelled { try? await Task.sleep(for: .milliseconds(50)) }
-            if !record.hasTimers, await Timers.exist(in: database) { (record.hasTimers, next) = (true, .now) }
+            if !record.hasTimers, await Timers.exist(in: database) {
+                record.hasTimers = true
+                next = .now
+            }
             guard .now >= next else { continue }
             record.announcedAt = .now
             var batch: OutcomeBatch = OutcomeBatch(service: service, outcomes: [])

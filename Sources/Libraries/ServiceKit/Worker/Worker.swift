@@ -76,7 +76,10 @@ package final class Worker: Service {
     ) {
         self.service = ServiceTopology(service)
         self.settings = settings
-        (self.record, self.database, self.databaseID, self.origins) = (record, database, databaseID, origins)
+        self.record = record
+        self.database = database
+        self.databaseID = databaseID
+        self.origins = origins
         self.isHandledElsewhere = isHandledElsewhere
         self.logger = logger
         self.handlers = Dictionary(uniqueKeysWithValues: handlers.map { ($0.eventType, $0) })
@@ -208,7 +211,7 @@ package final class Worker: Service {
         while !Task.isCancelled, let delivery = await consumer.next() {
             prefetched.append(delivery.restartingRetries())
         }
-        // A copy would hide the exchange of its original.
+        // A copy would hide the exchange of its original. The broker returns the others, also those that cannot be decoded.
         await returnToQueue(prefetched.filter { (try? needsOriginCheck($0, EventEnvelope($0))) == false })
     }
 

@@ -132,8 +132,12 @@ extension JobTables.List {
                 mayStop: job.canStop == true
             )
         }
-        (state, title, notes) = (list.state.rawValue, list.title, list.notes)
+        state = list.state.rawValue
+        title = list.title
+        notes = list.notes
         headings = rows.first?.cells.map(\.label) ?? []
-        (hasRows, isEmpty, hasStop) = (!rows.isEmpty, rows.isEmpty && notes.isEmpty, rows.contains(where: \.mayStop))
+        hasRows = !rows.isEmpty
+        isEmpty = rows.isEmpty && notes.isEmpty
+        hasStop = rows.contains(where: \.mayStop)
     }
 }

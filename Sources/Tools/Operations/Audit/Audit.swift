@@ -25,8 +25,10 @@ package struct Audit {
     private var period: AuditPeriod = AuditPeriod()
     /// The ids of events that an operator sent with an edited body, by service.
     private var editedEvents: [String: Set<String>] = [:]
-    /// Read when an event has no receipt; the inner value is nil if the dashboard has no database.
-    private var repairs: RepairHistory??
+    /// Nil if the dashboard has no database, or if it cannot be read.
+    private var repairs: RepairHistory?
+    /// The repairs are read only when the first event without a receipt is found.
+    private var hasReadRepairs: Bool = false
     private var orders: AuditedOrders = AuditedOrders()
     /// The sums of the services at the start.
     private var sums: AuditSums = AuditSums()
@@ -380,15 +382,15 @@ package struct Audit {
         of service: String,
         dead: [String: String]
     ) async -> [OpenEvent] {
-        if repairs == nil {
+        if !hasReadRepairs {
+            hasReadRepairs = true
             do {
-                repairs = .some(try await client.location.withExistingRepairs { try await RepairHistory($0) })
+                repairs = try await client.location.withExistingRepairs { try await RepairHistory($0) }
             } catch {
-                repairs = .some(nil)
                 report.notJudged.append("discarded events count as missing, because DASHBOARD_DATABASE cannot be read")
             }
         }
-        guard let history = repairs ?? nil else { return events }
+        guard let history = repairs else { return events }
         var (rest, undecided): ([OpenEvent], [String]) = ([], [])
         for (event, previous) in events {
             guard history.timeOfDiscard(of: event.id, for: service) != nil,
@@ -422,7 +424,7 @@ package struct Audit {
         _ service: String,
         _ queues: ServiceQueues
     ) async throws -> Bool {
-        let lastCopy: String? = repairs??.lastCopy(of: event.id, for: service)
+        let lastCopy: String? = repairs?.lastCopy(of: event.id, for: service)
         guard let last = try await client.reports(about: event, of: service, copy: lastCopy).last else { return false }
         if last.outcome == .skipped {
             report.count(.skipped, service)

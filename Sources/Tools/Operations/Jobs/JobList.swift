@@ -12,7 +12,10 @@ package struct JobList: Sendable {
         let hasTimers: Bool
 
         package init(_ name: String, workers: Int?, retrying: Int?, hasTimers: Bool) {
-            (self.name, self.workers, self.retrying, self.hasTimers) = (name, workers, retrying, hasTimers)
+            self.name = name
+            self.workers = workers
+            self.retrying = retrying
+            self.hasTimers = hasTimers
         }
     }
 
@@ -51,8 +54,10 @@ package struct JobList: Sendable {
                 }
             }
             for await (part, number) in group {
-                (list.jobs, list.notes) = (list.jobs + part.jobs, list.notes + part.notes)
-                (list.lacksServer, count) = (list.lacksServer || part.lacksServer, count + number)
+                list.jobs += part.jobs
+                list.notes += part.notes
+                list.lacksServer = list.lacksServer || part.lacksServer
+                count += number
             }
         }
         list.notes.sort()
