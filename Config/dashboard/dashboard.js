@@ -18,7 +18,23 @@ function replace(id, html) {
   if (id === "latest") animateOrder();
 }
 
+// Updates wait during a click, because it is lost if its target moves or is replaced.
+const held = new Map();
+let holdTimer;
+function hold(milliseconds) {
+  clearTimeout(holdTimer);
+  holdTimer = setTimeout(() => {
+    holdTimer = undefined;
+    for (const [id, html] of held) receive({ id, html });
+    held.clear();
+  }, milliseconds);
+}
+// The page gets no event if a menu opens, so the first wait is limited. On a touch screen, the click follows a little later.
+addEventListener("pointerdown", () => hold(10000));
+for (const type of ["pointerup", "pointercancel", "contextmenu"]) addEventListener(type, () => hold(300));
+
 function receive({ id, html }) {
+  if (holdTimer) return held.set(id, html);
   const region = document.getElementById(id);
   if (!region) return;
   if (!isInUse(region)) return replace(id, html);

@@ -399,6 +399,7 @@ paths:
       parameters:
         - { name: service, in: path, required: true, schema: { type: string } }
         - { name: limit, in: query, schema: { type: integer, minimum: 1, maximum: 100000, default: 50 } }
+        - { name: subject, in: query, description: Only the jobs with this subject., schema: { type: string } }
       responses:
         '200':
           description: The last outcomes of the jobs that are due first, and the number of all.
@@ -409,6 +410,7 @@ paths:
                 required: [count, outcomes]
                 properties:
                   count: { type: integer }
+                  subject: { type: string, description: Repeats the parameter. }
                   outcomes: { type: array, items: { $ref: '#/components/schemas/JourneyEntry' } }
         '401': { $ref: '#/components/responses/Unauthorized' }
         '403': { $ref: '#/components/responses/Problem' }

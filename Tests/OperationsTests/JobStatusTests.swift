@@ -17,6 +17,7 @@ struct JobStatusTests {
         return .success(Journey.Entry(service: "shop", state: state, attempt: 1, at: now.text, nextAt: next))
     }
 
+    private static let silence = "A worker did not respond, so the job may be running there."
     private static let outage: Result<Journey.Entry?, CommandError> = .failure(.unavailable("No response."))
 
     private static let cases: [(JobStatus.Facts, String)] = [
@@ -33,6 +34,15 @@ struct JobStatusTests {
         (
             .init(lastOutcome: outcome("retrying", dueIn: 0), stored: nothing),
             "1: It is due for its retry, so it is probably queued."
+        ),
+        (.init(hasSilentWorker: true, stored: receipt), "rejected"),
+        (
+            .init(hasSilentWorker: true, stored: nothing),
+            "1: It is in an unknown state: it may be queued, or not exist. \(silence)"
+        ),
+        (
+            .init(hasSilentWorker: true, lastOutcome: outcome("retrying", dueIn: 0)),
+            "1: It is due for its retry, so it is probably queued. \(silence)"
         ),
         (.init(lastOutcome: outage, stored: nothing), "69: It is in an unknown state. No response."),
         (.init(stored: nothing), "1: It is in an unknown state: it may be queued, or not exist."),

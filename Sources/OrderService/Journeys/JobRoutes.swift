@@ -17,20 +17,22 @@ struct JobRoutes: Sendable {
     private func retrying(_ request: Request, of service: String) async throws -> Response {
         var query = QueryReader(request)
         let limit: Int = query.integer("limit", in: 1...100_000, default: 50)
+        let wanted: String? = query.text("subject")
         try query.finish()
         let now: Timestamp = .now
-        func waiting(in table: SQLStatement, key: SQLStatement) -> SQLStatement {
-            """
-            FROM \(sql: table) AS failure WHERE service = \(service) AND state = 'retrying' AND next_ms > \(now)
-                AND NOT EXISTS (SELECT 1 FROM \(sql: table) AS later
-                    WHERE later.\(sql: key) = failure.\(sql: key) AND later.service = failure.service
-                        AND later.event_id = failure.event_id AND later.at_ms >= failure.at_ms
-                        AND (later.at_ms > failure.at_ms OR later.number > failure.number))
-            """
+        func waiting(in table: SQLStatement, key: SQLStatement, subject: SQLStatement) -> SQLStatement {
+            let selection: SQLStatement = wanted.map { "AND \(sql: subject) = \($0)" } ?? ""
+            return """
+                FROM \(sql: table) AS failure WHERE service = \(service) AND state = 'retrying' AND next_ms > \(now) \(sql: selection)
+                    AND NOT EXISTS (SELECT 1 FROM \(sql: table) AS later
+                        WHERE later.\(sql: key) = failure.\(sql: key) AND later.service = failure.service
+                            AND later.event_id = failure.event_id AND later.at_ms >= failure.at_ms
+                            AND (later.at_ms > failure.at_ms OR later.number > failure.number))
+                """
         }
         let sources: [(subject: SQLStatement, rows: SQLStatement)] = [
-            ("order_id", waiting(in: "journey", key: "order_id")),
-            ("subject", waiting(in: "job_outcomes", key: "event_id")),
+            ("order_id", waiting(in: "journey", key: "order_id", subject: "order_id")),
+            ("subject", waiting(in: "job_outcomes", key: "event_id", subject: "subject")),
         ]
         let (count, entries): (Int, [JourneyEntry]) = try await database.read(timeout: Self.timeout) { tx in
             var count = 0
@@ -38,13 +40,15 @@ struct JobRoutes: Sendable {
             for (subject, rows) in sources {
                 count += try tx.queryOne(sql: "SELECT COUNT(*) \(sql: rows)", as: Int.self) ?? 0
                 let columns: SQLStatement = "\(sql: subject) AS subject, \(sql: JourneyEntry.columns)"
-                entries += try tx.query(sql: "SELECT \(sql: columns) \(sql: rows) ORDER BY next_ms LIMIT \(limit)")
+                entries +=
+                    try tx.query(sql: "SELECT \(sql: columns) \(sql: rows) ORDER BY next_ms, event_id LIMIT \(limit)")
                     .compactMap { try JourneyEntry(withSubject: $0) }
             }
             return (count, Array(entries.sorted { $0.nextAt ?? now < $1.nextAt ?? now }.prefix(limit)))
         }
         return Response.json { json in
             json.member("count", count)
+            json.member("subject", wanted)
             json.member("outcomes", array: { json in for entry in entries { json.value(json: entry.json) } })
         }
     }

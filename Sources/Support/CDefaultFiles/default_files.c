@@ -64,6 +64,9 @@ END
 BEGIN("dashboard/charts.mustache")
 #embed "../../../Config/dashboard/charts.mustache" suffix(,)
 END
+BEGIN("dashboard/confirm.mustache")
+#embed "../../../Config/dashboard/confirm.mustache" suffix(,)
+END
 BEGIN("dashboard/customer.mustache")
 #embed "../../../Config/dashboard/customer.mustache" suffix(,)
 END
@@ -87,6 +90,12 @@ BEGIN("dashboard/flow.mustache")
 END
 BEGIN("dashboard/group.mustache")
 #embed "../../../Config/dashboard/group.mustache" suffix(,)
+END
+BEGIN("dashboard/job.mustache")
+#embed "../../../Config/dashboard/job.mustache" suffix(,)
+END
+BEGIN("dashboard/job-links.mustache")
+#embed "../../../Config/dashboard/job-links.mustache" suffix(,)
 END
 BEGIN("dashboard/jobs.mustache")
 #embed "../../../Config/dashboard/jobs.mustache" suffix(,)

@@ -90,8 +90,13 @@ struct DashboardActions: Sendable {
             default: throw HTTPProblem(.badRequest, "Unknown action.")
             }
         let time: Timestamp = try await pages.store.record(user, result.message)
-        let service: String = PageAddress(request.uri).query["service"].map { "&service=\($0.percentEncoded)" } ?? ""
-        return .redirect(from: request, to: "jobs?done=\(time.text.percentEncoded)\(service)")
+        let page: [String: String] = PageAddress(request.uri).query
+        // An extra run is a new job, whose page will show its result.
+        let id: String? = page["id"] == nil ? nil : result.id
+        let query: String = PageAddress.query([
+            "done": time.text, "service": page["service"], "id": id, "order": page["order"],
+        ])
+        return .redirect(from: request, to: "jobs\(query)")
     }
 
     /// Replays, edits or discards one message, or all messages of a group that the page showed.

@@ -94,7 +94,14 @@ struct DashboardPages: Sendable {
             case ("shop", _): try await shopPage(address)
             case ("orders", 2): try await orderPage(address, state)
             case ("orders", _): try await ordersPage(address, state)
-            case ("jobs", _): try await jobsPage(address, state)
+            case ("jobs", _):
+                switch (address.query["id"]?.withoutOuterSpaces, address.query["service"]) {
+                case (let id?, let service?): try await jobPage(id, at: service, address)
+                case (let id?, nil): try await eventPage(id, address, state)
+                case (nil, _): try await jobsPage(address, state)
+                }
+            case ("replays", 3): try await stopReplayPage(address)
+            case ("restore", _): try await restorePage(address)
             case ("failures", 4): try await messagePage(address)
             case ("failures", 3): try await groupPage(address)
             case ("failures", _): try await failuresPage(address, state)

@@ -19,7 +19,7 @@ struct DashboardRoutes: Sendable {
         router.get("/assets/{name}") { _, context in try asset(context.parameters.require("name")) }
         for path in [
             "/", "/shop", "/orders", "/orders/{id}", "/jobs", "/failures", "/failures/{service}/{group}",
-            "/failures/{service}/message/{key}", "/load",
+            "/failures/{service}/message/{key}", "/replays/{id}/stop", "/restore", "/load",
         ] {
             router.get(RouterPath(path)) { request, _ in
                 let page = PageAddress(request.uri, mayChange: access.user(of: request)?.mayChange == true)

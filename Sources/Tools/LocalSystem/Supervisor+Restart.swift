@@ -15,9 +15,20 @@ extension Supervisor {
             while (try? await Task.sleep(for: .milliseconds(200))) != nil {
                 for id in requests.waiting {
                     guard let request = requests.takeRequest(id) else { continue }
-                    group.addTask { if let result = await self.restart(request) { try? requests.save(result, of: id) } }
+                    group.addTask { await self.perform(request, id: id, requests) }
                 }
             }
+        }
+    }
+
+    private func perform(_ request: RestartRequests.Request, id: String, _ requests: RestartRequests) async {
+        guard let result = await restart(request) else { return }
+        do {
+            try requests.save(result, of: id)
+        } catch {
+            printer.print(
+                "`orderctl restart \(request.service)` will get no result, because it cannot be saved: \(error)"
+            )
         }
     }
 

@@ -98,6 +98,15 @@ struct BackOffice {
         return results
     }
 
+    /// Places an order, and leaves a timer that has the order as its subject.
+    func timerOfOrder() async throws -> (timer: String, order: String) {
+        let order = try await system.order()
+        try await post("remind")
+        let timer = try #require(try await jobs("scheduled", count: 2).first { $0.type == "jobs.reminder" })
+        try await system.change("jobs", "UPDATE event_timers SET subject = '\(order)' WHERE id = '\(timer.id)'")
+        return (timer.id, order)
+    }
+
     /// Runs `orderctl jobs <action> jobs --id <id>`, which must succeed, and returns what it has printed.
     @discardableResult
     func perform(_ action: String, _ id: String) async throws -> String {

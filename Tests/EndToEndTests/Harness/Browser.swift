@@ -90,6 +90,40 @@ struct Browser: Sendable {
         _ = try await Self.value(String?.self, http, "POST", "\(session)/actions", body)
     }
 
+    /// Moves the mouse to the middle of the first element that matches a selector.
+    func point(at selector: String) async throws {
+        let box = try await box(of: selector)
+        try await mouse(#"{"type":"pointerMove","x":\#(Int(box[0] + box[2] / 2)),"y":\#(Int(box[1] + box[3] / 2))}"#)
+    }
+
+    func pressMouse() async throws { try await mouse(#"{"type":"pointerDown","button":0}"#) }
+    func releaseMouse() async throws { try await mouse(#"{"type":"pointerUp","button":0}"#) }
+
+    private func mouse(_ action: String) async throws {
+        let body = #"{"actions":[{"type":"pointer","id":"mouse","actions":[\#(action)]}]}"#
+        _ = try await Self.value(String?.self, http, "POST", "\(session)/actions", body)
+    }
+
+    /// The left edge, top edge, width and height of an element, as soon as it exists.
+    func box(of selector: String) async throws -> [Double] {
+        let code = """
+            const box = document.querySelector(arguments[0])?.getBoundingClientRect();
+            return box ? [box.x, box.y, box.width, box.height] : null;
+            """
+        return try await eventualValue("the page has \(selector)") { try await script([Double]?.self, code, selector) }
+    }
+
+    func texts(of selector: String) async throws -> [String] {
+        let code = "return [...document.querySelectorAll(arguments[0])].map((element) => element.textContent)"
+        return try await script([String].self, code, selector)
+    }
+
+    /// Fills a field, and sends its form.
+    func submit(_ name: String, with value: String) async throws {
+        try await fill(name, with: value)
+        _ = try await script(String?.self, #"document.querySelector(`[name="${arguments[0]}"]`).form.submit()"#, name)
+    }
+
     func resize(width: Int) async throws {
         let metrics = #"{"width":\#(width),"height":800,"deviceScaleFactor":1,"mobile":true}"#
         let body = #"{"cmd":"Emulation.setDeviceMetricsOverride","params":\#(metrics)}"#

@@ -255,6 +255,8 @@ struct DashboardTests {
     private func stopReplay(on system: OrderSystem) async throws {
         let page = try await request("GET", "failures", on: system).text
         let id = try #require(page.firstMatch(of: /replays\/([0-9a-f-]+)\/stop/)).1
+        #expect(!page.contains("<button"))
+        #expect(try await request("GET", "replays/\(id)/stop", on: system).text.contains("Stop the replay</button>"))
         #expect(try await request("POST", "replays/\(id)/stop", "", on: system).status == 303)
         try await eventually("the messages that were not replayed are dead letters") {
             try await !system.deadLetters(of: "inventory").isEmpty

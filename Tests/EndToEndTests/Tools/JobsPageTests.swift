@@ -3,34 +3,206 @@ import Curl
 import TestSupport
 import Testing
 
-@Suite("Jobs and discarded events on the dashboard", .serialized, .broker)
+@Suite("Jobs and discarded events on the dashboard", .serialized, .broker, .tags(.postgreSQL))
 struct JobsPageTests {
-    @Test("a person stops a job, runs a retry and a report, and finds a result, in a browser")
+    private func open(_ page: String, of system: OrderSystem, in browser: Browser) async throws {
+        let address = try #require(try system.state().dashboard)
+        try await browser.open(address.replacing("/?", with: page.contains("?") ? "/\(page)&" : "/\(page)?"))
+    }
+
+    private func link(to job: String) -> String { "tbody a[href*='id=\(job)']" }
+
+    /// Takes pictures at the widths of a phone and a desktop, and checks that the page fits.
+    private func look(at name: String, in browser: Browser) async throws {
+        for width in [375, 1_280] {
+            try await browser.resize(width: width)
+            #expect(
+                try await browser.script(Int.self, "return document.documentElement.scrollWidth") <= width,
+                "\(name)"
+            )
+            try await browser.takePicture("\(name)-\(width)", height: width < 1_000 ? 1_300 : 800)
+        }
+    }
+
+    @Test("a person runs a retry and a report, and finds a result, in a browser")
     func browser() async throws {
-        try await BackOffice.run { office in
-            let long = try await office.post("sleep", subject: "<b>all</b>")
+        try await BackOffice.run(environment: ["TZ": "IST-5:30"]) { office in
+            try await office.post("sleep", subject: "<b>all</b>")
             let failing = try await office.post("fail", subject: "pat@shop.example")
             try await Browser.run { browser in
-                try await browser.open(try #require(try office.system.state().dashboard))
+                try await open("", of: office.system, in: browser)
                 try await browser.click("1 waiting for a retry")
                 try await browser.shows("no archive for the shop")
                 try await browser.shows("<b>all</b>")
-                try await browser.shows("jobs.report")
+                try await browser.shows("UTC+05:30\nin 10 min")
                 #expect(try await !browser.text().contains("pat@"))
-                try await browser.takePicture("jobs", height: 700)
-                try await browser.click("Stop")
-                try await browser.shows("Job \(long) was stopped")
+                try await look(at: "jobs", in: browser)
+
                 try office.repair()
+                try await browser.submit("id", with: failing)
+                try await browser.click("Job at jobs")
+                try await browser.shows("It keeps its count of attempts")
+                #expect(try await !browser.text().contains("pat@"))
+                try await look(at: "retrying-job", in: browser)
                 try await browser.click("Run now")
                 try await browser.shows("Job \(failing) is in the queue")
-                try await browser.shows("Retrying: 0 in the retry queues")
+                try await browser.shows("Exported 3 rows")
+
+                try await browser.click("All jobs of")
+                try await browser.click("jobs.report")
+                try await browser.shows("days early, and its handler acts as if the time had come")
                 try await browser.click("Run now")
                 try await browser.shows("An extra run of jobs.report")
                 try await browser.shows("Report sent")
-                try await browser.fill("q", with: failing)
-                _ = try await browser.script(String?.self, "document.querySelector('[role=search]').submit()")
+                try await browser.submit("q", with: failing)
                 try await browser.shows("Exported 3 rows")
-                try await browser.takePicture("job-result", height: 400)
+                try await browser.click("Job at jobs")
+                try await browser.shows("Attempts\n2")
+            }
+        }
+    }
+
+    @Test("a click on a row that has moved does no harm, and the job's own page stops it")
+    func movingRows() async throws {
+        try await BackOffice.run { office in
+            var ids: [String] = []
+            for count in 1...3 {
+                ids.append(try await office.post("sleep"))
+                try await office.jobs("running", count: count)
+            }
+            try await Browser.run { browser in
+                try await open("jobs", of: office.system, in: browser)
+                try #require(try await browser.texts(of: "tbody button") == [])
+                try await browser.point(at: link(to: ids[1]))
+                try await office.perform("fail", ids[0])
+                try await eventually("the rows have moved") { try await !browser.text().contains(ids[0]) }
+                try await browser.pressMouse()
+                try await browser.releaseMouse()
+
+                try await open("jobs", of: office.system, in: browser)
+                try await browser.point(at: link(to: ids[1]))
+                try await browser.pressMouse()
+                try await browser.releaseMouse()
+                try await browser.shows("its effect on another system may still happen")
+                try await look(at: "running-job", in: browser)
+                try await browser.click("Stop")
+                try await browser.shows("Job \(ids[1]) was stopped")
+            }
+            #expect(try await office.system.deadLetters(of: "jobs").map(\.id) == [ids[0], ids[1]])
+            #expect(try await office.jobs("running", count: 1).map(\.id) == [ids[2]])
+        }
+    }
+
+    @Test("an update moves nothing while a reader uses the page, and a time does not break into two lines")
+    func noShift() async throws {
+        try await BackOffice.run { office in
+            let id = try await office.post("sleep", subject: String(repeating: "long subject ", count: 15) + "end")
+            try await office.jobs("running", count: 1)
+            try await Browser.run { browser in
+                try await open("jobs", of: office.system, in: browser)
+                try await browser.resize(width: 700)
+                let lines = """
+                    const range = document.createRange();
+                    const cell = document.querySelector("[data-label=For]");
+                    cell.textContent = "118 s";
+                    range.selectNodeContents(cell);
+                    return range.getClientRects().length;
+                    """
+                #expect(try await browser.script(Int.self, lines) == 1)
+
+                let focus =
+                    "document.querySelector('main nav a').focus(); return document.querySelector('table').getBoundingClientRect().y"
+                let top = try await browser.script(Double.self, focus)
+                try await browser.shows("Show new data")
+                try #require(try await browser.box(of: "table")[1] == top)
+
+                // The job's dead letter adds a line above the list, and removes its row.
+                try await browser.point(at: link(to: id))
+                try await browser.pressMouse()
+                let watch = """
+                    new EventSource(document.body.dataset.stream).addEventListener("region", (event) => {
+                      if (event.data.includes("View failures")) setTimeout(() => { window.hasUpdate = true; }, 1500);
+                    });
+                    """
+                _ = try await browser.script(String?.self, watch)
+                try await office.perform("fail", id)
+                try await eventually("the update has arrived") {
+                    try await browser.script(Bool.self, "return window.hasUpdate === true")
+                }
+                try await browser.releaseMouse()
+                try await browser.shows("Job export.requested at jobs")
+            }
+        }
+    }
+
+    @Test("each of 151 retries can be reached, by its page or its subject")
+    func manyRetries() async throws {
+        try await BackOffice.run { office in
+            let ids = try await concurrently(151) { try await office.post("fail", subject: "report \($0)") }
+            let last = try #require(try await office.jobs("retrying", count: 151).last)
+            try office.repair()
+            try await Browser.run { browser in
+                try await open("jobs?service=jobs&state=retrying", of: office.system, in: browser)
+                try await browser.shows("Retrying: 151")
+                var listed = try await browser.texts(of: ".job-id")
+                for page in 2...4 {
+                    try await browser.click("Next page")
+                    try await browser.shows("(page \(page))")
+                    listed += try await browser.texts(of: ".job-id")
+                }
+                #expect(listed.sorted() == ids.sorted() && listed.last == last.id)
+                #expect(try await !browser.text().contains("Next page"))
+
+                try await browser.submit("subject", with: last.subject ?? "")
+                try await browser.shows("None with this subject")
+                #expect(try await browser.texts(of: ".job-id") == [last.id])
+                try await browser.click("export.requested")
+                try await browser.click("Run now")
+                try await browser.shows("Exported 3 rows")
+
+                try await browser.click("All jobs of")
+                try await browser.click("Run all retries of jobs now")
+                try await browser.shows("Moved 150 retrying jobs")
+            }
+        }
+    }
+
+    @Test("the timer of an order has a page before and after it has run")
+    func timerOfOrder() async throws {
+        try await BackOffice.run { office in
+            let (timer, order) = try await office.timerOfOrder()
+            try office.repair()
+            try await Browser.run { browser in
+                try await open("search?q=\(timer)", of: office.system, in: browser)
+                try await browser.shows("The timer would run 24 h early, and its handler acts as if the time had come.")
+                try await look(at: "timer", in: browser)
+                try await browser.click("Run now")
+                try await browser.shows("Reminded")
+                try await browser.shows("Subject\n\(order)")
+                try await browser.shows("Attempts\n1")
+                try await browser.submit("q", with: timer)
+                try await browser.shows("Subject\nunknown")
+                try await browser.shows("Reminded")
+            }
+        }
+    }
+
+    @Test("no row on Failures has a button, and a discarded message is restored in two steps")
+    func restore() async throws {
+        try await BackOffice.run { office in
+            let id = try await office.post("fail")
+            try await office.result(of: id, is: "retrying")
+            try await office.perform("fail", id)
+            #expect(try await office.system.orderctl("dead-letters", "discard", "jobs", "--all").exit == .code(0))
+            try await Browser.run { browser in
+                try await open("failures", of: office.system, in: browser)
+                try await browser.shows("Discarded messages")
+                try #require(try await browser.texts(of: "main button") == [])
+                try await browser.click("Restore…")
+                try await browser.shows("The message becomes a dead letter again")
+                try await look(at: "restore", in: browser)
+                try await browser.click("Restore the message")
+                try await browser.shows("jobs: 1 dead letter")
             }
         }
     }

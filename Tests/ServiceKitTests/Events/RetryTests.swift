@@ -151,6 +151,17 @@ struct RetryTests {
         #expect(("x" + String(repeating: "é", count: 1_000)).singleLine(limit: 1_024).utf8.count == 1_023)
     }
 
+    @Test(
+        "a line that is cut ends with an ellipsis, within its limit",
+        arguments: [
+            ("12345678", "12345678"), ("123456789", "12345…"), ("1234é789", "1234…"), ("12345678😀", "12345…"),
+            ("12345…", "12345…"), ("1234567\u{2028}", "1234567 "),
+        ]
+    )
+    func shortenedLine(text: String, line: String) {
+        #expect(text.shortenedLine(limit: 8) == line)
+    }
+
     @Test("a possible poison message is handled alone, and a crash during that time is detected")
     func poisonMessages() async throws {
         let directory = try TemporaryDirectory("poison")

@@ -50,4 +50,11 @@ extension String {
         }
         return line
     }
+
+    /// Like ``singleLine(limit:)``, but a text that is cut ends with `…`, within the limit.
+    package func shortenedLine(limit: Int) -> String {
+        // A character has at most four bytes, so this shows whether the text has one that does not fit.
+        let line: String = singleLine(limit: limit + 4)
+        return line.utf8.count <= limit ? line : line.singleLine(limit: limit - "…".utf8.count) + "…"
+    }
 }

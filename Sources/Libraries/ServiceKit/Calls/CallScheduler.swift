@@ -223,6 +223,12 @@ struct CallScheduler: Sendable {
         return failed.isEmpty ? nil : failed[finishedCalls % failed.count].id
     }
 
+    /// Whether a waiting ticket is only behind others that wait for their rate limit, while the server could take a call.
+    func waitsForRateLimit(_ ticket: Ticket) -> Bool {
+        guard ticket.spacing > .zero, !isOpen, !ticket.isComparing else { return false }
+        return admitted.values.count { $0.phase != .starting } < min(window.size, limits.connections)
+    }
+
     /// An event that may have arrived has only one repeat, which a server that fails for all events would waste.
     private func isHeld(_ ticket: Ticket) -> Bool { ticket.history.unknownOutcomes > 0 && record.isOutage }
 

@@ -21,10 +21,17 @@ public final class CircuitBreaker: Sendable {
         case inconclusive(HandlerResult)
     }
 
-    /// What an event waits for. The raw value is `waits_for` in a list of jobs.
-    package enum Wait: String {
-        case server
-        case rateLimit = "rate-limit"
+    /// What an event waits for.
+    package struct Wait: Equatable {
+        /// The raw value is `waits_for` in a list of jobs.
+        package enum Cause: String {
+            case server
+            case rateLimit = "rate-limit"
+        }
+
+        let cause: Cause
+        /// The name of the rate limit.
+        var rateLimit: String?
     }
 
     private struct State {
@@ -137,26 +144,30 @@ public final class CircuitBreaker: Sendable {
         _ call: (ContinuousClock.Instant) async throws -> CallOutcome<Value>
     ) async rethrows -> GuardedResult<Value> {
         let deadline: ContinuousClock.Instant = .now + maxHold
-        let spacing: Duration = limits.reduce(.zero) { max($0, $1.interval) }
+        let slowest: RateLimit? = limits.max { $0.interval < $1.interval }
+        let spacing: Duration = slowest?.interval ?? .zero
         if history.refusedAt != nil { await readRecord() }
         var (ticket, step): (CallScheduler.Ticket, CallScheduler.Step) = update { state, now in
             var ticket = state.scheduler.enter(history, spacing: spacing, mayMakeRoom: event != nil, at: now)
             let step = state.scheduler.next(&ticket, at: now)
             return (ticket, step)
         }
+        let rateLimit = Wait(cause: .rateLimit, rateLimit: slowest?.name)
         var current: Wait?
         func show(_ wait: Wait?) {
             if let event, exchange(&current, with: wait) != wait { waits.withLock { $0[event.eventID] = wait } }
         }
         defer { show(nil) }
         while true {
-            if step == .wait { show(.server) }
-            while step == .wait { step = await wait(&ticket, until: deadline) }
+            while step == .wait {
+                show(state.withLock { $0.scheduler.waitsForRateLimit(ticket) } ? rateLimit : Wait(cause: .server))
+                step = await wait(&ticket, until: deadline)
+            }
             if case .leave(let result) = step {
                 let note: CallNote = CallNote(history: ticket.history, failure: ticket.failure, outage: outage)
                 return .gaveUp(HandlerReport(result, note: event == nil ? nil : note))
             }
-            if spacing > .zero { show(.rateLimit) }
+            if spacing > .zero { show(rateLimit) }
             step = await start(&ticket, limits: limits, until: deadline)
             guard step == .call else { continue }
             show(nil)

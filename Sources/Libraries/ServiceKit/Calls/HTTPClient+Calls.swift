@@ -109,6 +109,7 @@ extension HTTPClient.Response {
             masked += (isAddress ? "…" : word) + rest[word.endIndex...].prefix(1)
             rest = rest[word.endIndex...].dropFirst()
         }
-        return masked.split(whereSeparator: \.isWhitespace).joined(separator: " ").singleLine(limit: 200)
+        let line: String = masked.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        return (rest.allSatisfy(\.isWhitespace) ? line : line + "…").shortenedLine(limit: 200)
     }
 }

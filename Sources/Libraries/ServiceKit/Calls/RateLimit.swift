@@ -25,7 +25,7 @@ public final class RateLimit: Sendable {
 
     /// Zero if calls never wait.
     let interval: Duration
-    private let name: String
+    let name: String
     /// How many callers hold a time at once: enough to cover a commit of 100 ms.
     private let window: Int
     private let scope: Scope

@@ -36,7 +36,7 @@ extension Delivery {
         copy.properties.headers[RetryHeaders.attempt] = .int64(Int64(attempts))
         copy.properties.headers[RetryHeaders.firstFailedAt] = first
         copy.properties.headers[RetryHeaders.lastFailedAt] = .string(now)
-        copy.properties.headers[RetryHeaders.error] = .string(error.singleLine(limit: 1_024))
+        copy.properties.headers[RetryHeaders.error] = .string(error.shortenedLine(limit: 1_024))
         return copy
     }
 }

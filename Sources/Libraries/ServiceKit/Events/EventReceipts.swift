@@ -127,6 +127,13 @@ public struct EventReceipts: Sendable {
         )
     }
 
+    /// The columns `state`, `detail` and `handled_at` of an event's receipt.
+    static func receipt(of eventID: String, in transaction: Transaction) throws -> Row? {
+        try transaction.queryOne(
+            sql: "SELECT state, detail, handled_at FROM event_receipts WHERE event_id = \(eventID)"
+        )
+    }
+
     /// Receipts in the order of the event ids, for `GET /receipts`.
     package static func receipts(after eventID: String, limit: Int, in database: Database) async throws -> [Row] {
         try await database.read { transaction in

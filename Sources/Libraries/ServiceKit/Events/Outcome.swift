@@ -18,6 +18,8 @@ package struct Outcome: Hashable, Sendable {
     /// Begins the detail of `retrying` if the failure has not counted. `nextAt` is then only the earliest time.
     package static let waitsForServer: String = "Waits for the server, no attempt used"
 
+    static let maxDetailBytes: Int = 256
+
     package var eventID: String
     package var eventType: String
     package var subject: String?
@@ -45,6 +47,6 @@ package struct Outcome: Hashable, Sendable {
         self.attempt = attempt
         self.at = at
         self.nextAt = nextAt
-        self.detail = detail?.singleLine(limit: 256)
+        self.detail = detail?.shortenedLine(limit: Self.maxDetailBytes)
     }
 }

@@ -44,6 +44,15 @@ extension Timestamp {
     /// The local date and time, such as `2026-01-02 04:04:05`. The first ten characters are the date.
     package var localText: String { String(onLocalClock.text.prefix(19)).replacing("T", with: " ") }
 
+    /// The local time zone at this time, such as `UTC` or `UTC+01:00`.
+    package var localZoneText: String {
+        let offset: Int64 = onLocalClock.milliseconds - milliseconds
+        guard offset != 0 else { return "UTC" }
+        let hoursAndMinutes: Substring = Timestamp(milliseconds: abs(offset)).text.dropFirst("1970-01-01T".count)
+            .prefix(5)
+        return "UTC\(offset < 0 ? "-" : "+")\(hoursAndMinutes)"
+    }
+
     /// The C library silently uses UTC if `TZ` is neither a file nor a POSIX rule such as `CET-1CEST`.
     package static func zoneWarning(environment: [String: String]) -> String? {
         let zone: Substring = (environment["TZ"] ?? "").trimmingPrefix(":")

@@ -18,6 +18,10 @@ extension Timers {
             .flatMap { try scheduled(where: "type = \($0) ORDER BY send_ms LIMIT \(limit)", in: transaction) }
     }
 
+    static func scheduled(subject: String, limit: Int, in transaction: Transaction) throws -> [Scheduled] {
+        try scheduled(where: "subject = \(subject) ORDER BY send_ms, id LIMIT \(limit)", in: transaction)
+    }
+
     static func scheduled(id: String, in transaction: Transaction) throws -> [Scheduled] {
         try scheduled(where: "id = \(id)", in: transaction)
     }

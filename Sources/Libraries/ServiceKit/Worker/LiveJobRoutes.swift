@@ -5,7 +5,8 @@ import Synchronization
 
 /// The routes with which `orderctl jobs` lists and changes the running jobs of this worker, and the timers of its service.
 ///
-/// Without `http.keys`, the lists need no key, so they mask the subjects.
+/// Without `http.keys`, the lists need no key, so they mask subjects and results. A list that is limited to one
+/// subject repeats it, because an earlier release ignores that parameter.
 struct LiveJobRoutes: Sendable {
     private static let timeout: Duration = .seconds(10)
 
@@ -19,7 +20,7 @@ struct LiveJobRoutes: Sendable {
     func add(to routes: Router<ServiceRequestContext>) {
         // A service that was written for an earlier release may have these paths itself.
         guard !routes.routes.contains(where: { $0.path.description.hasPrefix("/live-jobs") }) else { return }
-        routes.get("/live-jobs/running") { _, _ in running() }
+        routes.get("/live-jobs/running") { request, _ in try running(request) }
         routes.get("/live-jobs/scheduled") { request, _ in try await scheduled(request) }
         routes.post("/live-jobs/{action}") { request, context in
             try await request.withJSONBody { body in
@@ -43,17 +44,22 @@ struct LiveJobRoutes: Sendable {
 
     // MARK: - Running jobs
 
-    private func running() -> Response {
+    private func running(_ request: Request) throws -> Response {
+        var query = QueryReader(request)
+        let subject: String? = query.text("subject")
+        try query.finish()
         // A message that cannot be decoded never reaches a handler; the worker makes it a dead letter.
         let jobs: [(event: EventEnvelope, start: ContinuousClock.Instant)] = worker.inProgress
             .withLock { Array($0.values) }
             .compactMap { delivery, start in (try? EventEnvelope(delivery)).map { ($0, start) } }
+            .filter { event, _ in subject == nil || event.subject == subject }
         let stoppable: Set<String> = attempts.stoppableEvents
         let waits: [String: CircuitBreaker.Wait] = breakers.reduce(into: [:]) { all, breaker in
             all.merge(breaker.waits.withLock { $0 }) { $1 }
         }
         return Response.json { json in
             json.member("worker", name)
+            json.member("subject", subject)
             json.member("jobs", objects: jobs) { json, job in
                 json.member("service", service)
                 json.member("state", "running")
@@ -62,7 +68,8 @@ struct LiveJobRoutes: Sendable {
                 json.member("subject", job.event.subject.map(PersonalData.withoutAddresses))
                 json.member("attempt", job.event.attempts + 1)
                 json.member("running_ms", job.start.duration(to: .now).milliseconds)
-                json.member("waits_for", waits[job.event.id]?.rawValue)
+                json.member("waits_for", waits[job.event.id]?.cause.rawValue)
+                json.member("rate_limit", waits[job.event.id]?.rateLimit)
                 json.member("can_stop", stoppable.contains(job.event.id))
             }
         }
@@ -87,25 +94,36 @@ struct LiveJobRoutes: Sendable {
 
     /// The state in the event's receipt, if it has one.
     private func result(of id: String) async throws -> JobRequest.Reply? {
-        let results = try await database.read(timeout: Self.timeout) { try EventReceipts.results(of: [id], in: $0) }
-        return results.first.map { $0.value.finalOutcome?.state == .done ? .done : .rejected }
+        try await receipt(of: id).flatMap { JobRequest.Reply(rawValue: try $0.text("state")) }
+    }
+
+    private func receipt(of id: String) async throws -> Row? {
+        try await database.read(timeout: Self.timeout) { try EventReceipts.receipt(of: id, in: $0) }
     }
 
     // MARK: - Timers
 
-    /// The next timers of each type, or the one with an id. For an id, it adds the state in the event's receipt.
+    /// The next timers of each type or of one subject, or the one with an id. For an id, it adds the event's receipt.
     private func scheduled(_ request: Request) async throws -> Response {
         var query = QueryReader(request)
         let id: String? = query.text("id")
+        let subject: String? = query.text("subject")
         let limit: Int = query.integer("limit", in: 1...100_001, default: 50)
         try query.finish()
         let timers: [Timers.Scheduled] = try await database.read(timeout: Self.timeout) { tx in
             if let id { return try Timers.scheduled(id: id, in: tx) }
+            if let subject { return try Timers.scheduled(subject: subject, limit: limit, in: tx) }
             return try Timers.scheduled(limit: limit, in: tx)
         }
-        let state: JobRequest.Reply? = if let id { try await result(of: id) } else { nil }
-        return Response.json { json in
-            json.member("state", state?.rawValue)
+        let receipt: Row? = if let id { try await receipt(of: id) } else { nil }
+        let body: [UInt8] = try JSONWriter.object { json in
+            json.member("subject", subject)
+            if let receipt {
+                json.member("state", try receipt.text("state"))
+                let detail: String? = try receipt.textIfPresent("detail").map(PersonalData.withoutAddresses)
+                json.member("detail", detail?.shortenedLine(limit: Outcome.maxDetailBytes))
+                json.member("handled_at", try receipt.value("handled_at", as: Timestamp.self))
+            }
             json.member("jobs", objects: timers) { json, timer in
                 json.member("service", service)
                 json.member("state", "scheduled")
@@ -117,6 +135,7 @@ struct LiveJobRoutes: Sendable {
                 json.member("is_repeating", timer.isRepeating)
             }
         }
+        return Response.json(body)
     }
 
     /// Makes a timer due. With a new id, it adds a copy that is due instead. Repeating it changes nothing.

@@ -198,8 +198,8 @@ actor SystemMonitor {
 
     private func service(_ name: String, _ client: ServiceClient, _ reader: QueueReader?) async -> Service {
         var service = Service(name: name, types: records[name]?.types)
-        async let workers: [RunningJobs] =
-            name == Topology.orderServiceName ? [] : client.runningJobs(of: name, within: .seconds(2))
+        async let running: RunningJobs =
+            name == Topology.orderServiceName ? RunningJobs() : client.runningJobs(of: name, within: .seconds(2))
         service.hasTimers = records[name]?.hasTimers ?? !client.addresses(of: name).isEmpty
         service.isQueueMissing = reader != nil && !queues.isEmpty && !queues.contains(name)
         do {
@@ -220,7 +220,7 @@ actor SystemMonitor {
             service.metrics.add(samples)
             service.measuredWorkers += 1
         }
-        service.running = await workers.flatMap(\.jobs).filter { $0.waitsFor == nil }
+        service.running = await running.jobs.filter { $0.waitsFor == nil }
         service.outages = service.metrics.labels("transport", of: "circuit_breaker_open")
         if let age = service.metrics.max("worker_oldest_event_seconds"), age > 0 { service.oldest = .seconds(age) }
         return service

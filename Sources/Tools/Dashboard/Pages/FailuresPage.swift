@@ -101,17 +101,18 @@ struct Repairs {
                 )
             }
         hasReplays = !replays.isEmpty
-        discarded = try await store.discarded(limit: 20)
-            .map { message in
-                Discarded(
-                    id: message.id,
-                    at: (UUIDv7(message.id)?.timestamp.text ?? "").readableTime,
-                    service: message.service,
-                    type: message.message.properties["type"] ?? "unknown type"
-                )
-            }
+        discarded = try await store.discarded(limit: 20).map(Discarded.init)
         hasDiscarded = !discarded.isEmpty
         actions = try await store.actions().map { Action(at: $0.at.text.readableTime, user: $0.user, text: $0.text) }
         hasActions = !actions.isEmpty
+    }
+}
+
+extension Repairs.Discarded {
+    init(_ discarded: RepairStore.Discarded) {
+        id = discarded.id
+        at = (UUIDv7(discarded.id)?.timestamp.text ?? "").readableTime
+        service = discarded.service
+        type = discarded.message.properties["type"] ?? "unknown type"
     }
 }

@@ -1,14 +1,16 @@
-import HTTPTypes
 import Operations
 import OrderEvents
 import RabbitMQ
 import ServiceKit
 
 extension DashboardPages {
-    /// `/jobs`, and `/jobs?id=<event id>`
+    private static let jobsPerPage: Int = 50
+
+    /// `/jobs`, with the parameters `service`, `subject`, `state` and `page`.
+    ///
+    /// The rows move while a reader looks at them, so they have only links. The buttons are on the page of each job.
     func jobsPage(_ address: PageAddress, _ state: SystemMonitor.State) async throws -> Page {
         let client = ServiceClient(try await location(), http: monitor.http)
-        if let id = address.query["id"] { return try await resultPage(id, client) }
         let selected: String? = address.query["service"]
         let all: [SystemMonitor.Service] = state.services.filter { $0.name != Topology.orderServiceName }
         let services: [JobList.Service] = all.filter { selected ?? $0.name == $0.name }
@@ -21,37 +23,56 @@ extension DashboardPages {
                     hasTimers: $0.hasTimers
                 )
             }
+        let subject: String? = address.query["subject"].map(\.withoutOuterSpaces).flatMap { $0.isEmpty ? nil : $0 }
+        let lastPage: Int = JobList.Selection.maxEnd / Self.jobsPerPage
+        let page: Int = min(max(address.query["page"].flatMap { Int($0) } ?? 1, 1), lastPage)
+        let selection = JobList.Selection(
+            subject: subject,
+            offset: (page - 1) * Self.jobsPerPage,
+            limit: Self.jobsPerPage
+        )
         var lists: [JobTables.List] = []
-        for jobState in Job.State.allCases {
-            lists.append(JobTables.List(await JobList.read(jobState, of: services, limit: 50, client)))
+        for jobState in address.query["state"].flatMap({ Job.State(rawValue: $0) }).map({ [$0] }) ?? Job.State.allCases
+        {
+            let list: JobList = await JobList.read(jobState, of: services, selection, client)
+            func query(page: Int) -> String {
+                PageAddress.query([
+                    "service": selected, "subject": subject, "state": jobState.rawValue, "page": "\(page)",
+                ])
+            }
+            lists.append(
+                JobTables.List(
+                    list,
+                    previous: page > 1 ? query(page: page - 1) : nil,
+                    next: list.hasMore && page < lastPage ? query(page: page + 1) : nil
+                )
+            )
         }
         let tables = JobTables(
             root: address.root,
             mayChange: address.mayChange,
             selected: selected?.percentEncoded,
+            selectedName: selected,
+            searchedSubject: subject,
+            page: page > 1 ? page : nil,
             links: ([nil] + all.map(\.name))
-                .map {
-                    JobTables.Link(name: $0 ?? "All", query: $0.map { "?service=\($0)" }, isCurrent: $0 == selected)
+                .map { name in
+                    JobTables.Link(
+                        name: name ?? "All",
+                        query: PageAddress.query(["service": name, "subject": subject]),
+                        isCurrent: name == selected
+                    )
                 },
-            notice: try await store.actions().first { $0.at.text == address.query["done"] }?.text,
+            notice: try await notice(at: address),
             retryingService: all.contains { $0.name == selected && $0.retrying > 0 } ? selected : nil,
             lists: lists
         )
         return Page(title: "Jobs", section: "jobs", regions: [region("jobs", tables)])
     }
 
-    private func resultPage(_ id: String, _ client: ServiceClient) async throws -> Page {
-        struct Steps { let steps: [OrderSummary.Step] }
-        guard let (_, journey) = try await client.eventWithJourney(id) else {
-            throw HTTPProblem(.notFound, "This event does not exist, or has no result yet.")
-        }
-        let repairs: RepairHistory? = await discards.history(for: journey.entries, in: store)
-        let steps: [OrderSummary.Step] = journey.entries.map { entry in
-            var entry: Journey.Entry = entry
-            entry.detail = entry.detail.map(PersonalData.withoutAddresses)
-            return OrderSummary.Step(entry, repairs, withDate: true)
-        }
-        return Page(title: "Event \(id)", section: "jobs", regions: [region("journey", Steps(steps: steps))])
+    /// The result of the action that has led to a page.
+    func notice(at address: PageAddress) async throws -> String? {
+        try await store.actions().first { $0.at.text == address.query["done"] }?.text
     }
 }
 
@@ -63,20 +84,20 @@ struct JobTables {
         let isCurrent: Bool
     }
 
-    struct Cell {
-        let label: String
-        let text: String
-    }
-
     struct Row {
         let service: String
         let id: String
         let shortID: String
         let type: String
         let subject: String?
+        /// Not shortened, so that a reader can search for it.
+        let fullSubject: String?
         /// The page for a subject that is an id.
         let link: String?
-        let cells: [Cell]
+        /// The job's own page.
+        let jobLink: String
+        let cells: [JobCell]
+        // Only copies of the template from 1.4.0 use these.
         let mayRun: Bool
         let mayFail: Bool
         let mayStop: Bool
@@ -91,11 +112,19 @@ struct JobTables {
         let isEmpty: Bool
         let hasStop: Bool
         let notes: [String]
+        /// The queries of the neighboring pages.
+        let previous: String?
+        let next: String?
     }
 
     let root: String
     let mayChange: Bool
+    /// The selected service, encoded for an address.
     let selected: String?
+    let selectedName: String?
+    let searchedSubject: String?
+    /// Nil on the first one.
+    let page: Int?
     let links: [Link]
     /// The result of the action that has led to this page.
     let notice: String?
@@ -105,28 +134,21 @@ struct JobTables {
 }
 
 extension JobTables.List {
-    init(_ list: JobList) {
+    init(_ list: JobList, previous: String?, next: String?) {
+        self.previous = previous
+        self.next = next
         rows = list.jobs.map { job in
-            let last: String? = job.lastResult.map {
-                "\($0.state), \($0.at.readableTime)\($0.detail.map { ": \($0)" } ?? "")"
-            }
-            let cells: [(String, String?)] =
-                switch job.state {
-                case .running: [("Worker", job.worker), ("For", job.runningTime), ("Activity", job.activity)]
-                case .retrying: [("Due", job.dueAt?.readableTime), ("Error", job.error)]
-                case .scheduled: [("Due", job.dueAt?.readableTime), ("Last result", last)]
-                }
             let id: String? = job.subject.flatMap { UUIDv7($0) }?.description
-            // The subject of another type can be an order or an event, and the search finds both.
-            let page: String = OrderEvents.builtInTypes.contains(job.type) ? "orders/" : "search?q="
             return JobTables.Row(
                 service: job.service,
                 id: job.id,
                 shortID: UUIDv7(job.id) == nil ? job.id.shortened(to: 20) : job.id.shortID,
                 type: job.type,
                 subject: id?.shortID ?? job.subject,
-                link: id.map { page + $0 },
-                cells: ([("Attempt", "\(job.attempt)")] + cells).map { JobTables.Cell(label: $0, text: $1 ?? "") },
+                fullSubject: job.subject,
+                link: PageAddress.subject(job.subject, of: job.type),
+                jobLink: PageAddress.job(job.id, at: job.service, subject: job.subject),
+                cells: JobCell.cells(of: job, at: .now),
                 mayRun: job.state != .running,
                 mayFail: job.state == .retrying,
                 mayStop: job.canStop == true

@@ -10,7 +10,11 @@ extension DashboardPages {
             throw HTTPProblem(.notFound, "There is no order with this id.")
         }
         let summary = await summary(of: order, state, root: address.root, mayChange: address.mayChange)
-        let timeline = await OrderTimeline(of: summary.id, ServiceClient(try await location(), http: monitor.http))
+        let timeline = await OrderTimeline(
+            of: summary.id,
+            root: address.root,
+            ServiceClient(try await location(), http: monitor.http)
+        )
         let regions = [
             region("order", summary), region("cancel", summary), region("lines", OrderLines(order)),
             region("events", timeline), region("journey", summary),

@@ -42,6 +42,12 @@ extension DashboardPages {
         let isCustomer = try await !client.orders("limit=1&\(customer)").orders.isEmpty
         // Another publisher's ids can be any text.
         if matches.isEmpty, !isCustomer, id == nil, let page = try? await eventPage() { return page }
+        // Only its worker knows a timer that has not run, and the id of an order's timer.
+        if matches.isEmpty, !isCustomer, let id = id?.description,
+            let job = await client.timers(withID: id).first(where: \.exists)
+        {
+            return PageAddress.job(id, at: job.service, subject: job.subject)
+        }
         if let match = matches.first, next == nil, !isCustomer { return "orders/\(match.order.id)" }
         return "orders?\(matches.isEmpty && isCustomer ? customer : reference)"
     }

@@ -25,7 +25,7 @@ struct OrderSummary {
         let symbol: String
         let word: String
         let event: String
-        let attempt: Int
+        let attempt: Int?
         let next: String?
         let detail: String?
     }
@@ -227,9 +227,11 @@ extension OrderSummary.Step {
     init(_ entry: Journey.Entry, _ repairs: RepairHistory?, withDate: Bool = false) {
         let time: String = withDate ? entry.at.readableTime : String(entry.at.readableTime.suffix(8))
         at = time + entry.at.dropFirst(19).dropLast()
-        (service, state) = (entry.service, OrderSummary.style(of: entry, repairs))
+        service = entry.service
+        state = OrderSummary.style(of: entry, repairs)
         (symbol, word) = OrderSummary.description(of: entry, repairs)
-        (event, attempt) = (entry.eventType ?? "", entry.attempt)
+        event = entry.eventType ?? ""
+        attempt = entry.knownAttempt
         next = entry.knownNextAt.map { String($0.readableTime.suffix(8)) }
         detail = OrderSummary.detail(of: entry)
     }

@@ -12,18 +12,23 @@ struct OrderTimeline {
 
     struct Timer {
         let due: String
+        let relativeDue: String?
         let service: String
         let type: String
         let state: String
+        /// The page of its job.
+        let link: String
     }
 
+    let root: String
     let events: [Event]
     let timers: [Timer]
     let hasEvents: Bool
     let hasTimers: Bool
 
     /// Leaves out what a service does not return, so that the rest of the page still appears.
-    init(of order: String, _ client: ServiceClient) async {
+    init(of order: String, root: String, _ client: ServiceClient) async {
+        self.root = root
         let page = try? await client.events(EventQuery(subject: order), after: nil, limit: 100)
         events = (page?.events ?? []).sorted { $0.time < $1.time }
             .map {
@@ -40,10 +45,12 @@ struct OrderTimeline {
                         .map { timer in
                             let state = timer.isQueued ? "queued" : "waiting"
                             return Timer(
-                                due: timer.dueAt.readableTime,
+                                due: timer.dueAt.readableTimeWithZone,
+                                relativeDue: timer.dueAt.relativeTime(at: .now),
                                 service: service,
                                 type: timer.type,
-                                state: state
+                                state: state,
+                                link: PageAddress.job(timer.id, at: service, subject: order)
                             )
                         }
                 }

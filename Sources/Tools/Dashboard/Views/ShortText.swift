@@ -1,19 +1,6 @@
+import Operations
 import OrderEvents
 import ServiceKit
-
-extension Duration {
-    /// Rounded for display: `13 ms`, `2.4 s`, `3 min`, `5 h`.
-    var shortText: String {
-        let seconds = self / .seconds(1)
-        return switch seconds {
-        case ..<1: "\(Int((seconds * 1_000).rounded())) ms"
-        case ..<10: "\((seconds * 10).rounded() / 10) s"
-        case ..<120: "\(Int(seconds.rounded())) s"
-        case ..<7_200: "\(Int((seconds / 60).rounded())) min"
-        default: "\(Int((seconds / 3_600).rounded())) h"
-        }
-    }
-}
 
 extension Double {
     /// At most one decimal.
@@ -26,4 +13,14 @@ extension String {
 
     /// An RFC 3339 time in the local time zone, without its milliseconds: `2026-01-02 03:04:05`.
     var readableTime: String { Timestamp(self)?.localText ?? self }
+
+    /// The same with its zone: `2026-01-02 03:04:05 UTC+01:00`.
+    var readableTimeWithZone: String { Timestamp(self).map { "\($0.localText) \($0.localZoneText)" } ?? self }
+
+    /// `in 5 min` or `20 s ago`, for an RFC 3339 time.
+    func relativeTime(at now: Timestamp) -> String? {
+        guard let time = Timestamp(self) else { return nil }
+        let text: String = Duration.milliseconds(abs(time.milliseconds - now.milliseconds)).shortText
+        return time < now ? "\(text) ago" : "in \(text)"
+    }
 }

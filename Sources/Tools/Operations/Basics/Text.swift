@@ -20,3 +20,18 @@ extension String {
     /// The elements of a setting that are separated by commas or spaces.
     var listElements: [String] { split { $0 == "," || $0 == " " }.map(String.init) }
 }
+
+extension Duration {
+    /// Rounded for display: `13 ms`, `2.4 s`, `3 min`, `5 h`, `4 days`.
+    package var shortText: String {
+        let seconds = self / .seconds(1)
+        return switch seconds {
+        case ..<1: "\(Int((seconds * 1_000).rounded())) ms"
+        case ..<10: "\((seconds * 10).rounded() / 10) s"
+        case ..<120: "\(Int(seconds.rounded())) s"
+        case ..<7_200: "\(Int((seconds / 60).rounded())) min"
+        case ..<259_200: "\(Int((seconds / 3_600).rounded())) h"
+        default: "\(Int((seconds / 86_400).rounded())) days"
+        }
+    }
+}

@@ -7,6 +7,7 @@ package struct Journey {
         package var service: String
         /// As the order service wrote it; a newer one may have states that ``outcome`` does not know.
         package var state: String
+        /// 0 if it is unknown, because the entry is from a receipt.
         package var attempt: Int
         package var at: String
         package var detail: String?
@@ -17,13 +18,16 @@ package struct Journey {
         package var subject: String?
 
         package var outcome: Outcome.State? { Outcome.State(rawValue: state) }
+        package var knownAttempt: Int? { attempt > 0 ? attempt : nil }
         package var isFailure: Bool { outcome == .retrying || outcome == .deadLettered }
     }
 
     /// Sorted by time.
     package private(set) var entries: [Entry] = []
 
-    package init() {}
+    package init(entries: [Entry] = []) {
+        self.entries = entries.sorted { $0.at < $1.at }
+    }
 
     /// Reads the journey in the response to `GET /orders/<id>` or `GET /events/<id>`.
     package init(_ order: JSONValue) {

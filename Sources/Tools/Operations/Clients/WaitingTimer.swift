@@ -2,6 +2,7 @@ import ServiceKit
 
 /// A timer that a service has not handled yet.
 package struct WaitingTimer: Decodable, Sendable {
+    package var id: String
     package var type: String
     package var dueAt: String
     package var isQueued: Bool

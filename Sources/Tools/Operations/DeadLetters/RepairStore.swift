@@ -203,13 +203,14 @@ package struct RepairStore: Sendable {
     }
 
     /// The newest discarded messages, newest first.
-    package func discarded(of service: String? = nil, limit: Int) async throws -> [Discarded] {
+    package func discarded(of service: String? = nil, id: String? = nil, limit: Int) async throws -> [Discarded] {
         try await database.read { tx in
             try tx.query(
                 unsafeSQL: """
-                    SELECT * FROM discarded_messages WHERE id >= $3 AND ($1 = '' OR service = $1) ORDER BY id DESC LIMIT $2
+                    SELECT * FROM discarded_messages WHERE id >= $3 AND ($1 = '' OR service = $1) AND ($4 = '' OR id = $4)
+                    ORDER BY id DESC LIMIT $2
                     """,
-                [.text(service ?? ""), .integer(Int64(clamping: limit)), Self.oldestID]
+                [.text(service ?? ""), .integer(Int64(clamping: limit)), Self.oldestID, .text(id ?? "")]
             )
             .compactMap { row in
                 guard let message = try? MessageDetails(snakeCaseJSON: Array(row.text("message").utf8)) else {

@@ -1,4 +1,4 @@
-import OrderEvents
+package import OrderEvents
 import ServiceKit
 
 /// One event at one service, while it is running, waits for a retry, or is a timer that is not due yet.
@@ -20,6 +20,8 @@ package struct Job: Codable, Sendable {
     package var runningMs: Int64?
     /// `server` or `rate-limit`; nil while its handler runs.
     package var waitsFor: String?
+    /// The name of the rate limit that it waits for.
+    package var rateLimit: String?
     package var canStop: Bool?
 
     // Only a retrying or scheduled job has these.
@@ -40,7 +42,17 @@ package struct Job: Codable, Sendable {
 
     package var activity: String {
         guard let waitsFor else { return "running" }
-        return CircuitBreaker.Wait(rawValue: waitsFor) == .server ? "waits for a server" : "waits for a rate limit"
+        guard CircuitBreaker.Wait.Cause(rawValue: waitsFor) == .rateLimit else { return "waits for a server" }
+        return "waits for a rate limit" + (rateLimit.map { " (\($0))" } ?? "")
+    }
+
+    /// What happens if a scheduled job is run now.
+    package func effectOfEarlyRun(at now: Timestamp) -> String {
+        guard let due = dueAt.flatMap({ Timestamp($0) }), due > now else { return "The timer is due already." }
+        let early: String = Duration.milliseconds(due.milliseconds - now.milliseconds).shortText
+        let effect = "would run \(early) early, and its handler acts as if the time had come."
+        return isRepeating == true
+            ? "The timer \(effect) This is an extra run, so the regular one stays scheduled." : "The timer \(effect)"
     }
 
     /// `72 s`, `3 min 5 s`

@@ -19,6 +19,9 @@ package struct JobActions: Sendable {
         package let message: String
     }
 
+    private static let staleListNote: String =
+        " The list of retries could not be updated, so it shows a job until it has run."
+
     private let topology: ServiceTopology
     private let client: ServiceClient
     private let reporter: JobOutcomeReporter
@@ -41,13 +44,16 @@ package struct JobActions: Sendable {
         let rule = "Only a retrying or scheduled job can be run now."
         try await replaceRetry(id, status, rule: rule, with: copyForQueue)
         guard !isDryRun else { return result(id, "Would run the retrying job \(id) now.") }
-        if case .retrying(let last) = status { _ = await reporter.reportAsDue([last]) }
-        return result(id, "Job \(id) is in the queue of \(service) now.")
+        var message = "Job \(id) is in the queue of \(service) now."
+        if case .retrying(let last) = status, await !reporter.reportAsDue([last]) { message += Self.staleListNote }
+        return result(id, message)
     }
 
     private func run(_ timer: Job) async throws -> Result {
         let id: String = timer.id
-        guard !isDryRun else { return result(id, "Would run the scheduled job \(id) now.") }
+        guard !isDryRun else {
+            return result(id, "Would run the scheduled job \(id) now. \(timer.effectOfEarlyRun(at: .now))")
+        }
         let newID: String? = timer.isRepeating == true ? UUIDv7.next().description : nil
         guard try await client.changeTimer(.run, id: id, newID: newID, at: service) == .due else {
             throw CommandError.negativeResult("Job \(id) of \(service) is no longer scheduled.")
@@ -60,16 +66,17 @@ package struct JobActions: Sendable {
     }
 
     package func runAll() async throws -> Result {
-        let count: Int = try await RetryQueues.withLock(of: service, at: client.location) { queues, publisher in
-            guard !isDryRun else { return queues.count }
-            let known: [Journey.Entry] = (try? await client.retries(of: service, limit: 100_000).outcomes) ?? []
+        try await RetryQueues.withLock(of: service, at: client.location) { queues, publisher in
+            guard !isDryRun else {
+                return result(count: queues.count, "Would run \(counted(queues.count, "retrying job")) now.")
+            }
+            let known: [Journey.Entry]? = try? await client.retries(of: service, limit: 100_000).outcomes
             let moved: Set<String> = try await queues.replace(nil, delay: nil, through: publisher, with: copyForQueue)
-            _ = await reporter.reportAsDue(known.filter { moved.contains($0.eventId ?? "") })
-            return moved.count
+            let isReported: Bool = await reporter.reportAsDue((known ?? []).filter { moved.contains($0.eventId ?? "") })
+            var message = "Moved \(counted(moved.count, "retrying job")) to the queue of \(service)."
+            if !moved.isEmpty, known == nil || !isReported { message += Self.staleListNote }
+            return result(count: moved.count, message)
         }
-        let jobs: String = counted(count, "retrying job")
-        let message: String = isDryRun ? "Would run \(jobs) now." : "Moved \(jobs) to the queue of \(service)."
-        return Result(dryRun: isDryRun, count: count, id: nil, message: message)
     }
 
     private func copyForQueue(_ message: Delivery) -> OutgoingMessage {
@@ -82,7 +89,11 @@ package struct JobActions: Sendable {
         let status: JobStatus = await client.status(ofJob: id, at: service)
         if case .running(let job, let worker) = status { return try await stop(job, at: worker) }
         // An earlier run of the command may have ended before this step.
-        if status.isDeadLettered, !isDryRun { _ = await forgetTimer(id) }
+        if status.isDeadLettered, !isDryRun, await !forgetTimer(id) {
+            throw CommandError.negativeResult(
+                "Job \(id) of \(service) is dead-lettered. If it is a timer, repeat this while a worker is running, to remove its row."
+            )
+        }
         var abandoned: AbandonedRetry?
         try await replaceRetry(id, status, rule: "Only a retrying or running job can be failed.") { message in
             let retry = AbandonedRetry(message, of: topology)
@@ -166,6 +177,10 @@ package struct JobActions: Sendable {
 
     private func result(_ id: String, _ message: String) -> Result {
         Result(dryRun: isDryRun, count: 1, id: id, message: message)
+    }
+
+    private func result(count: Int, _ message: String) -> Result {
+        Result(dryRun: isDryRun, count: count, id: nil, message: message)
     }
 }
 

@@ -19,11 +19,31 @@ package struct JobList: Sendable {
         }
     }
 
+    /// Which jobs a list has.
+    package struct Selection: Sendable {
+        /// The largest `offset + limit`.
+        package static let maxEnd: Int = 100_000
+
+        let subject: String?
+        let offset: Int
+        let limit: Int
+
+        var end: Int { offset + limit }
+
+        package init(subject: String?, offset: Int = 0, limit: Int) {
+            self.subject = subject
+            self.offset = offset
+            self.limit = limit
+        }
+    }
+
     package let state: Job.State
     /// Those that have run for the longest time, or are due first.
     package private(set) var jobs: [Job] = []
     /// What the list leaves out, and how it differs from the broker's numbers.
     package private(set) var notes: [String] = []
+    /// Whether further jobs follow.
+    package private(set) var hasMore: Bool = false
     /// Whether the order service or the broker could not be read.
     package private(set) var lacksServer: Bool = false
     /// The number of messages in the retry queues.
@@ -40,7 +60,7 @@ package struct JobList: Sendable {
     package static func read(
         _ state: Job.State,
         of services: [Service],
-        limit: Int,
+        _ selection: Selection,
         _ client: ServiceClient
     ) async -> JobList {
         var list = JobList(state: state)
@@ -49,7 +69,7 @@ package struct JobList: Sendable {
             for service in services {
                 group.addTask {
                     var part = JobList(state: state)
-                    let count: Int = await part.read(service, limit: limit, client)
+                    let count: Int = await part.read(service, selection, client)
                     return (part, count)
                 }
             }
@@ -62,69 +82,101 @@ package struct JobList: Sendable {
         }
         list.notes.sort()
         list.queued = services.reduce(0) { sum, service in sum.flatMap { sum in service.retrying.map { sum + $0 } } }
-        if count > limit { list.notes.append("Only the first \(limit) are listed.") }
+        list.hasMore = count > selection.end
+        if list.hasMore, selection.offset == 0 { list.notes.append("Only the first \(selection.limit) are listed.") }
         // Other timers must not hide the repeating ones, which are few.
         let sorted: [Job] = list.jobs.sorted(by: isBefore)
         let chosen: [Job] = sorted.filter { $0.isRepeating == true } + sorted.filter { $0.isRepeating != true }
-        list.jobs = chosen.prefix(limit).sorted(by: isBefore).map(\.masked)
+        list.jobs = chosen.dropFirst(selection.offset).prefix(selection.limit).sorted(by: isBefore).map(\.masked)
         return list
     }
 
+    /// Jobs that are due at the same time keep the order of their source, so that no job is missing between two pages.
     private static func isBefore(_ first: Job, _ second: Job) -> Bool {
-        (second.runningMs ?? 0, first.dueAt ?? "", first.id) < (first.runningMs ?? 0, second.dueAt ?? "", second.id)
+        (second.runningMs ?? 0, first.dueAt ?? "", first.service) < (
+            first.runningMs ?? 0, second.dueAt ?? "", second.service
+        )
     }
 
     /// Returns how many jobs the service is known to have.
-    private mutating func read(_ service: Service, limit: Int, _ client: ServiceClient) async -> Int {
-        let name: String = service.name
+    private mutating func read(_ service: Service, _ selection: Selection, _ client: ServiceClient) async -> Int {
         switch state {
-        case .running:
-            let workers: [RunningJobs] = await client.runningJobs(of: name)
-            jobs = workers.flatMap(\.jobs)
-            guard let consumers = service.workers else {
-                lacksServer = true
-                notes.append(
-                    "\(name): \(counted(workers.count, "worker")) reached; the number of consumers is unknown."
-                )
-                break
-            }
-            guard consumers > workers.count else { break }
-            notes.append(
-                "\(name): \(consumers - workers.count) of \(counted(consumers, "consumer")) not reached. Such a worker has "
-                    + "no known address, does not respond, is from an earlier release, or is in another language."
-            )
-        case .retrying:
-            lacksServer = service.retrying == nil
-            guard service.retrying != 0 else { break }
-            do {
-                let (outcomes, count): ([Journey.Entry], Int) = try await client.retries(of: name, limit: limit)
-                jobs = outcomes.map(Job.init(retrying:))
-                guard let queued = service.retrying, queued != count else { return count }
-                notes.append(
-                    "\(name): the retry queues have \(counted(queued, "event")), but the stored outcomes show \(count). "
-                        + "Outcomes arrive a little later, a crash can lose some, and a retry that is overdue is not listed."
-                )
-                return count
-            } catch {
-                lacksServer = true
-                notes.append("\(name): its retries are unknown. \(error)")
-            }
-        case .scheduled:
-            do {
-                jobs = try await client.scheduledJobs(of: name, "limit=\(limit + 1)").jobs
-            } catch {
-                guard service.hasTimers else { break }
-                notes.append("\(name): its timers are unknown, because they need a worker of this release. \(error)")
-            }
-            for (index, job) in jobs.enumerated() where job.isRepeating == true {
-                do {
-                    jobs[index].lastResult = try await client.lastOutcome(of: name, "event_type", job.type)
-                } catch {
-                    notes.append("\(name): the last result of \(job.type) is unknown. \(error)")
-                }
-            }
+        case .running: await readRunning(of: service, subject: selection.subject, client)
+        case .retrying: return await readRetries(of: service, selection, client)
+        case .scheduled: await readTimers(of: service, selection, client)
         }
         return jobs.count
+    }
+
+    private mutating func readRunning(of service: Service, subject: String?, _ client: ServiceClient) async {
+        let name: String = service.name
+        let workers: [RunningJobs.Worker] = await client.runningJobs(of: name, subject: subject).workers
+        jobs = workers.filter { $0.subject == subject }.flatMap(\.jobs).sorted { $0.id < $1.id }
+        if workers.contains(where: { $0.subject != subject }) { noteNoSearch(in: name, by: "a worker") }
+        guard let consumers = service.workers else {
+            lacksServer = true
+            notes.append("\(name): \(counted(workers.count, "worker")) reached; the number of consumers is unknown.")
+            return
+        }
+        guard consumers > workers.count else { return }
+        notes.append(
+            "\(name): \(consumers - workers.count) of \(counted(consumers, "consumer")) not reached. Such a worker has "
+                + "no known address, does not respond, is from an earlier release, or is in another language."
+        )
+    }
+
+    /// Returns the number of all that the selection's subject has.
+    private mutating func readRetries(of service: Service, _ selection: Selection, _ client: ServiceClient) async -> Int
+    {
+        let name: String = service.name
+        lacksServer = service.retrying == nil
+        guard service.retrying != 0 else { return 0 }
+        let retries: ServiceClient.Retries
+        do {
+            retries = try await client.retries(of: name, subject: selection.subject, limit: selection.end)
+        } catch {
+            lacksServer = true
+            notes.append("\(name): its retries are unknown. \(error)")
+            return 0
+        }
+        guard retries.subject == selection.subject else {
+            noteNoSearch(in: name, by: "the order service")
+            return 0
+        }
+        jobs = retries.outcomes.map(Job.init(retrying:))
+        if selection.subject == nil, let queued = service.retrying, queued != retries.count {
+            notes.append(
+                "\(name): the retry queues have \(counted(queued, "event")), but the stored outcomes show \(retries.count). "
+                    + "Outcomes arrive a little later, a crash can lose some, and a retry that is overdue is not listed."
+            )
+        }
+        return retries.count
+    }
+
+    private mutating func readTimers(of service: Service, _ selection: Selection, _ client: ServiceClient) async {
+        let name: String = service.name
+        let subject: String = selection.subject.map { "&subject=\($0.percentEncoded)" } ?? ""
+        do {
+            let stored: StoredJobs = try await client.scheduledJobs(of: name, "limit=\(selection.end + 1)\(subject)")
+            guard stored.subject == selection.subject else { return noteNoSearch(in: name, by: "a worker") }
+            jobs = stored.jobs
+        } catch {
+            guard service.hasTimers else { return }
+            notes.append("\(name): its timers are unknown, because they need a worker of this release. \(error)")
+        }
+        for (index, job) in jobs.enumerated() where job.isRepeating == true {
+            do {
+                jobs[index].lastResult = try await client.lastOutcome(of: name, "event_type", job.type)
+            } catch {
+                notes.append("\(name): the last result of \(job.type) is unknown. \(error)")
+            }
+        }
+    }
+
+    private mutating func noteNoSearch(in service: String, by program: String) {
+        notes.append(
+            "\(service): jobs may be missing, because \(program) is from a release that cannot search by subject."
+        )
     }
 }
 

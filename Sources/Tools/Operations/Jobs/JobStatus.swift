@@ -7,6 +7,8 @@ enum JobStatus {
     struct Facts {
         /// The job, if a worker is running it.
         var running: (job: Job, worker: WorkerAddress)?
+        /// Whether a worker has not responded with its running jobs.
+        var hasSilentWorker: Bool = false
         /// The last outcome that the order service has stored, or why it could not be read.
         var lastOutcome: Result<Journey.Entry?, CommandError> = .success(nil)
         /// Nil if no worker has responded.
@@ -40,12 +42,14 @@ enum JobStatus {
     }
 
     private static func reason(_ name: String, _ facts: Facts) -> CommandError {
+        let silence: String = facts.hasSilentWorker ? " A worker did not respond, so the job may be running there." : ""
         switch facts.lastOutcome {
-        case .failure(let error): return .unavailable("\(name) is in an unknown state. \(error)")
-        case .success(.some): return .negativeResult("\(name) is due for its retry, so it is probably queued.")
+        case .failure(let error): return .unavailable("\(name) is in an unknown state.\(silence) \(error)")
+        case .success(.some):
+            return .negativeResult("\(name) is due for its retry, so it is probably queued.\(silence)")
         case .success(nil):
             let timers: String = facts.stored == nil ? " No worker has responded about its timers." : ""
-            return .negativeResult("\(name) is in an unknown state: it may be queued, or not exist.\(timers)")
+            return .negativeResult("\(name) is in an unknown state: it may be queued, or not exist.\(silence)\(timers)")
         }
     }
 
@@ -55,23 +59,26 @@ enum JobStatus {
 }
 
 extension ServiceClient {
-    /// Asks the sources in the order in which a job passes them, and only until one of them has the job.
     func status(ofJob id: String, at service: String) async -> JobStatus {
-        var facts = JobStatus.Facts()
-        func status() -> JobStatus { JobStatus(of: "Job \(id) of \(service)", facts, at: .now) }
-        for worker in await runningJobs(of: service) {
+        JobStatus(of: "Job \(id) of \(service)", await facts(ofJob: id, at: service), at: .now)
+    }
+
+    /// Asks the sources in the order in which a job passes them, and only until one of them has the job.
+    func facts(ofJob id: String, at service: String) async -> JobStatus.Facts {
+        let running: RunningJobs = await runningJobs(of: service)
+        for worker in running.workers {
             guard let job = worker.jobs.first(where: { $0.id == id }), let address = worker.address else { continue }
-            facts.running = (job, address)
-            return status()
+            return JobStatus.Facts(running: (job, address))
         }
+        var facts = JobStatus.Facts(hasSilentWorker: running.isIncomplete)
         do {
             facts.lastOutcome = .success(try await lastOutcome(of: service, "event_id", id))
         } catch {
             facts.lastOutcome = .failure(error)
         }
-        if case .retrying(let last) = status() { return .retrying(last) }
+        if case .retrying = JobStatus(of: id, facts, at: .now) { return facts }
         // If this fails and the state stays unknown, its reason says so.
         facts.stored = try? await scheduledJobs(of: service, "id=\(id.percentEncoded)")
-        return status()
+        return facts
     }
 }

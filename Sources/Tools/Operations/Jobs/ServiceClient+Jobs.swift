@@ -3,50 +3,65 @@ import OrderEvents
 import RabbitMQ
 import ServiceKit
 
-/// What one worker is doing.
-package struct RunningJobs: Decodable, Sendable {
-    var worker: String
-    package var jobs: [Job]
-    var address: WorkerAddress?
-}
-
-/// One of the instances behind a base URL.
-struct WorkerAddress: Decodable, Sendable {
-    var url: String
-    /// Replaces the header `Host` if the URL has an IP address in place of the name.
-    var host: String?
-}
-
 extension ServiceClient {
+    /// The last outcomes of the first jobs whose retry is not due yet.
+    struct Retries: Decodable {
+        var outcomes: [Journey.Entry]
+        /// The number of all.
+        var count: Int
+        /// The subject that was requested; nil if the order service is from a release that cannot search.
+        var subject: String?
+    }
+
+    private enum WorkerResponse {
+        case list(RunningJobs.Worker)
+        /// Nothing listens at the address, so no job runs there.
+        case noWorker
+        case noList
+    }
+
     private static let listTimeout: Duration = .seconds(5)
 
-    /// Asks every worker of the service. Leaves out those that do not respond, or are from an earlier release.
-    package func runningJobs(of service: String, within timeout: Duration = .seconds(5)) async -> [RunningJobs] {
+    /// Asks every worker of the service.
+    package func runningJobs(
+        of service: String,
+        subject: String? = nil,
+        within timeout: Duration = .seconds(5)
+    ) async -> RunningJobs {
         let replaced: [String] = location.replacedWorkers(of: service)
-        return await withTaskGroup(of: RunningJobs?.self) { group in
+        let path: String = "/live-jobs/running" + (subject.map { "?subject=\($0.percentEncoded)" } ?? "")
+        return await withTaskGroup(of: WorkerResponse.self) { group in
             for url in addresses(of: service) + replaced {
                 for address in await Self.instances(behind: url) {
-                    group.addTask {
-                        guard
-                            let response = try? await send(
-                                "/live-jobs/running",
-                                to: address,
-                                timeout: timeout
-                            ),
-                            response.status == 200, var running = try? RunningJobs(snakeCaseJSON: response.body)
-                        else { return nil }
-                        running.address = address
-                        for index in running.jobs.indices { running.jobs[index].worker = running.worker }
-                        return running
-                    }
+                    group.addTask { await ask(address, path, timeout: timeout) }
                 }
             }
+            var running = RunningJobs()
             // A worker can have several addresses, and both processes of a restart have the same name.
-            var workers: [String: RunningJobs] = [:]
-            for await case let running? in group {
-                workers[replaced.first { $0 == running.address?.url } ?? running.worker] = running
+            var workers: [String: RunningJobs.Worker] = [:]
+            for await response in group {
+                switch response {
+                case .list(let list): workers[replaced.first { $0 == list.address?.url } ?? list.worker] = list
+                case .noWorker: break
+                case .noList: running.isIncomplete = true
+                }
             }
-            return Array(workers.values)
+            running.workers = Array(workers.values)
+            return running
+        }
+    }
+
+    private func ask(_ address: WorkerAddress, _ path: String, timeout: Duration) async -> WorkerResponse {
+        do {
+            let response: HTTPResponse = try await send(path, to: address, timeout: timeout)
+            guard response.status == 200, var list = try? RunningJobs.Worker(snakeCaseJSON: response.body) else {
+                return .noList
+            }
+            list.address = address
+            for index in list.jobs.indices { list.jobs[index].worker = list.worker }
+            return .list(list)
+        } catch {
+            return error.kind == .unreachable ? .noWorker : .noList
         }
     }
 
@@ -77,7 +92,7 @@ extension ServiceClient {
         return try await http.send(request)
     }
 
-    /// The timers that are not due yet: the next ones of each type, or the one with an id.
+    /// The timers that are not due yet: the next ones of each type or of one subject, or the one with an id.
     func scheduledJobs(of service: String, _ query: String) async throws(CommandError) -> StoredJobs {
         try await get(StoredJobs.self, "/live-jobs/scheduled?\(query)", from: service, timeout: Self.listTimeout)
     }
@@ -112,15 +127,10 @@ extension ServiceClient {
             .flatMap { JobRequest.Reply(rawValue: $0) }
     }
 
-    /// The last outcomes of the first jobs whose retry is not due yet, and the number of all.
-    func retries(of service: String, limit: Int) async throws(CommandError) -> (outcomes: [Journey.Entry], count: Int) {
-        struct List: Decodable {
-            var outcomes: [Journey.Entry]
-            var count: Int
-        }
-        let path: String = "/jobs/\(service.percentEncoded)/retrying?limit=\(limit)"
-        let list: List = try await get(List.self, path, from: Topology.orderServiceName)
-        return (list.outcomes, list.count)
+    func retries(of service: String, subject: String? = nil, limit: Int) async throws(CommandError) -> Retries {
+        let query: String = "limit=\(limit)" + (subject.map { "&subject=\($0.percentEncoded)" } ?? "")
+        let path = "/jobs/\(service.percentEncoded)/retrying?\(query)"
+        return try await get(Retries.self, path, from: Topology.orderServiceName)
     }
 
     /// - Parameter name: `event_id` or `event_type`.

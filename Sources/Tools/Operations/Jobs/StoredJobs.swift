@@ -2,6 +2,11 @@
 struct StoredJobs: Decodable, Sendable {
     /// The timers that are not in the queue yet.
     var jobs: [Job]
-    /// If one job was requested, the state in its receipt.
+    /// The subject that was requested; nil if the worker is from a release that cannot search.
+    var subject: String?
+
+    // If one job was requested, its receipt. A worker of 1.4.0 returns only the state.
     var state: String?
+    var detail: String?
+    var handledAt: String?
 }

@@ -76,11 +76,11 @@ struct EventsCommand: AsyncParsableCommand {
         }
 
         func run() async throws {
-            let client = ServiceClient(try await location.locate())
-            guard let (event, journey) = try await client.eventWithJourney(id) else {
-                throw CommandError.negativeResult("Event \(id) does not exist, or is older than event.retention.")
-                    .adding("A timer has no result until it has run; see `orderctl jobs list`.")
-            }
+            // With one connection, a frozen worker would delay the requests to all others.
+            let client = ServiceClient(try await location.locate(), connections: 16)
+            let found: (event: LoggedEvent?, journey: Journey)? = try await client.eventWithJourney(id)
+            let event: LoggedEvent? = found?.event
+            let journey: Journey = if let found { found.journey } else { try await resultsFromWorkers(client) }
             let message: MessageDetails? = event.map { MessageDetails($0.message(exchange: OrderEvents.exchange)) }
             guard !location.json else {
                 return try Console.json(Output(id: id, event: event, message: message, journey: journey.entries))
@@ -91,6 +91,24 @@ struct EventsCommand: AsyncParsableCommand {
             message.add(to: &table)
             // The body stays last, where scripts expect it.
             Console.line([table.text, journey.text, message.body].joined(separator: "\n\n"))
+        }
+
+        /// The order service cannot find the timer of an order by its id, but its worker has a receipt.
+        private func resultsFromWorkers(_ client: ServiceClient) async throws(CommandError) -> Journey {
+            let jobs: [JobDetails] = await client.timers(withID: id)
+            let journey = Journey(entries: jobs.flatMap(\.results))
+            guard journey.entries.isEmpty else { return journey }
+            if let job = jobs.first(where: \.exists) {
+                throw .negativeResult(
+                    "Event \(id) is \(job.state) at \(job.service), and no result is known; see `orderctl jobs list`."
+                )
+            }
+            let error: CommandError = .negativeResult("Event \(id) does not exist, or is older than event.retention.")
+            let silent: [String] = jobs.filter(\.lacksWorker).map(\.service)
+            guard !silent.isEmpty else { throw error.adding("A timer has no result until it has run.") }
+            throw error.adding(
+                "It may also be a timer of a service whose workers did not respond: \(silent.joined(separator: ", "))."
+            )
         }
     }
 }

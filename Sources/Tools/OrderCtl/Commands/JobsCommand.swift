@@ -19,19 +19,23 @@ struct JobsCommand: AsyncParsableCommand {
 
         @Argument(help: "Only the jobs of this service.", transform: serviceName) var service: String?
         @Option(help: "Only the jobs in this state.") var state: Job.State?
+        @Option(help: "Only the jobs with this subject, such as the id of an order.", transform: textArgument)
+        var subject: String?
         @Option(help: "Maximum number of jobs in each state.") var limit: Int = 50
         @OptionGroup var location: LocationOptions
 
         func validate() throws {
-            try check("--limit", limit, in: 1...100_000)
+            try check("--limit", limit, in: 1...JobList.Selection.maxEnd)
+            guard subject?.isEmpty != true else { throw ValidationError("--subject must not be empty") }
         }
 
         func run() async throws {
             let client = ServiceClient(try await location.locate(), connections: 8)
             let (services, warning): ([JobList.Service], String?) = try await JobList.Service.read(service, client)
+            let selection = JobList.Selection(subject: subject, limit: limit)
             var lists: [JobList] = []
             for state in state.map({ [$0] }) ?? Job.State.allCases {
-                lists.append(await JobList.read(state, of: services, limit: limit, client))
+                lists.append(await JobList.read(state, of: services, selection, client))
             }
             if location.json {
                 try Console.json(lists.flatMap(\.jobs))
@@ -49,7 +53,10 @@ struct JobsCommand: AsyncParsableCommand {
     struct Run: AsyncParsableCommand {
         static let configuration: CommandConfiguration = CommandConfiguration(
             abstract: "Runs a retrying or scheduled job now.",
-            discussion: "A repeating timer gets an extra run with a new id, so the regular one still happens."
+            discussion: """
+                The handler of a timer acts as if its time had come; --dry-run shows how early that is. A repeating timer gets an \
+                extra run with a new id, so the regular one still happens.
+                """
         )
 
         @Option(help: "The id of the job's event.", transform: textArgument) var id: String?

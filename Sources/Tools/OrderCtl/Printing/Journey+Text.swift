@@ -10,10 +10,10 @@ extension Journey {
                 entry.at,
                 entry.service,
                 entry.state,
-                "\(entry.attempt)",
+                entry.knownAttempt.map { "\($0)" } ?? "-",
                 entry.eventType ?? "-",
                 entry.knownNextAt ?? "-",
-                String((entry.detail ?? "-").prefix(80))
+                entry.detail ?? "-"
             )
         }
         return table.text

@@ -1,0 +1,123 @@
+import HTTPTypes
+import Operations
+import OrderEvents
+import RabbitMQ
+import ServiceKit
+
+extension DashboardPages {
+    /// `/jobs?service=<name>&id=<event id>`: one job, with its actions.
+    func jobPage(_ id: String, at service: String, _ address: PageAddress) async throws -> Page {
+        guard service.isServiceName else { throw HTTPProblem(.notFound, "Unknown service.") }
+        let client = ServiceClient(try await location(), http: monitor.http)
+        let details = await JobDetails(of: id, at: service, order: address.query["order"], client)
+        let summary = JobSummary(id, details, notice: try await notice(at: address), address, at: .now)
+        return Page(
+            title: "Job \(details.type ?? id) at \(service)",
+            section: "jobs",
+            regions: [region("job", summary), await journeyRegion(details.results, of: service)]
+        )
+    }
+
+    /// `/jobs?id=<event id>`: the results of all services, with links to their jobs.
+    func eventPage(_ id: String, _ address: PageAddress, _ state: SystemMonitor.State) async throws -> Page {
+        struct Link {
+            let service: String
+            let link: String
+        }
+        struct Links {
+            let root: String
+            let jobs: [Link]
+        }
+        let client = ServiceClient(try await location(), http: monitor.http)
+        let entries: [Journey.Entry]
+        var services: Set<String>
+        if let (event, journey) = try await client.eventWithJourney(id) {
+            entries = journey.entries
+            services = Set(state.services.filter { $0.types?.contains(event?.type ?? "") == true }.map(\.name))
+        } else {
+            let timers: [JobDetails] = await client.timers(withID: id).filter(\.exists)
+            guard !timers.isEmpty else {
+                throw HTTPProblem(.notFound, "This event does not exist, or has no result yet.")
+            }
+            entries = timers.flatMap(\.results)
+            services = Set(timers.map(\.service))
+        }
+        services.formUnion(entries.map(\.service))
+        services.remove(Topology.orderServiceName)
+        let links: [Link] = services.sorted().map { Link(service: $0, link: PageAddress.job(id, at: $0, subject: nil)) }
+        return Page(
+            title: "Event \(id)",
+            section: "jobs",
+            regions: [region("job-links", Links(root: address.root, jobs: links)), await journeyRegion(entries)]
+        )
+    }
+
+    private func journeyRegion(_ entries: [Journey.Entry], of service: String? = nil) async -> Region {
+        struct Steps {
+            let steps: [OrderSummary.Step]
+            /// Set if the steps are those of one service.
+            let onlyService: String?
+        }
+        let repairs: RepairHistory? = await discards.history(for: entries, in: store)
+        let steps: [OrderSummary.Step] = entries.map { entry in
+            var entry: Journey.Entry = entry
+            entry.detail = entry.detail.map(PersonalData.withoutAddresses)
+            return OrderSummary.Step(entry, repairs, withDate: true)
+        }
+        return region("journey", Steps(steps: steps, onlyService: service))
+    }
+}
+
+/// One job, for the template `job`.
+struct JobSummary {
+    let root: String
+    let notice: String?
+    let service: String
+    let id: String
+    let type: String
+    let subject: String
+    /// The page for a subject that is an id.
+    let subjectLink: String?
+    let state: String
+    let isDeadLettered: Bool
+    let cells: [JobCell]
+    let notes: [String]
+    /// The page with the results of all services; nil for a timer, which belongs to one.
+    let eventLink: String?
+    /// This page, to which its form is sent.
+    let link: String
+    let hasActions: Bool
+    let isRetrying: Bool
+    /// For a scheduled job, what running it now would do.
+    let earlyRun: String?
+    let mayStop: Bool
+    let cannotStop: Bool
+
+    init(_ id: String, _ details: JobDetails, notice: String?, _ address: PageAddress, at now: Timestamp) {
+        let job: Job? = details.job
+        self.id = id
+        self.notice = notice
+        root = address.root
+        service = details.service
+        type = details.type ?? "unknown type"
+        subject =
+            details.subject.map { $0.isEmpty ? "none" : PersonalData.withoutAddresses($0) }
+            ?? (job == nil ? "unknown" : "none")
+        subjectLink = PageAddress.subject(details.subject, of: details.type)
+        state = details.state
+        isDeadLettered = details.state == Outcome.State.deadLettered.rawValue
+        let attempts: String = details.results.last?.knownAttempt.map { "\($0)" } ?? "unknown"
+        cells =
+            job.map { JobCell.cells(of: $0, at: now).filter { !$0.text.isEmpty } } ?? [
+                JobCell(label: "Attempts", text: attempts)
+            ]
+        notes = details.notes
+        link = PageAddress.job(id, at: service, subject: details.subject)
+        eventLink = details.isLogged ? "jobs" + PageAddress.query(["id": id]) : nil
+        hasActions = address.mayChange && job != nil
+        isRetrying = job?.state == .retrying
+        earlyRun = job?.state == .scheduled ? job?.effectOfEarlyRun(at: now) : nil
+        mayStop = job?.canStop == true
+        cannotStop = job?.state == .running && !mayStop
+    }
+}

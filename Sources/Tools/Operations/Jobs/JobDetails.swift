@@ -1,0 +1,97 @@
+import OrderEvents
+import ServiceKit
+
+/// Everything that is known about one job, in any state.
+package struct JobDetails: Sendable {
+    private static let unknownState: String = "unknown"
+
+    package let service: String
+    /// Such as `retrying`, `done` or `unknown`.
+    package private(set) var state: String = JobDetails.unknownState
+    /// Without personal data. Nil unless it is running, retrying or scheduled.
+    package private(set) var job: Job?
+    package private(set) var type: String?
+    package private(set) var subject: String?
+    /// Whether the event log has its event, so that other services may have received it, too.
+    package private(set) var isLogged: Bool = false
+    /// The outcomes of its attempts, oldest first.
+    package private(set) var results: [Journey.Entry] = []
+    /// What could not be found out, and why.
+    package private(set) var notes: [String] = []
+    /// Whether a worker may have the job or its receipt, but has not responded.
+    package private(set) var lacksWorker: Bool = false
+
+    /// Whether a source has shown that the service has this job, or had it.
+    package var exists: Bool { state != Self.unknownState || !results.isEmpty }
+
+    /// - Parameter order: The order that the job may belong to. The outcomes of an order's timer are stored only in that
+    ///   order's journey, and its receipt does not name the order.
+    package init(of id: String, at service: String, order: String? = nil, _ client: ServiceClient) async {
+        self.service = service
+        var facts: JobStatus.Facts = await client.facts(ofJob: id, at: service)
+        // If the outcome could not be read, the reading of the results fails, too, and adds a note.
+        let last: Journey.Entry? = try? facts.lastOutcome.get()
+        let found: Job? = facts.running?.job ?? facts.stored?.jobs.first
+        type = found?.type ?? last?.eventType
+        subject = found?.subject ?? last?.subject
+        do {
+            try await readResults(of: id, order: subject ?? order, client)
+            if last == nil { facts.lastOutcome = .success(results.last) }
+        } catch {
+            notes.append("Its results are unknown. \(error)")
+        }
+        if let stored = facts.stored, let state = stored.state, let time = stored.handledAt,
+            !results.contains(where: { $0.state == state })
+        {
+            results.append(
+                Journey.Entry(
+                    service: service,
+                    state: state,
+                    attempt: 0,
+                    at: time,
+                    detail: stored.detail,
+                    eventType: type,
+                    eventId: id
+                )
+            )
+        }
+        switch JobStatus(of: "This job", facts, at: .now) {
+        case .running(let job, _), .scheduled(let job): self.job = job.masked
+        case .retrying(let outcome): job = Job(retrying: outcome).masked
+        case .ended(let state): self.state = state
+        case .unknown(let reason):
+            notes.append(reason.message)
+            lacksWorker = facts.hasSilentWorker || facts.stored == nil
+        }
+        state = job?.state.rawValue ?? state
+    }
+
+    private mutating func readResults(of id: String, order: String?, _ client: ServiceClient) async throws(CommandError)
+    {
+        if let (event, journey) = try await client.eventWithJourney(id) {
+            results = journey.entries.filter { $0.service == service }
+            isLogged = event != nil
+            subject = event?.subject ?? subject
+            type = event?.type ?? type
+        } else if let order = order.flatMap({ UUIDv7($0) }), let json = try await client.json("/orders/\(order)") {
+            results = Journey(json).entries.filter { $0.service == service && $0.eventId == id }
+            if !results.isEmpty { subject = order.description }
+        }
+        type = type ?? results.first?.eventType
+    }
+}
+
+extension ServiceClient {
+    /// Asks each service that has timers for this id. The order service knows a timer only after it has run, and cannot find
+    /// the timer of an order by its id.
+    package func timers(withID id: String) async -> [JobDetails] {
+        let known = await KnownServices(self, timeout: .seconds(5))
+        let services: [String] = known.names.filter { known.records[$0]?.hasTimers ?? known.addressed.contains($0) }
+        return await withTaskGroup(of: JobDetails.self) { group in
+            for service in services {
+                group.addTask { await JobDetails(of: id, at: service, self) }
+            }
+            return await group.reduce(into: []) { $0.append($1) }.sorted { $0.service < $1.service }
+        }
+    }
+}
