@@ -91,6 +91,9 @@ enum OrderService {
             host: settings.host,
             port: settings.port,
             portKey: "http.port",
+            rootHint:
+                "This is the order service: POST /orders places an order, /openapi.yaml describes all routes, and "
+                + "/health/ready shows whether the service works.",
             limits: settings.limits,
             logger: logger,
             onListening: { [host = settings.host] in

@@ -47,7 +47,9 @@ extension OrderRoutes {
         var query: QueryReader = QueryReader(request)
         let isPersonal: Bool = query.value("personal", "must be true or false") { Bool($0) } ?? false
         try query.finish()
-        if isPersonal, let problem = APIKeys.refusal(of: request.bearerToken.flatMap(keys.key), for: .admin) {
+        if isPersonal,
+            let problem = APIKeys.refusal(of: request, with: request.bearerToken.flatMap(keys.key), for: .admin)
+        {
             throw problem
         }
         // The journey is read first, so that the status is never older than it.

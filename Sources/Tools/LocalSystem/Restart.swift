@@ -45,7 +45,8 @@ package final class Restart: Sendable {
                 )
             }
             throw CommandError.usage(
-                "unknown service \(service); the system in \(directory) has workers of \(known.joined(separator: ", "))"
+                "unknown service \(service); the system in \(directory) has workers of \(known.joined(separator: ", "))."
+                    + serviceSuggestion(for: service, among: known)
             )
         }
         let signals = await UnixSignalsSequence(trapping: .sigint, .sigterm)

@@ -28,9 +28,10 @@ package struct Scaling {
             throw CommandError.settings("Another version of `orderctl up` runs in \(directory); restart it.")
         }
         for request in requests where !services.contains(request.service) {
+            let suggestion: String = serviceSuggestion(for: request.service, among: services)
             throw CommandError.usage(
-                "unknown service \(request.service); the system in \(directory) has \(services.joined(separator: ", "))"
-                    + ". To add a new service, restart `orderctl up`."
+                "unknown service \(request.service); the system in \(directory) has \(services.joined(separator: ", "))."
+                    + (suggestion.isEmpty ? " To add a new service, restart `orderctl up`." : suggestion)
             )
         }
         if requests.contains(where: { $0.service == ProgramFolder.webhooks && $0.count > 0 }), !before.hasEndpoint {

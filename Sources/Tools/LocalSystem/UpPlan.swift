@@ -361,7 +361,8 @@ package struct UpPlan: Sendable {
     ) throws(CommandError) -> [(service: String, name: String)] {
         for service in counts.keys.sorted() where !built.contains(service) {
             throw .usage(
-                "there is no \(service)-worker in the directory of orderctl; services: \(built.joined(separator: ", "))"
+                "there is no \(service)-worker in the directory of orderctl; services: \(built.joined(separator: ", "))."
+                    + serviceSuggestion(for: service, among: built)
             )
         }
         return built.flatMap { service in

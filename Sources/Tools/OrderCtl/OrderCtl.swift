@@ -14,8 +14,12 @@ struct OrderCtl: AsyncParsableCommand {
         commandName: "orderctl",
         abstract: "Runs, monitors and repairs the order system.",
         discussion: """
-            Every command except `up` finds a running `orderctl up` through <directory>/up.json. If there is none, and no \
-            directory was given, it uses the settings: flag, environment variable, Config/orderctl.yaml, default.
+            To begin, run `orderctl up`, as Config/run does. Then, in a second terminal and the same folder:
+
+              orderctl submit --user 123 --product 1 --quantity 2 --price 9.99
+              orderctl orders               lists the orders
+              orderctl scale inventory=3    starts more workers
+              orderctl doctor               reports what is wrong
 
             Exit codes: 0 success; 1 negative result: a check found a problem, or an object does not exist; 64 usage; \
             69 a required server is unavailable; 70 internal error; 78 configuration.
@@ -25,24 +29,27 @@ struct OrderCtl: AsyncParsableCommand {
             CommandGroup(
                 name: "Run the system",
                 subcommands: [
-                    UpCommand.self, ScaleCommand.self, RestartCommand.self, ServicesCommand.self, DashboardCommand.self,
-                    InitCommand.self, KeyCommand.self, BrokerCommand.self, BenchCommand.self, SoakCommand.self,
+                    UpCommand.self, DoctorCommand.self, ScaleCommand.self, RestartCommand.self, ServicesCommand.self,
+                    DashboardCommand.self, BenchCommand.self, SoakCommand.self,
                 ]
             ),
             CommandGroup(
                 name: "Orders and stock",
                 subcommands: [
                     SubmitCommand.self, ShowCommand.self, OrdersCommand.self, CancelCommand.self, ShipCommand.self,
-                    StockCommand.self, StatsCommand.self,
+                    StockCommand.self, StatsCommand.self, MessageCommand.self,
                 ]
             ),
-            CommandGroup(name: "Messages to customers", subcommands: [MessageCommand.self]),
-            CommandGroup(name: "Jobs", subcommands: [JobsCommand.self]),
-            CommandGroup(name: "Dead letters", subcommands: [DeadLettersCommand.self]),
-            CommandGroup(name: "Event log", subcommands: [EventsCommand.self]),
             CommandGroup(
-                name: "Checks and queues",
-                subcommands: [DoctorCommand.self, AuditCommand.self, TimersCommand.self, TopologyCommand.self]
+                name: "Jobs and events",
+                subcommands: [
+                    JobsCommand.self, DeadLettersCommand.self, EventsCommand.self, AuditCommand.self,
+                    TimersCommand.self,
+                ]
+            ),
+            CommandGroup(
+                name: "Setup",
+                subcommands: [InitCommand.self, KeyCommand.self, BrokerCommand.self, TopologyCommand.self]
             ),
             CommandGroup(
                 name: "Data",
@@ -74,12 +81,30 @@ struct OrderCtl: AsyncParsableCommand {
             let code = exitCode(for: error)
             // Help and version are printed to standard output.
             guard code != .success else { exit(withError: error) }
+            if code == .validationFailure, let command = intendedCommand(in: CommandLine.arguments.dropFirst()) {
+                end("orderctl: unknown command. Did you mean `\(command)`?", code.rawValue)
+            }
             // 1 is a negative result, not an unexpected error.
             end(
                 fullMessage(for: error),
                 code == .failure ? ServiceKit.ExitCode.failure.rawValue : code.rawValue
             )
         }
+    }
+
+    /// The nearest command, such as `orderctl jobs list`, if the arguments begin with a misspelled one.
+    static func intendedCommand(in arguments: some Sequence<String>) -> String? {
+        var commands: [any ParsableCommand.Type] = configuration.subcommands
+        var path = "orderctl"
+        for argument in arguments {
+            guard let command = commands.first(where: { $0._commandName == argument }) else {
+                guard !argument.hasPrefix("-") else { return nil }
+                return nearestName(to: argument, among: commands.map { $0._commandName }).map { "\(path) \($0)" }
+            }
+            commands = command.configuration.subcommands
+            path += " \(argument)"
+        }
+        return nil
     }
 
     private static func end(_ message: String, _ code: Int32) -> Never {

@@ -1,4 +1,4 @@
-import Hummingbird
+package import Hummingbird
 
 /// The clients that may use a program: the setting `http.keys`.
 ///
@@ -126,10 +126,15 @@ package struct APIKeys: Sendable {
         request.bearerToken.flatMap { key($0) }
     }
 
-    /// The response to a request whose key is missing or lacks the scope.
-    package static func refusal(of key: Key?, for scope: Scope) -> HTTPProblem? {
+    /// The response to a request whose key is missing, is unknown, or lacks the scope.
+    ///
+    /// - Parameter key: The request's key, if it is one of these.
+    package static func refusal(of request: Request, with key: Key?, for scope: Scope) -> HTTPProblem? {
         guard let key else {
-            let detail: String = "This call requires an API key: Authorization: Bearer <key>."
+            let detail: String =
+                request.bearerToken == nil
+                ? "This call requires an API key: Authorization: Bearer <key>."
+                : "This API key is unknown. Its entry must be in the setting http.keys when the program starts."
             return HTTPProblem(.unauthorized, detail, headers: [.wwwAuthenticate: "Bearer"])
         }
         guard key.scopes.isDisjoint(with: [scope, .admin]) else { return nil }

@@ -28,6 +28,7 @@ package struct HTTPServer: Service {
     ///   - port: 0 for a free port.
     ///   - portKey: The setting to name if the address cannot be used.
     ///   - message: Logged together with the address.
+    ///   - rootHint: What the 404 for the path `/` suggests instead.
     ///   - onListening: Receives the port.
     package init(
         router: Router<ServiceRequestContext>,
@@ -35,11 +36,12 @@ package struct HTTPServer: Service {
         port: Int,
         portKey: String,
         message: String = "Listening",
+        rootHint: String? = nil,
         limits: HTTPLimits = HTTPLimits(),
         logger: Logger,
         onListening: @escaping @Sendable (Int) -> Void = { _ in }
     ) {
-        router.add(middleware: UnroutedRequests(router))
+        router.add(middleware: UnroutedRequests(router, rootHint: rootHint))
         responder = router.buildResponder()
         self.host = host
         self.port = port

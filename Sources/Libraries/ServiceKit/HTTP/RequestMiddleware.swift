@@ -156,7 +156,7 @@ private struct RequestMiddleware: RouterMiddleware {
             }
         }
         guard needsKey else { return }
-        if let problem = APIKeys.refusal(of: key, for: scope) {
+        if let problem = APIKeys.refusal(of: request, with: key, for: scope) {
             unauthorized.increment()
             throw problem
         }

@@ -5,8 +5,11 @@ import Hummingbird
 /// As the last middleware of a router, added after all routes, it only sees such requests.
 struct UnroutedRequests: RouterMiddleware {
     private let routes: [(path: RouterPath, method: HTTPRequest.Method)]
+    private let rootHint: String?
 
-    init(_ router: Router<ServiceRequestContext>) {
+    /// - Parameter rootHint: Is added to the 404 for the path `/`.
+    init(_ router: Router<ServiceRequestContext>, rootHint: String? = nil) {
+        self.rootHint = rootHint
         routes = router.routes.map { ($0.path, $0.method) }
     }
 
@@ -24,7 +27,10 @@ struct UnroutedRequests: RouterMiddleware {
             : routes.filter { route in
                 route.path.count == path.count && zip(route.path, path).allSatisfy { $0 ~= $1 }
             }
-        guard !matching.isEmpty else { throw HTTPProblem(.notFound, "Not found.") }
+        guard !matching.isEmpty else {
+            guard path.isEmpty, let rootHint else { throw HTTPProblem(.notFound, "Not found.") }
+            throw HTTPProblem(.notFound, "Not found. \(rootHint)")
+        }
         var methods = Set(matching.map(\.method.rawValue))
         // HTTPComplianceHandler turns HEAD into GET.
         if methods.contains("GET") { methods.insert("HEAD") }

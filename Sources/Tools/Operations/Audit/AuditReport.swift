@@ -26,6 +26,10 @@ package struct AuditReport: Encodable {
         package var detail: String
     }
 
+    private enum CodingKeys: CodingKey {
+        case services, findings, unfinished, period, notJudged, leftOut, hints, clean
+    }
+
     package static let maxListed = 100
 
     /// The number of events by service and state.
@@ -33,6 +37,8 @@ package struct AuditReport: Encodable {
     package private(set) var findings: [Finding] = []
     /// The first orders that are in a queue or are dead letters.
     package private(set) var unfinished: [String] = []
+    /// The first lines about dead letters, also those for which a backlog has left no room in `unfinished`. Not in the JSON.
+    package private(set) var deadLetters: [String] = []
     package var period: Period?
     package var notJudged: [String] = []
     /// The known services that were not checked, each with the reason.
@@ -43,8 +49,10 @@ package struct AuditReport: Encodable {
 
     mutating func count(_ state: State, _ service: String, _ order: String? = nil, _ detail: String = "") {
         services[service, default: [:]][state.rawValue, default: 0] += 1
-        guard let order, unfinished.count < Self.maxListed else { return }
-        unfinished.append("\(order)  \(service): \(state.rawValue): \(detail)")
+        guard let order else { return }
+        let line = "\(order)  \(service): \(state.rawValue): \(detail)"
+        if unfinished.count < Self.maxListed { unfinished.append(line) }
+        if state == .dead, deadLetters.count < Self.maxListed { deadLetters.append(line) }
     }
 
     mutating func add(_ kind: State, _ service: String, _ order: String?, _ detail: String, isAllowed: Bool = false) {

@@ -1,7 +1,14 @@
 import RabbitMQ
+import ServiceKit
 
 /// `1 order`, `2 orders`
 package func counted(_ count: Int, _ noun: String) -> String { "\(count) \(noun)\(count == 1 ? "" : "s")" }
+
+/// A sentence such as ` Did you mean inventory?` for a misspelled service, or for the name of its worker; otherwise empty.
+package func serviceSuggestion(for name: String, among services: [String]) -> String {
+    nearestName(to: name.replacing(/-worker(-[0-9]+)?$/, with: ""), among: services).map { " Did you mean \($0)?" }
+        ?? ""
+}
 
 extension String {
     /// The first characters, followed by `…` if there are more.

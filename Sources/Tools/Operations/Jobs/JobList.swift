@@ -188,7 +188,10 @@ extension JobList.Service {
     ) async throws -> (services: [Self], warning: String?) {
         let known: KnownServices = await KnownServices(client, timeout: .seconds(5))
         if let name, known.warning == nil, !known.names.contains(name), !known.queues.contains(name) {
-            throw CommandError.negativeResult("There is no service \(name); see `orderctl services`.")
+            throw CommandError.negativeResult(
+                "There is no service \(name); see `orderctl services`."
+                    + serviceSuggestion(for: name, among: known.names)
+            )
         }
         let uncounted: [Self] = (name.map { [$0] } ?? known.names)
             .map { name in

@@ -42,7 +42,10 @@ struct RetryQueues {
     ) async throws -> Value {
         try await DeadLetterQueue.withLock(of: service, at: location) { _, reader in
             guard try await reader.counts(of: ServiceTopology(service).queue) != nil else {
-                throw CommandError.negativeResult("Queue \(service) does not exist; see `orderctl services`.")
+                throw CommandError.negativeResult(
+                    "Queue \(service) does not exist; see `orderctl services`."
+                        + serviceSuggestion(for: service, among: location.servicesWithWorkers)
+                )
             }
             var queues: RetryQueues = try await RetryQueues(of: service, reader, location)
             // If the version is unknown, the method for RabbitMQ 4 applies, which is safe on every broker.

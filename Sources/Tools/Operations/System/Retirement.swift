@@ -21,7 +21,8 @@ package struct Retirement: Encodable, Sendable {
         if let error = known.errors.records ?? known.errors.queues { throw error }
         guard known.names.contains(service) || known.retired.contains(service) else {
             throw CommandError.negativeResult(
-                "Unknown service \(service). Known services: \(known.names.joined(separator: ", "))"
+                "Unknown service \(service). Known services: \(known.names.joined(separator: ", "))."
+                    + serviceSuggestion(for: service, among: known.names)
             )
         }
         // A reader would hide the dead letters from the count.

@@ -32,6 +32,15 @@ struct KeyCommand: ParsableCommand {
             try Console.json(["key": key, "entry": entry])
         } else {
             Console.line("For the client: Authorization: Bearer \(key)\nFor http.keys:   \(entry)")
+            // Scripts read the two lines from standard output.
+            Console.error(
+                """
+
+                The key does not work yet. Add its entry to the variable HTTP_KEYS, or to http.keys in order-service.yaml, and
+                restart the order service. Separate entries with commas. Every client then needs a key, unless the list also
+                has the entry open. For a user of the dashboard, add the entry to DASHBOARD_KEYS instead.
+                """
+            )
         }
     }
 }

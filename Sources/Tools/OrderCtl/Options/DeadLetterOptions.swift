@@ -67,7 +67,10 @@ struct DeadLetterOptions: ParsableArguments {
                 return try await body(queue, location)
             }
         } catch let error as RabbitMQError where error.kind == .refused(.notFound) {
-            throw CommandError.negativeResult("Queue \(service).dead does not exist. Has \(service) ever been started?")
+            throw CommandError.negativeResult(
+                "Queue \(service).dead does not exist. Has \(service) ever been started?"
+                    + serviceSuggestion(for: service, among: location.servicesWithWorkers)
+            )
         }
     }
 

@@ -22,9 +22,17 @@ extension AuditReport {
             + (unchecked.isEmpty ? "" : "; not checked: \(unchecked.joined(separator: ", "))")
         let summary = [period?.text, result].compactMap(\.self)
         let gaps: [String] = leftOut.map { "Left out: \($0)" } + notJudged.map { "Inconclusive: \($0)" }
-        let lines = [gaps, hints.map { "Hint: \($0)" }, unfinished, list, summary]
+        let lines = [gaps, hints.map { "Hint: \($0)" }, unfinishedLines, list, summary]
         return ([table.text] + lines.filter { !$0.isEmpty }.map { $0.map(LogText.escaped).joined(separator: "\n") })
             .joined(separator: "\n\n")
+    }
+
+    /// One line for each event, but a backlog of more than ten has only one line for each service.
+    private var unfinishedLines: [String] {
+        let waiting: [(key: String, value: Int)] = services.compactMapValues { $0[State.waiting.rawValue] }
+            .sorted { $0.key < $1.key }
+        guard waiting.reduce(0, { $0 + $1.value }) > 10 else { return unfinished }
+        return waiting.map { "\($0.key): \(counted($0.value, "event")) waiting" } + deadLetters
     }
 }
 
