@@ -21,6 +21,7 @@ enum Examples {
         case "routes": await routes.main()
         case "billing": await billing.main()
         case "invoice": await invoices.main()
+        case "export": await exports.main()
         case "alert": await alert.main()
         case "reminder": await reminders.main()
         case "daily-sales": await dailySales.main()

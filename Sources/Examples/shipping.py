@@ -1,11 +1,18 @@
 """A service in another language. It stores the id of each event together with its effect, retries after delays, and
-reports its outcomes. It packs the orders that are reserved, so the order service's `event.types` must list
-`order.reserved`.
+reports its outcomes. It packs the orders that are reserved, and needs Debian's package python3-pika.
 
+The order service publishes `order.reserved` only on request, so start the system like this:
+
+    EVENT_TYPES=order.reserved Config/run
+
+Then, in a second terminal and the same folder:
+
+    export PATH="$PWD/.build/debug:$PATH"
     orderctl topology apply shipping
-    RABBITMQ_URL=$(orderctl broker url) python3 Sources/Examples/shipping.py
+    RABBITMQ_URL=$(orderctl broker url) /usr/bin/python3 -u Sources/Examples/shipping.py &
+    orderctl submit --user 123 --product 1 --quantity 2 --price 10
 
-It needs Debian's package python3-pika. `GET /asyncapi.yaml` of the order service describes all events and headers.
+`GET /asyncapi.yaml` of the order service describes all events and headers.
 """
 
 import json
@@ -81,7 +88,7 @@ def stop(order_id: str) -> str | None:
 def fail(tag: int, properties: BasicProperties, body: bytes, attempt: int, error: Exception) -> dict[str, Any]:
     """Replaces the message with a copy in a retry queue or in `shipping.dead`, and returns a part of the outcome."""
     is_temporary = isinstance(error, sqlite3.OperationalError)
-    outcome: dict[str, Any] = {"state": "dead-lettered", "detail": f"{type(error).__name__}: {error}"[:256]}
+    outcome: dict[str, Any] = {"state": "dead-lettered", "detail": f"{type(error).__name__}: {error}"[:1024]}
     if not has_retries:
         channel.basic_reject(tag, requeue=is_temporary)
         return outcome
@@ -140,5 +147,5 @@ def handle(_: object, method: Basic.Deliver, properties: BasicProperties, body: 
 
 has_retries: bool = has_retry_queues()
 channel.basic_consume("shipping", handle)
-print("Waiting for orders")
+print("Waiting for orders; they arrive only if the order service's setting event.types has order.reserved")
 channel.start_consuming()

@@ -59,6 +59,13 @@ struct DocumentationPage: Sendable {
         return page
     }
 
+    /// The page with only the blocks of one section.
+    func only(_ heading: String) -> DocumentationPage {
+        var page = self
+        page.blocks.removeAll { $0.heading != heading }
+        return page
+    }
+
     /// The rows of all tables, without their headers.
     var rows: [String] {
         zip(prose, prose.dropFirst()).filter { $0.0.hasPrefix("| ") && !"\($0.0)\($0.1)".contains("| ---") }.map(\.0)

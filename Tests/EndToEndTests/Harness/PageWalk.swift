@@ -40,6 +40,7 @@ struct PageWalk {
             try FileManager.default.createSymbolicLink(atPath: directory.text(of: name), withDestinationPath: target)
         }
         try link("Config", to: PackageLayout.configuration.string)
+        try link("Sources", to: PackageLayout.root.appending("Sources").string)
         try link(".run", to: system.directory.text)
         let build = directory.text(of: ".build")
         try FileManager.default.createDirectory(atPath: build, withIntermediateDirectories: false)
@@ -153,7 +154,8 @@ struct PageWalk {
             .replacing(id, with: "<id>")
             .replacing(/[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9:]{8}\.[0-9]{3}Z/, with: "<time>")
             .replacing(/[0-9]{2}:[0-9]{2}:[0-9]{2}\.[0-9]{3}Z/, with: "<clock>")
-            .replacing(/[0-9]+\.[0-9]+ s/, with: "<duration>")
+            .replacing(/\b[0-9]+(\.[0-9]+)? s\b/, with: "<duration>")
+            .replacing(/worker@[^ :]+:[0-9]+/, with: "<worker>")
             .replacing(/127\.0\.0\.1:[0-9]+/, with: "<address>")
             .replacing(/\ +/, with: " ")
     }
@@ -172,7 +174,7 @@ extension DocumentationPage.Block {
         text.split(separator: "\n")
             .filter {
                 $0.contains(
-                    /^(orderctl (doctor|stats|show|stock [0-9]+$|audit|dead-letters list|events list)|curl -s http)/
+                    /^(orderctl (doctor|stats|show|stock [0-9]+$|audit|dead-letters list|events list|events show|jobs list)|curl -s http)/
                 )
             }
             .joined(separator: "\n")

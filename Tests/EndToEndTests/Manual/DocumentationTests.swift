@@ -9,6 +9,8 @@ import Testing
 struct DocumentationTests {
     private static let byHand = "## One terminal per program"
 
+    private static let python = "## Use another language"
+
     static func page(_ name: String) throws -> DocumentationPage {
         try DocumentationPage("\(DocumentationPage.folder)/\(name).md")
     }
@@ -19,10 +21,11 @@ struct DocumentationTests {
             try await PageWalk.run(
                 DocumentationPage().without(Self.byHand),
                 Self.page("Guides/Troubleshooting"),
-                Self.page("Guides/Services"),
+                Self.page("Guides/Services").without(Self.python),
                 Self.page("Guides/Orders"),
                 Self.page("Guides/Stock"),
                 Self.page("Guides/Reports"),
+                Self.page("Guides/Deploying"),
                 on: system
             )
         }
@@ -84,10 +87,29 @@ struct DocumentationTests {
 
     @Test("the guide from the checkout to the parcel ends as described", .brokerInstalled)
     func fulfillment() async throws {
-        let page = try Self.page("Guides/Fulfillment")
+        try await follow(Self.page("Guides/Fulfillment"))
+    }
+
+    @Test("the guide to jobs can be followed", .brokerInstalled)
+    func jobs() async throws {
+        try await follow(Self.page("Guides/Jobs"))
+    }
+
+    @Test("the Python example works as the guide and its own comment describe", .brokerInstalled)
+    func pythonExample() async throws {
+        let page = try Self.page("Guides/Services").only(Self.python)
+        let program = try DocumentationPage.read("Sources/Examples/shipping.py")
+        for command in page.blocks.filter({ $0.language == "sh" }).flatMap({ $0.text.split(separator: "\n") }) {
+            #expect(program.contains("    \(command)\n"))
+        }
+        try await follow(page)
+    }
+
+    /// Starts the system as the first commands of the page do, and runs the others.
+    private func follow(_ page: DocumentationPage) async throws {
         let start = try #require(page.blocks.first { $0.language == "sh" }).text
         let settings = start.matches(of: /([A-Z_]+)=(\S+)/).map { (String($0.1), String($0.2)) }
-        let arguments = try #require(start.firstMatch(of: /Config\/run (.+)/)).1.split(separator: " ").map(String.init)
+        let arguments = try #require(start.firstMatch(of: /Config\/run(.*)/)).1.split(separator: " ").map(String.init)
         try await OrderSystem.run(arguments, environment: Dictionary(uniqueKeysWithValues: settings)) { system in
             try await PageWalk.run(page, on: system)
         }
