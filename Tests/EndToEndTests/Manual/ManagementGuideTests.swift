@@ -39,13 +39,18 @@ struct ManagementGuideTests {
     private func watchBacklog(_ system: OrderSystem, _ browser: Browser) async throws -> String {
         let dead = try await system.order(sku: "99")
         try await system.journey(of: dead, has: "inventory", "dead-lettered")
+        let guide = try DocumentationPage.read("Sources/Manual/Guides/ManagementUI.md")
+        let filter = String(try #require(guide.firstMatch(of: /`(\^\(\?![^`]+)`/)).1)
+        #expect(try DocumentationPage.read("README.md").contains("`\(filter)`"))
+        try await browser.filterQueues(filter, count: 8)
+        try await browser.shows("29, filtered down to 8")
+
         try await system.scale("inventory=0")
         for _ in 1...200 { try await system.order() }
-
-        let guide = try DocumentationPage.read("Sources/Manual/Guides/ManagementUI.md")
-        try await browser.filterQueues(String(try #require(guide.firstMatch(of: /`(\^\(\?![^`]+)`/)).1), count: 8)
         try await browser.showsRow("inventory", ready: 200)
         try await browser.showsRow("inventory.dead", ready: 1)
+        // Otherwise, the field would cut off the filter.
+        try await browser.run("document.styleSheets[0].insertRule('#queues-name { width: 19em !important }')")
         try await browser.takePicture("queues", height: 560)
 
         try await browser.openQueue("inventory", section: "Consumers")
