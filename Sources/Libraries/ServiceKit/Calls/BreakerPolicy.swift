@@ -2,7 +2,7 @@
 public struct BreakerPolicy: Sendable {
     /// Failures in a row that open it.
     public var failures: Int
-    /// The first pause, which doubles after each failed probe, up to ``maxPause``.
+    /// The first pause. It grows after each failed probe, usually to twice its length, up to ``maxPause``.
     public var pause: Duration
     /// The longest pause.
     public var maxPause: Duration
