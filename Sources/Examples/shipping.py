@@ -12,6 +12,7 @@ Then, in a second terminal and the same folder:
     RABBITMQ_URL=$(orderctl broker url) /usr/bin/python3 -u Sources/Examples/shipping.py &
     orderctl submit --user 123 --product 1 --quantity 2 --price 10
 
+When you are done, run `kill $!` and `orderctl services retire shipping --force`.
 `GET /asyncapi.yaml` of the order service describes all events and headers.
 """
 

@@ -41,7 +41,8 @@ package final class Restart: Sendable {
             if let process = file.processes.first(where: { $0.name == service && $0.service == nil }) {
                 throw CommandError.usage(
                     "`orderctl restart` replaces only workers, so nothing was changed. To restart \(service), run "
-                        + "`kill \(process.pid)`: `orderctl up` then starts it again, and it is unavailable until it is ready."
+                        + "`kill \(process.pid)`: `orderctl up` then starts it again, and it is unavailable until it is ready. "
+                        + "For new API keys, restart `orderctl up` itself."
                 )
             }
             throw CommandError.usage(

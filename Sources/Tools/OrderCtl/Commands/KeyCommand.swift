@@ -36,9 +36,9 @@ struct KeyCommand: ParsableCommand {
             Console.error(
                 """
 
-                The key does not work yet. Add its entry to the variable HTTP_KEYS, or to http.keys in order-service.yaml, and
-                restart the order service. Separate entries with commas. Every client then needs a key, unless the list also
-                has the entry open. For a user of the dashboard, add the entry to DASHBOARD_KEYS instead.
+                The key is not accepted yet. Add its entry to the variable HTTP_KEYS, or to http.keys in Config/order-service.yaml.
+                Then restart Config/run (`orderctl up`), or else the order service. Separate entries with commas. Every client
+                then needs a key, unless the list also has the entry open. For the dashboard, use DASHBOARD_KEYS instead.
                 """
             )
         }
