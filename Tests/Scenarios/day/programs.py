@@ -31,7 +31,9 @@ class Shop(System):
 
     @contextlib.contextmanager
     def open(self):
-        with self.up(*(argument for service in SERVICES for argument in ("--workers", f"{service}=2"))):
+        # Workers start before the order service, so overdue deadlines can open fulfillment's breaker for a few seconds.
+        ready = r"Everything is ready|Not ready yet: (fulfillment-worker-\d,? ?)+;"
+        with self.up(*(argument for service in SERVICES for argument in ("--workers", f"{service}=2")), ready=ready):
             self.started = self.first_start()
             second = self.common | {
                 "DATABASE_URL": self.settings.get("DATABASE_URL", f"sqlite:{self.directory}/order-service.db"),

@@ -61,9 +61,9 @@ class System(contextlib.ExitStack):
         return cls(ROOT, PROGRAMS, files, given["RABBITMQ_URL"], given["MANAGEMENT_URL"], postgres)
 
     @contextlib.contextmanager
-    def up(self, *arguments):
+    def up(self, *arguments, ready="Everything is ready"):
         command = [self.programs / "orderctl", "up", "--directory", self.directory, *arguments]
-        with process(command, "Everything is ready", self.settings, self.checkout):
+        with process(command, ready, self.settings, self.checkout):
             yield
 
     @property
