@@ -21,7 +21,7 @@ struct CallFailureTests {
             (422, #"{"error":"ann@shop.example is blocked"}"#, #": {"error":"… is blocked"}"#),
             (400, "No route for\r\n <jo%40shop.example>", ": No route for <…>"),
             (404, "Cannot POST /parcels/t0ken-in-path with key-77", ": Cannot POST /parcels/… with …"),
-            (500, String(repeating: "x", count: 9_000), ": " + String(repeating: "x", count: 200)), (503, "", ""),
+            (500, String(repeating: "x", count: 9_000), ": " + String(repeating: "x", count: 197) + "…"), (503, "", ""),
             (301, "", ": it has moved to https://new.example; correct carrier.url"),
             (410, "Gone", ": it is gone; correct carrier.url"),
         ]
