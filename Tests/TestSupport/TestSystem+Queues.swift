@@ -58,7 +58,10 @@ extension TestSystem {
         return queue
     }
 
+    /// On RabbitMQ 3.10, a quorum queue that a program is just declaring cannot be asked until it has a leader.
     private func queueDepths() async throws -> QueueDepths {
-        try await QueueDepths(node: nodeDirectory, virtualHost: host.name)
+        try await eventualValue("each queue can be counted") {
+            try await QueueDepths(node: nodeDirectory, virtualHost: host.name)
+        }
     }
 }
