@@ -7,7 +7,7 @@ struct UnroutedRequests: RouterMiddleware {
     private let routes: [(path: RouterPath, method: HTTPRequest.Method)]
     private let rootHint: String?
 
-    /// - Parameter rootHint: Is added to the 404 for the path `/`.
+    /// - Parameter rootHint: A sentence to add to the 404 for the path `/`.
     init(_ router: Router<ServiceRequestContext>, rootHint: String? = nil) {
         self.rootHint = rootHint
         routes = router.routes.map { ($0.path, $0.method) }

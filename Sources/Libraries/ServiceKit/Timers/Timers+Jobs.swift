@@ -65,7 +65,7 @@ extension Timers {
         )
     }
 
-    /// Deletes a timer if it is queued or claimed, so a timer that is still waiting stays.
+    /// Deletes a timer only if it is queued or claimed. A timer that is not due yet stays.
     static func removeSent(id: String, in transaction: Transaction) throws {
         try transaction.enqueue(
             sql: "DELETE FROM event_timers WHERE id = \(id) AND (send_ms IS NULL OR send_ms <> due_ms)"

@@ -6,7 +6,7 @@ import Synchronization
 /// The routes with which `orderctl jobs` lists and changes the running jobs of this worker, and the timers of its service.
 ///
 /// Without `http.keys`, the lists need no key, so they mask subjects and results. A list that is limited to one
-/// subject repeats it, because an earlier release ignores that parameter.
+/// subject repeats it, so that a client can detect an earlier release, which ignores that parameter.
 struct LiveJobRoutes: Sendable {
     private static let timeout: Duration = .seconds(10)
 

@@ -8,7 +8,7 @@ actor Discards {
     private var known: (history: RepairHistory, lastAction: Timestamp?)?
 
     /// Nil if the entries have no dead letter, or if the database cannot be read. A dead letter is then shown as
-    /// failed, which it has, and the page *Failures* reports the error.
+    /// failed instead of discarded, and the page *Failures* reports the error.
     func history(for entries: [Journey.Entry], in store: RepairStore) async -> RepairHistory? {
         guard entries.contains(where: { $0.outcome == .deadLettered }), let actions = try? await store.actions() else {
             return nil

@@ -82,8 +82,8 @@ package struct JobDetails: Sendable {
 }
 
 extension ServiceClient {
-    /// Asks each service that has timers for this id. The order service knows a timer only after it has run, and cannot find
-    /// the timer of an order by its id.
+    /// Asks each service that has timers for this id. The order service stores a timer's outcome only after it has run, and
+    /// cannot find the timer of an order by its id.
     package func timers(withID id: String) async -> [JobDetails] {
         let known = await KnownServices(self, timeout: .seconds(5))
         let services: [String] = known.names.filter { known.records[$0]?.hasTimers ?? known.addressed.contains($0) }
