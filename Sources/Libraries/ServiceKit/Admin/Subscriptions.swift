@@ -24,7 +24,12 @@ package struct Subscriptions: Sendable {
         }
     }
 
-    func addRoute(to routes: Router<ServiceRequestContext>, database: Database, permitsRepeats: Bool) {
+    func addRoute(
+        to routes: Router<ServiceRequestContext>,
+        database: Database,
+        permitsRepeats: Bool,
+        hasFilter: Bool
+    ) {
         routes.get("/event-types") { _, _ in
             let rows = try await database.read(timeout: .seconds(10)) {
                 let isHandled: SQLStatement =
@@ -39,6 +44,7 @@ package struct Subscriptions: Sendable {
                 json.member("awaited", JSONValue.array(awaited.map { .string($0) }))
                 json.member("since", JSONValue.object(JSONObject(members: rows.map { ($0, .string($1.text)) })))
                 json.member("permits_repeats", permitsRepeats)
+                json.member("has_filter", hasFilter)
             }
         }
     }

@@ -129,7 +129,7 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
         setup.addReceiptsRoute()
         try await setUp(settings.own, setup)
         try setup.checkHandlers()
-        setup.addDataRoutes()
+        setup.addDataRoutes(hasFilter: settings.worker.filter != nil)
         return setup
     }
 

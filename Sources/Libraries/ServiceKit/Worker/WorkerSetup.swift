@@ -386,11 +386,16 @@ public final class WorkerSetup {
     }
 
     /// The routes for `orderctl` and the dashboard. They are added last, so that they can see all handlers.
-    func addDataRoutes() {
+    func addDataRoutes(hasFilter: Bool) {
         // A service that was written for an earlier release may have these paths itself.
         let taken = routes.routes.filter { $0.method == .get }.map(\.path.description)
         if !taken.contains("/event-types") {
-            subscriptions.addRoute(to: routes, database: database, permitsRepeats: transactional.permitsRepeats)
+            subscriptions.addRoute(
+                to: routes,
+                database: database,
+                permitsRepeats: transactional.permitsRepeats,
+                hasFilter: hasFilter
+            )
         }
         if !taken.contains("/timers") { Timers.addRoute(to: routes, database: database) }
         routes.get("/retention") { [database] _, _ in

@@ -8,6 +8,8 @@ struct HandledTypes: Sendable {
     static let wildcard: String = "*"
 
     var since: [String: Timestamp]
+    /// Whether the worker has the setting `worker.filter`; nil if it does not report that.
+    var hasFilter: Bool?
 
     /// Nil if the service ignores the type.
     func start(of type: String) -> Timestamp? { since[type] ?? since[Self.wildcard] }
@@ -25,10 +27,10 @@ extension HandledTypes {
     static func read(of service: String, _ client: ServiceClient) async throws(CommandError) -> HandledTypes {
         let required = OrderEvents.builtInTypes.filter { needsReceipt($0, from: service) }
         // Workers of release 1.0.0 do not have the route.
-        guard let times = try await client.json("/event-types", from: service)?.object?["since"]?.object else {
-            return HandledTypes(required)
-        }
+        let response: JSONObject? = try await client.json("/event-types", from: service)?.object
+        guard let times = response?["since"]?.object else { return HandledTypes(required) }
         var types = HandledTypes(StandardService.names.contains(service) ? required : [])
+        if case .bool(let hasFilter) = response?["has_filter"] { types.hasFilter = hasFilter }
         for (type, time) in times.members where types.since[type] == nil {
             types.since[type] = time.string.flatMap { Timestamp($0) }
         }
