@@ -47,7 +47,6 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
     private var hasOpened: Bool = false
     /// Connections in a row that have ended while the ``SharedValue`` was compared.
     private var interruptedComparisons: Int = 0
-    private var hasConflict: Bool = false
 
     /// The negotiated interval.
     private var heartbeat: Duration?
@@ -210,6 +209,7 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
         openedAt = .now
         isFailureLogged = false
         loggedRefusal = nil
+        handle.closeReason = nil
         channel.opened()
         handle.status = blockReason.map(ConnectionStatus.blocked) ?? .open
         handle.logger.info("Broker connection established", metadata: description)
@@ -276,8 +276,8 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
         }
         interruptedComparisons = 0
         guard let reason else { return }
-        hasConflict = !hasOpened && reason.contains("inequivalent arg 'alternate-exchange'")
-        if hasConflict { throw RabbitMQError(.refused(.preconditionFailed), during: .consume, value.conflict) }
+        handle.hasConflict = !hasOpened && reason.contains("inequivalent arg 'alternate-exchange'")
+        if handle.hasConflict { throw RabbitMQError(.refused(.preconditionFailed), during: .consume, value.conflict) }
         let error: RabbitMQError = RabbitMQError(.refused(.preconditionFailed), during: .declare, reason)
         log(.warning, "Cannot confirm that all workers use the same database; continuing", error)
     }
@@ -337,11 +337,12 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
         if let name = handle.topology.deletedExchange(reportedBy: error, wasOpen: wasOpen) {
             deletedExchanges.insert(name)
         }
-        if isOpen || hasConflict {
+        if isOpen || handle.hasConflict {
             isOpen = false
             // The socket may still work, for example if the broker closed only the channel.
             try? encoder.write(.connectionClose(.success, "reconnecting"))
             _ = try? socket?.send(&encoder.output)
+            handle.closeReason = error
             channel.closed(error)
         }
         socket = nil
@@ -356,7 +357,7 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
             return
         }
         handle.status = .waiting(error)
-        if hasConflict {
+        if handle.hasConflict {
             handle.logger.error("Not consuming until the next start", metadata: ["reason": "\(error.detail)"])
             while stopDeadline == nil { try? turn() }
             return

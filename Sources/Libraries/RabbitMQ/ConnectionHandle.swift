@@ -19,6 +19,8 @@ final class ConnectionHandle<Channel: BrokerChannel>: Sendable {
     private let threadName: String
     private let currentStatus = Mutex(ConnectionStatus.idle)
     private let hasStarted = Mutex(false)
+    private let conflict: Mutex<Bool> = Mutex(false)
+    private let lastCloseReason: Mutex<RabbitMQError?> = Mutex(nil)
 
     /// `purpose` is part of the connection's name in the management UI and of the thread's name.
     init(
@@ -39,6 +41,18 @@ final class ConnectionHandle<Channel: BrokerChannel>: Sendable {
     var status: ConnectionStatus {
         get { currentStatus.withLock { $0 } }
         set { currentStatus.withLock { $0 = newValue } }
+    }
+
+    /// Whether other clients hold another ``SharedValue``.
+    var hasConflict: Bool {
+        get { conflict.withLock { $0 } }
+        set { conflict.withLock { $0 = newValue } }
+    }
+
+    /// Why the last open connection has ended; nil while one is open.
+    var closeReason: RabbitMQError? {
+        get { lastCloseReason.withLock { $0 } }
+        set { lastCloseReason.withLock { $0 = newValue } }
     }
 
     /// Runs the connection on its thread until ``stop()`` is called or the calling task is cancelled.

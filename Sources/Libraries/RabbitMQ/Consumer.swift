@@ -61,6 +61,9 @@ public final class Consumer: Service {
     /// The state of the connection.
     public var status: ConnectionStatus { connection.status }
 
+    /// Whether it never consumes, because the other consumers have another ``SharedValue``.
+    package var hasConflict: Bool { connection.hasConflict }
+
     /// Connects, and reconnects after a loss, until ``stop()`` or cancellation.
     ///
     /// Graceful shutdown only calls ``cancel()``, so that handlers can finish and settle. Call ``stop()`` afterwards. A

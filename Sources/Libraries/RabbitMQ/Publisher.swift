@@ -56,6 +56,9 @@ public final class Publisher: Service {
     /// The state of the connection.
     public var status: ConnectionStatus { connection.status }
 
+    /// Why the last connection has ended, until the next one is open. It is set before the outcomes of its messages.
+    package var closeReason: RabbitMQError? { connection.closeReason }
+
     /// The broker's `max_message_size`, if it has recently refused a larger message.
     package var maxMessageSize: Int? { sizeLimit.bytes }
 

@@ -209,7 +209,7 @@ final class OutboxRelay: Sendable {
         guard let failed = outcomes.first(where: { !$0.isConfirmed && !$0.exceedsSizeLimit }) else { return nil }
         switch failed {
         case .unroutable(let reason): return .unroutable(reason)
-        case .unknown(let reason) where reason.contains("ACCESS_REFUSED"):
+        case .unknown(let reason) where publisher.closeReason?.kind == .refused(.accessRefused):
             return .broker(
                 "\(reason); add the service to broker.publishers in orderctl.yaml, or give its login write permission "
                     + "in rabbitmq/definitions.json"
