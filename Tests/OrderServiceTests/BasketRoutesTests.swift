@@ -22,7 +22,7 @@ struct BasketRoutesTests {
     }
 
     private func report(
-        _ state: Outcome.State,
+        _ state: JobState,
         _ order: String,
         _ rig: OrderRig,
         from service: String = "inventory"

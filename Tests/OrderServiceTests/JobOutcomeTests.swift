@@ -29,7 +29,7 @@ struct JobOutcomeTests {
     private func report(
         _ rig: OrderRig,
         _ id: String,
-        _ state: Outcome.State,
+        _ state: JobState,
         type: String = "office.report",
         subject: String? = nil,
         attempt: Int = 1,

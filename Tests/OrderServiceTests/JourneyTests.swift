@@ -8,12 +8,12 @@ import Testing
 @Suite("The journey of an order")
 struct JourneyTests {
     private struct Step: Hashable {
-        var state: Outcome.State
+        var state: JobState
         var attempt: Int64
         var at: Int64
         var detail: String?
 
-        init(_ state: Outcome.State, _ attempt: Int64, at: Int64, _ detail: String? = nil) {
+        init(_ state: JobState, _ attempt: Int64, at: Int64, _ detail: String? = nil) {
             self.state = state
             self.attempt = attempt
             self.at = at

@@ -17,9 +17,9 @@ enum InventoryDecisions {
             guard let id = outcome.subject, UUIDv7(id) != nil else { continue }
             switch outcome.state {
             case .done: orders[.reserved, default: []].append(id)
-            // This changes only orders whose status is unknown.
-            case .retrying, .deadLettered, .skipped: orders[.accepted, default: []].append(id)
             case .rejected: rejections.append((id, outcome.detail))
+            // This changes only orders whose status is unknown.
+            default: orders[.accepted, default: []].append(id)
             }
         }
         let rejected = try StoredOrder.find(rejections.map(\.id), in: tx)

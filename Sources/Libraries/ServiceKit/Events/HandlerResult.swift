@@ -43,7 +43,7 @@ public enum HandlerResult: Hashable, Sendable {
     var keepsEffect: Bool { finalOutcome != nil }
 
     /// What the receipt contains; nil if the event has no effect yet.
-    package var finalOutcome: (state: Outcome.State, detail: String?)? {
+    package var finalOutcome: (state: JobState, detail: String?)? {
         switch self {
         case .done(let detail): (.done, detail)
         case .rejected(let detail): (.rejected, detail)

@@ -2,28 +2,14 @@ package import OrderEvents
 
 /// The outcome of one event at one service: an entry in the order's journey.
 package struct Outcome: Hashable, Sendable {
-    package enum State: String, Hashable, Sendable, CaseIterable {
-        case done
-        case rejected
-        /// An attempt failed; the next one is at `nextAt`.
-        case retrying
-        case deadLettered = "dead-lettered"
-        /// `worker.filter` does not select the event.
-        case skipped
-
-        /// Whether the service has handled the event and will not change its result.
-        package var isFinal: Bool { self == .done || self == .rejected }
-    }
-
-    /// Begins the detail of `retrying` if the failure has not counted. `nextAt` is then only the earliest time.
-    package static let waitsForServer: String = "Waits for the server, no attempt used"
+    private static let serverPrefix: String = "Waits for the server, no attempt used"
 
     static let maxDetailBytes: Int = 256
 
     package var eventID: String
     package var eventType: String
     package var subject: String?
-    package var state: State
+    package var state: JobState
     /// The number of the attempt that ended with this state, starting at 1.
     package var attempt: Int
     package var at: Timestamp
@@ -34,7 +20,7 @@ package struct Outcome: Hashable, Sendable {
         eventID: String,
         eventType: String,
         subject: String?,
-        state: State,
+        state: JobState,
         attempt: Int,
         at: Timestamp,
         nextAt: Timestamp? = nil,
@@ -49,4 +35,12 @@ package struct Outcome: Hashable, Sendable {
         self.nextAt = nextAt
         self.detail = detail?.shortenedLine(limit: Self.maxDetailBytes)
     }
+
+    /// The detail of `retrying` if the failure has not counted. `nextAt` is then only the earliest time.
+    ///
+    /// Its beginning is part of the format of outcomes: released workers and stored journeys have no other mark for this.
+    static func detail(waitingForServer reason: String) -> String { "\(serverPrefix): \(reason)" }
+
+    /// Whether a detail is one of ``detail(waitingForServer:)``.
+    package static func waitsForServer(detail: String?) -> Bool { detail?.hasPrefix(serverPrefix) == true }
 }

@@ -28,14 +28,15 @@ struct LiveJobRoutes: Sendable {
                 let id: String = reader.value("id", isRequired: true, "must be an event's id", Self.id) ?? ""
                 let newID: String? = reader.value("new_id", "must be an event's id", Self.id)
                 try reader.finish()
-                let reply: JobRequest.Reply? =
+                let state: JobState? =
                     switch context.parameters.get("action").flatMap({ JobRequest(rawValue: $0) }) {
                     case .stop: try await stop(id)
                     case .run: try await runTimer(id, as: newID)
                     case .forget: try await forgetTimer(id)
                     case nil: throw HTTPProblem(.notFound, "Not found.")
                     }
-                return Response.json { $0.member("state", reply?.rawValue) }
+                let text: String? = state == .unknown ? nil : state?.rawValue ?? JobRequest.unchanged
+                return Response.json { $0.member("state", text) }
             }
         }
     }
@@ -62,7 +63,7 @@ struct LiveJobRoutes: Sendable {
             json.member("subject", subject)
             json.member("jobs", objects: jobs) { json, job in
                 json.member("service", service)
-                json.member("state", "running")
+                json.member("state", JobState.running.rawValue)
                 json.member("id", job.event.id)
                 json.member("type", job.event.type)
                 json.member("subject", job.event.subject.map(PersonalData.withoutAddresses))
@@ -75,26 +76,26 @@ struct LiveJobRoutes: Sendable {
         }
     }
 
-    /// Returns the job's state afterwards; nil if it is unknown.
-    private func stop(_ id: String) async throws -> JobRequest.Reply? {
+    /// Returns the job's state afterwards; nil if it has no handler that can be stopped.
+    private func stop(_ id: String) async throws -> JobState? {
         func tags() -> [DeliveryTag] {
             worker.inProgress.withLock { $0 }.filter { (try? EventEnvelope($0.value.delivery))?.id == id }.map(\.key)
         }
         let stopped: [DeliveryTag] = tags()
-        guard attempts.stop(id) else { return try await result(of: id) ?? .unchanged }
+        guard attempts.stop(id) else { return try await result(of: id) }
         let deadline: ContinuousClock.Instant = .now + Self.timeout
         while worker.inProgress.withLock({ all in stopped.contains { all[$0] != nil } }) {
-            guard .now < deadline else { return nil }
+            guard .now < deadline else { return .unknown }
             try await Task.sleep(for: .milliseconds(20))
         }
         if let result = try await result(of: id) { return result }
         // After a lost connection, the broker delivers the event again.
-        return stopped.contains(where: worker.consumer.isStale) ? nil : .deadLettered
+        return stopped.contains(where: worker.consumer.isStale) ? .unknown : .deadLettered
     }
 
     /// The state in the event's receipt, if it has one.
-    private func result(of id: String) async throws -> JobRequest.Reply? {
-        try await receipt(of: id).flatMap { JobRequest.Reply(rawValue: try $0.text("state")) }
+    private func result(of id: String) async throws -> JobState? {
+        try await receipt(of: id).flatMap { JobState(outcome: try $0.text("state")) }
     }
 
     private func receipt(of id: String) async throws -> Row? {
@@ -126,7 +127,7 @@ struct LiveJobRoutes: Sendable {
             }
             json.member("jobs", objects: timers) { json, timer in
                 json.member("service", service)
-                json.member("state", "scheduled")
+                json.member("state", JobState.scheduled.rawValue)
                 json.member("id", timer.id)
                 json.member("type", timer.type)
                 json.member("subject", PersonalData.withoutAddresses(timer.subject))
@@ -139,10 +140,12 @@ struct LiveJobRoutes: Sendable {
     }
 
     /// Makes a timer due. With a new id, it adds a copy that is due instead. Repeating it changes nothing.
-    private func runTimer(_ id: String, as newID: String?) async throws -> JobRequest.Reply {
+    ///
+    /// - Returns: Nil if there is no such timer.
+    private func runTimer(_ id: String, as newID: String?) async throws -> JobState? {
         let now: Timestamp = .now
         return try await database.write(lock: .none, timeout: Self.timeout) { tx in
-            guard try Timers.exists(id: id, in: tx) else { return .unchanged }
+            guard try Timers.exists(id: id, in: tx) else { return nil }
             if let newID {
                 try Timers.addExtraRun(of: id, as: newID, at: now, in: tx)
             } else {
@@ -152,7 +155,7 @@ struct LiveJobRoutes: Sendable {
         }
     }
 
-    private func forgetTimer(_ id: String) async throws -> JobRequest.Reply {
+    private func forgetTimer(_ id: String) async throws -> JobState {
         try await database.write(lock: .none, timeout: Self.timeout) { try Timers.removeSent(id: id, in: $0) }
         return .deadLettered
     }

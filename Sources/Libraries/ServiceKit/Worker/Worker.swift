@@ -128,10 +128,7 @@ package final class Worker: Service {
     package var status: ConnectionStatus { consumer.status.isOpen ? publisher.status : consumer.status }
 
     /// The reason if this worker never consumes, because the others use another database.
-    var databaseConflict: String? {
-        guard case .waiting(let error) = consumer.status, error.detail == databaseID?.conflict else { return nil }
-        return error.detail
-    }
+    var databaseConflict: String? { consumer.hasConflict ? databaseID?.conflict : nil }
 
     /// Runs until a graceful shutdown or cancellation.
     ///
@@ -355,7 +352,7 @@ package final class Worker: Service {
             guard await replace(delivery, event, with: freshCopy(of: delivery)) else { return }
             metrics.count(.requeued)
             guard let outage = note.outage else { return }
-            report(event, .retrying, after: .zero, detail: "\(Outcome.waitsForServer): \(outage)")
+            report(event, .retrying, after: .zero, detail: Outcome.detail(waitingForServer: outage))
         case .returned(.release, _):
             consumer.settle(delivery.tag, .requeue)
             metrics.count(.requeued)
@@ -395,7 +392,7 @@ package final class Worker: Service {
         return try result.get()
     }
 
-    private func acknowledge(_ delivery: Delivery, _ event: EventEnvelope, _ state: Outcome.State, _ detail: String?) {
+    private func acknowledge(_ delivery: Delivery, _ event: EventEnvelope, _ state: JobState, _ detail: String?) {
         consumer.settle(delivery.tag, .acknowledge)
         CrashPoint.reached(.settlementHandedOver)
         metrics.count(state == .rejected ? .rejected : .done)
@@ -479,7 +476,7 @@ package final class Worker: Service {
             event,
             .retrying,
             after: delay ?? .zero,
-            detail: note == nil ? reason : "\(Outcome.waitsForServer): \(reason)"
+            detail: note == nil ? reason : Outcome.detail(waitingForServer: reason)
         )
         // At debug level, because an outage postpones every event and is logged once.
         logger.debug("Event postponed", metadata: metadata(event.id, event.attempts, reason))
@@ -566,7 +563,7 @@ package final class Worker: Service {
 
     private func report(
         _ event: EventEnvelope,
-        _ state: Outcome.State,
+        _ state: JobState,
         at now: Timestamp = .now,
         after delay: Duration? = nil,
         detail: String? = nil

@@ -10,7 +10,7 @@ actor Discards {
     /// Nil if the entries have no dead letter, or if the database cannot be read. A dead letter is then shown as
     /// failed instead of discarded, and the page *Failures* reports the error.
     func history(for entries: [Journey.Entry], in store: RepairStore) async -> RepairHistory? {
-        guard entries.contains(where: { $0.outcome == .deadLettered }), let actions = try? await store.actions() else {
+        guard entries.contains(where: { $0.state == .deadLettered }), let actions = try? await store.actions() else {
             return nil
         }
         if let known, known.lastAction == actions.first?.at { return known.history }
@@ -22,9 +22,9 @@ actor Discards {
 extension Journey.Entry {
     /// False if the event was replayed after its discard, and has failed again.
     func isDiscarded(_ repairs: RepairHistory?) -> Bool {
-        guard outcome == .deadLettered, let time = repairs?.timeOfDiscard(of: eventId ?? "", for: service) else {
+        guard state == .deadLettered, let time = repairs?.timeOfDiscard(of: eventId ?? "", for: service) else {
             return false
         }
-        return time.text >= at
+        return time >= at
     }
 }

@@ -104,8 +104,8 @@ struct JobSummary {
             details.subject.map { $0.isEmpty ? "none" : PersonalData.withoutAddresses($0) }
             ?? (job == nil ? "unknown" : "none")
         subjectLink = PageAddress.subject(details.subject, of: details.type)
-        state = details.state
-        isDeadLettered = details.state == Outcome.State.deadLettered.rawValue
+        state = details.state.rawValue
+        isDeadLettered = details.state == .deadLettered
         let attempts: String = details.results.last?.knownAttempt.map { "\($0)" } ?? "unknown"
         cells =
             job.map { JobCell.cells(of: $0, at: now).filter { !$0.text.isEmpty } } ?? [

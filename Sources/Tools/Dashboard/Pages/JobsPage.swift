@@ -32,8 +32,8 @@ extension DashboardPages {
             limit: Self.jobsPerPage
         )
         var lists: [JobTables.List] = []
-        for jobState in address.query["state"].flatMap({ Job.State(rawValue: $0) }).map({ [$0] }) ?? Job.State.allCases
-        {
+        let named: [JobState] = JobState.listed.filter { $0.rawValue == address.query["state"] }
+        for jobState in named.isEmpty ? JobState.listed : named {
             let list: JobList = await JobList.read(jobState, of: services, selection, client)
             func query(page: Int) -> String {
                 PageAddress.query([

@@ -1,5 +1,6 @@
 import Operations
 import OrderEvents
+import ServiceKit
 
 /// One fact about a job, in its row and on its page.
 struct JobCell {
@@ -26,9 +27,9 @@ struct JobCell {
                 JobCell(label: "Activity", text: job.activity),
             ]
         case .retrying: return [attempt, due, JobCell(label: "Error", text: job.error ?? "")]
-        case .scheduled:
+        default:
             let last: String? = job.lastResult.map { result in
-                "\(result.state), \(result.at.readableTime)" + (result.detail.map { ": \($0)" } ?? "")
+                "\(result.state.rawValue), \(result.at.localText)" + (result.detail.map { ": \($0)" } ?? "")
             }
             return [attempt, due, JobCell(label: "Last result", text: last ?? "")]
         }

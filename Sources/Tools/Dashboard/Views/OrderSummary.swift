@@ -136,13 +136,13 @@ struct OrderSummary {
                 let isUnreported: Bool =
                     last == nil && (!hasHandler || isPublished && !Self.mayBeQueued(at: service, age: age, state))
                 let (symbol, word) = isUnreported ? ("·", "no report") : Self.description(of: last, repairs)
-                let delay = last.flatMap { Timestamp($0.at) }.map { Duration.milliseconds($0.milliseconds - accepted) }
+                let delay = last.map { Duration.milliseconds($0.at.milliseconds - accepted) }
                 return Result(
                     service: service.name,
                     state: last.map { Self.style(of: $0, repairs) } ?? (isUnreported ? "unreported" : "waiting"),
                     symbol: symbol,
                     word: word,
-                    reason: last?.outcome == .done ? nil : last.flatMap(Self.detail)?.shortened(to: 100),
+                    reason: last?.state == .done ? nil : last.flatMap(Self.detail)?.shortened(to: 100),
                     delay: delay.map { "+\(max($0, .zero).shortText)" }
                 )
             }
@@ -163,8 +163,8 @@ struct OrderSummary {
             .compactMap { service in result(in: entries.filter { $0.service == service }) }
         // A retry within the first minute is normal.
         let isLate = age > .seconds(60)
-        if let failure = results.first(where: { $0.outcome == .deadLettered || isLate && $0.outcome == .retrying }) {
-            let verb = failure.outcome == .retrying ? "is retrying" : "failed to handle"
+        if let failure = results.first(where: { $0.state == .deadLettered || isLate && $0.state == .retrying }) {
+            let verb = failure.state == .retrying ? "is retrying" : "failed to handle"
             let detail = failure.detail.map { ": \($0.shortened(to: 100))" } ?? ""
             return "\(failure.service) \(verb) \(failure.eventType ?? "an event")\(detail)"
         }
@@ -207,32 +207,32 @@ struct OrderSummary {
         of entry: Journey.Entry?,
         _ repairs: RepairHistory?
     ) -> (symbol: String, word: String) {
-        switch entry?.outcome {
+        switch entry?.state {
         case .deadLettered where entry?.isDiscarded(repairs) == true: ("–", "discarded")
         case .done: ("✓", "done")
         case .rejected: ("–", "rejected")
         case .retrying: ("↻", "will be retried")
         case .deadLettered: ("✗", "failed")
         case .skipped: ("·", "skipped")
-        case nil: ("…", "waiting")
+        default: ("…", "waiting")
         }
     }
 
     fileprivate static func style(of entry: Journey.Entry, _ repairs: RepairHistory?) -> String {
-        entry.isDiscarded(repairs) ? "skipped" : entry.state
+        entry.isDiscarded(repairs) ? "skipped" : entry.state.rawValue
     }
 }
 
 extension OrderSummary.Step {
     init(_ entry: Journey.Entry, _ repairs: RepairHistory?, withDate: Bool = false) {
-        let time: String = withDate ? entry.at.readableTime : String(entry.at.readableTime.suffix(8))
-        at = time + entry.at.dropFirst(19).dropLast()
+        let time: String = withDate ? entry.at.localText : String(entry.at.localText.suffix(8))
+        at = time + entry.at.text.dropFirst(19).dropLast()
         service = entry.service
         state = OrderSummary.style(of: entry, repairs)
         (symbol, word) = OrderSummary.description(of: entry, repairs)
         event = entry.eventType ?? ""
         attempt = entry.knownAttempt
-        next = entry.knownNextAt.map { String($0.readableTime.suffix(8)) }
+        next = entry.knownNextAt.map { String($0.localText.suffix(8)) }
         detail = OrderSummary.detail(of: entry)
     }
 }

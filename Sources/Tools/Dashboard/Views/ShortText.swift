@@ -13,14 +13,15 @@ extension String {
 
     /// An RFC 3339 time in the local time zone, without its milliseconds: `2026-01-02 03:04:05`.
     var readableTime: String { Timestamp(self)?.localText ?? self }
+}
 
-    /// The same with its zone: `2026-01-02 03:04:05 UTC+01:00`.
-    var readableTimeWithZone: String { Timestamp(self).map { "\($0.localText) \($0.localZoneText)" } ?? self }
+extension Timestamp {
+    /// In the local time zone: `2026-01-02 03:04:05 UTC+01:00`.
+    var readableTimeWithZone: String { "\(localText) \(localZoneText)" }
 
-    /// `in 5 min` or `20 s ago`, for an RFC 3339 time.
-    func relativeTime(at now: Timestamp) -> String? {
-        guard let time = Timestamp(self) else { return nil }
-        let text: String = Duration.milliseconds(abs(time.milliseconds - now.milliseconds)).shortText
-        return time < now ? "\(text) ago" : "in \(text)"
+    /// `in 5 min` or `20 s ago`.
+    func relativeTime(at now: Timestamp) -> String {
+        let text: String = Duration.milliseconds(abs(milliseconds - now.milliseconds)).shortText
+        return self < now ? "\(text) ago" : "in \(text)"
     }
 }

@@ -426,12 +426,12 @@ package struct Audit {
     ) async throws -> Bool {
         let lastCopy: String? = repairs?.lastCopy(of: event.id, for: service)
         guard let last = try await client.reports(about: event, of: service, copy: lastCopy).last else { return false }
-        if last.outcome == .skipped {
+        if last.state == .skipped {
             report.count(.skipped, service)
             return true
         }
         guard let copy = last.eventId, copy != event.id else { return false }
-        switch last.outcome {
+        switch last.state {
         case .done: report.count(.done, service)
         case .rejected: report.count(.refused, service)
         default:

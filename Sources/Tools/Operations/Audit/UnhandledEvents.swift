@@ -17,11 +17,11 @@ struct UnhandledEvents {
         for event in candidates where lost > 0 {
             last[event.id] = try await client.reports(about: event, of: service).last
         }
-        let retrying: [LoggedEvent] = events.filter { last[$0.id]?.outcome == .retrying }
+        let retrying: [LoggedEvent] = events.filter { last[$0.id]?.state == .retrying }
         let isCertain: Bool =
             lost <= 0 || queues.waiting == 0
             || (retrying.count == queues.retrying && queues.waiting == queues.retrying + queues.ready)
-        let sorted: [LoggedEvent] = events.filter { last[$0.id]?.outcome != .retrying } + retrying
+        let sorted: [LoggedEvent] = events.filter { last[$0.id]?.state != .retrying } + retrying
         var missing: [LoggedEvent] = []
         for (event, place) in zip(sorted, queues.places(of: sorted.map { ($0.id, $0.isPending) })) {
             if place.state == .missing {
@@ -50,7 +50,7 @@ struct UnhandledEvents {
     }
 
     private static func detail(_ event: LoggedEvent, _ last: Journey.Entry?) -> String {
-        let reported: String = last.map { "; last reported as \($0.state): \($0.detail ?? "-")" } ?? ""
+        let reported: String = last.map { "; last reported as \($0.state.rawValue): \($0.detail ?? "-")" } ?? ""
         let name: String = UUIDv7(event.subject) == nil ? "\(event.type) \(event.id)" : event.type
         return "\(name) was published, but there is no receipt and no message in a queue\(reported)"
     }

@@ -5,21 +5,19 @@ package import ServiceKit
 package struct Journey {
     package struct Entry: Codable, Equatable, Sendable {
         package var service: String
-        /// As the order service wrote it; a newer one may have states that ``outcome`` does not know.
-        package var state: String
+        package var state: JobState
         /// 0 if it is unknown, because the entry is from a receipt.
         package var attempt: Int
-        package var at: String
+        package var at: Timestamp
         package var detail: String?
         package var eventType: String?
         package var eventId: String?
-        package var nextAt: String?
+        package var nextAt: Timestamp?
         /// Nil in the journey of an order.
         package var subject: String?
 
-        package var outcome: Outcome.State? { Outcome.State(rawValue: state) }
         package var knownAttempt: Int? { attempt > 0 ? attempt : nil }
-        package var isFailure: Bool { outcome == .retrying || outcome == .deadLettered }
+        package var isFailure: Bool { state == .retrying || state == .deadLettered }
     }
 
     /// Sorted by time.
@@ -48,5 +46,5 @@ package struct Journey {
 
 extension Journey.Entry {
     /// The time of the next attempt; nil if it is unknown, because the event waits for a server.
-    package var knownNextAt: String? { detail?.hasPrefix(Outcome.waitsForServer) == true ? nil : nextAt }
+    package var knownNextAt: Timestamp? { Outcome.waitsForServer(detail: detail) ? nil : nextAt }
 }

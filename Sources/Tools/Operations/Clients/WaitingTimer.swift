@@ -1,10 +1,11 @@
+package import OrderEvents
 import ServiceKit
 
 /// A timer that a service has not handled yet.
 package struct WaitingTimer: Decodable, Sendable {
     package var id: String
     package var type: String
-    package var dueAt: String
+    package var dueAt: Timestamp
     package var isQueued: Bool
 }
 

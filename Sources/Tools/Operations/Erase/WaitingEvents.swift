@@ -61,7 +61,7 @@ struct WaitingEvents {
             for event in events {
                 // By type, because an edited copy has another id.
                 let reports = journey.filter { $0.eventType == event.type }
-                let last = Dictionary(reports.map { ($0.service, $0.outcome) }) { $1 }
+                let last = Dictionary(reports.map { ($0.service, $0.state) }) { $1 }
                 let retrying = last.filter { $0.value == .retrying }.map(\.key)
                 // Other services may ignore an event or report no outcomes, so only their retries count.
                 let silent = StandardService.allCases

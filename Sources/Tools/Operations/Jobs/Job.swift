@@ -1,14 +1,11 @@
 package import OrderEvents
-import ServiceKit
+package import ServiceKit
 
 /// One event at one service, while it is running, waits for a retry, or is a timer that is not due yet.
 package struct Job: Codable, Sendable {
-    package enum State: String, Codable, CaseIterable, Sendable {
-        case running, retrying, scheduled
-    }
-
     package var service: String
-    package var state: State
+    /// One of `JobState.listed`.
+    package var state: JobState
     package var id: String
     package var type: String
     package var subject: String?
@@ -25,7 +22,7 @@ package struct Job: Codable, Sendable {
     package var canStop: Bool?
 
     // Only a retrying or scheduled job has these.
-    package var dueAt: String?
+    package var dueAt: Timestamp?
     package var error: String?
     package var isRepeating: Bool?
     package var lastResult: Journey.Entry?
@@ -48,7 +45,7 @@ package struct Job: Codable, Sendable {
 
     /// What happens if a scheduled job is run now.
     package func effectOfEarlyRun(at now: Timestamp) -> String {
-        guard let due = dueAt.flatMap({ Timestamp($0) }), due > now else { return "The timer is due already." }
+        guard let due = dueAt, due > now else { return "The timer is due already." }
         let early: String = Duration.milliseconds(due.milliseconds - now.milliseconds).shortText
         let effect = "would run \(early) early, and its handler acts as if the time had come."
         return isRepeating == true

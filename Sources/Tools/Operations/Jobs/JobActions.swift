@@ -39,13 +39,13 @@ package struct JobActions: Sendable {
     // MARK: - Run
 
     package func run(_ id: String) async throws -> Result {
-        let status: JobStatus = await client.status(ofJob: id, at: service)
-        if case .scheduled(let timer) = status { return try await run(timer) }
+        let facts: JobFacts = await client.facts(ofJob: id, at: service)
+        if facts.state == .scheduled, let timer = facts.timer { return try await run(timer) }
         let rule = "Only a retrying or scheduled job can be run now."
-        try await replaceRetry(id, status, rule: rule, with: copyForQueue)
+        try await replaceRetry(id, facts, rule: rule, with: copyForQueue)
         guard !isDryRun else { return result(id, "Would run the retrying job \(id) now.") }
         var message = "Job \(id) is in the queue of \(service) now."
-        if case .retrying(let last) = status, await !reporter.reportAsDue([last]) { message += Self.staleListNote }
+        if let last = facts.retry, await !reporter.reportAsDue([last]) { message += Self.staleListNote }
         return result(id, message)
     }
 
@@ -86,16 +86,16 @@ package struct JobActions: Sendable {
     // MARK: - Fail
 
     package func fail(_ id: String) async throws -> Result {
-        let status: JobStatus = await client.status(ofJob: id, at: service)
-        if case .running(let job, let worker) = status { return try await stop(job, at: worker) }
+        let facts: JobFacts = await client.facts(ofJob: id, at: service)
+        if let (job, worker) = facts.running { return try await stop(job, at: worker) }
         // An earlier run of the command may have ended before this step.
-        if status.isDeadLettered, !isDryRun, await !forgetTimer(id) {
+        if facts.state == .deadLettered, !isDryRun, await !forgetTimer(id) {
             throw CommandError.negativeResult(
                 "Job \(id) of \(service) is dead-lettered. If it is a timer, repeat this while a worker is running, to remove its row."
             )
         }
         var abandoned: AbandonedRetry?
-        try await replaceRetry(id, status, rule: "Only a retrying or running job can be failed.") { message in
+        try await replaceRetry(id, facts, rule: "Only a retrying or running job can be failed.") { message in
             let retry = AbandonedRetry(message, of: topology)
             abandoned = retry
             return retry.deadLetter
@@ -128,14 +128,14 @@ package struct JobActions: Sendable {
         switch try await client.stop(job, at: worker) {
         case .deadLettered:
             return result(job.id, "Job \(job.id) was stopped, and is a dead letter of \(service) now. \(warning)")
-        case .unchanged:
-            throw CommandError.negativeResult("\(name) was not stopped, because its handler had returned.")
-        case let state?:
-            throw CommandError.negativeResult("\(name) is \(state.rawValue); its receipt was stored first.")
         case nil:
+            throw CommandError.negativeResult("\(name) was not stopped, because its handler had returned.")
+        case .unknown:
             throw CommandError.unavailable(
                 "It is unknown whether job \(job.id) was stopped. If it is not a dead letter, it runs again."
             )
+        case let state?:
+            throw CommandError.negativeResult("\(name) is \(state.rawValue); its receipt was stored first.")
         }
     }
 
@@ -144,24 +144,23 @@ package struct JobActions: Sendable {
     /// Throws an error that names the job's state and the rule, unless the job is in a retry queue.
     private func replaceRetry(
         _ id: String,
-        _ status: JobStatus,
+        _ facts: JobFacts,
         rule: String,
         with copy: (Delivery) -> OutgoingMessage
     ) async throws {
         func refusal(_ state: String) -> CommandError { .negativeResult("Job \(id) of \(service) \(state). \(rule)") }
-        switch status {
-        case .running(let job, _): throw refusal("is running on \(job.worker ?? "a worker")")
-        case .scheduled: throw refusal("is scheduled")
-        case .ended where status.isDeadLettered:
-            throw refusal("is dead-lettered, unless it was replayed, edited or discarded since")
-        case .ended(let state): throw refusal("is \(state)")
-        case .retrying(let last):
+        switch facts.state {
+        case .running: throw refusal("is running on \(facts.running?.job.worker ?? "a worker")")
+        case .deadLettered: throw refusal("is dead-lettered, unless it was replayed, edited or discarded since")
+        case .scheduled, .due, .done, .rejected, .skipped: throw refusal("is \(facts.state.rawValue)")
+        case .retrying:
             guard !isDryRun else { return }
             let found: Set<String> = try await RetryQueues.withLock(of: service, at: client.location) {
-                try await $0.replace(id, delay: last.retryDelay, through: $1, with: copy)
+                try await $0.replace(id, delay: facts.retry?.retryDelay, through: $1, with: copy)
             }
             guard !found.isEmpty else { throw refusal("has left its retry queue, so it is queued or running") }
-        case .unknown(let error):
+        case .unknown:
+            let error: CommandError = facts.reasonForUnknownState(of: "Job \(id) of \(service)")
             guard !isDryRun else { throw error.adding(rule) }
             // A mistyped id must not cause all retries to be read. So search only if outcomes are missing, or cannot be counted.
             let known: Int? = try? await client.retries(of: service, limit: 1).count
@@ -186,8 +185,5 @@ package struct JobActions: Sendable {
 
 extension Journey.Entry {
     /// The time from this failure to the next attempt, which is the delay of the job's retry queue.
-    fileprivate var retryDelay: Duration? {
-        guard let failure = Timestamp(at), let next = nextAt.flatMap({ Timestamp($0) }) else { return nil }
-        return .milliseconds(next.milliseconds - failure.milliseconds)
-    }
+    fileprivate var retryDelay: Duration? { nextAt.map { .milliseconds($0.milliseconds - at.milliseconds) } }
 }

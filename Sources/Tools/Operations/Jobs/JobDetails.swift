@@ -1,13 +1,10 @@
 import OrderEvents
-import ServiceKit
+package import ServiceKit
 
 /// Everything that is known about one job, in any state.
 package struct JobDetails: Sendable {
-    private static let unknownState: String = "unknown"
-
     package let service: String
-    /// Such as `retrying`, `done` or `unknown`.
-    package private(set) var state: String = JobDetails.unknownState
+    package private(set) var state: JobState = .unknown
     /// Without personal data. Nil unless it is running, retrying or scheduled.
     package private(set) var job: Job?
     package private(set) var type: String?
@@ -22,21 +19,22 @@ package struct JobDetails: Sendable {
     package private(set) var lacksWorker: Bool = false
 
     /// Whether a source has shown that the service has this job, or had it.
-    package var exists: Bool { state != Self.unknownState || !results.isEmpty }
+    package var exists: Bool { state != .unknown || !results.isEmpty }
 
     /// - Parameter order: The order that the job may belong to. The outcomes of an order's timer are stored only in that
     ///   order's journey, and its receipt does not name the order.
     package init(of id: String, at service: String, order: String? = nil, _ client: ServiceClient) async {
         self.service = service
-        var facts: JobStatus.Facts = await client.facts(ofJob: id, at: service)
+        var facts: JobFacts = await client.facts(ofJob: id, at: service)
         // If the outcome could not be read, the reading of the results fails, too, and adds a note.
-        let last: Journey.Entry? = try? facts.lastOutcome.get()
-        let found: Job? = facts.running?.job ?? facts.stored?.jobs.first
+        let last: Journey.Entry? = facts.lastOutcome
+        let found: Job? = facts.running?.job ?? facts.timer
         type = found?.type ?? last?.eventType
         subject = found?.subject ?? last?.subject
         do {
             try await readResults(of: id, order: subject ?? order, client)
-            if last == nil { facts.lastOutcome = .success(results.last) }
+            facts.lastOutcome = last ?? results.last
+            facts.outcomeError = nil
         } catch {
             notes.append("Its results are unknown. \(error)")
         }
@@ -55,15 +53,11 @@ package struct JobDetails: Sendable {
                 )
             )
         }
-        switch JobStatus(of: "This job", facts, at: .now) {
-        case .running(let job, _), .scheduled(let job): self.job = job.masked
-        case .retrying(let outcome): job = Job(retrying: outcome).masked
-        case .ended(let state): self.state = state
-        case .unknown(let reason):
-            notes.append(reason.message)
-            lacksWorker = facts.hasSilentWorker || facts.stored == nil
-        }
-        state = job?.state.rawValue ?? state
+        state = facts.state
+        job = facts.job?.masked
+        guard state == .unknown else { return }
+        notes.append(facts.reasonForUnknownState(of: "This job").message)
+        lacksWorker = facts.hasSilentWorker || facts.stored == nil
     }
 
     private mutating func readResults(of id: String, order: String?, _ client: ServiceClient) async throws(CommandError)

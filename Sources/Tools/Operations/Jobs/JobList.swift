@@ -1,6 +1,6 @@
 import OrderEvents
 import RabbitMQ
-import ServiceKit
+package import ServiceKit
 
 /// The jobs in one state, without personal data. It reads no queue, because the broker counts each reading as a delivery.
 package struct JobList: Sendable {
@@ -37,7 +37,8 @@ package struct JobList: Sendable {
         }
     }
 
-    package let state: Job.State
+    /// One of `JobState.listed`.
+    package let state: JobState
     /// Those that have run for the longest time, or are due first.
     package private(set) var jobs: [Job] = []
     /// What the list leaves out, and how it differs from the broker's numbers.
@@ -53,12 +54,12 @@ package struct JobList: Sendable {
         switch state {
         case .running: "Running"
         case .retrying: "Retrying: \(queued.map(String.init) ?? "an unknown number") in the retry queues"
-        case .scheduled: "Scheduled"
+        default: "Scheduled"
         }
     }
 
     package static func read(
-        _ state: Job.State,
+        _ state: JobState,
         of services: [Service],
         _ selection: Selection,
         _ client: ServiceClient
@@ -93,8 +94,8 @@ package struct JobList: Sendable {
 
     /// Jobs that are due at the same time keep the order of their source, so that no job is missing between two pages.
     private static func isBefore(_ first: Job, _ second: Job) -> Bool {
-        (second.runningMs ?? 0, first.dueAt ?? "", first.service) < (
-            first.runningMs ?? 0, second.dueAt ?? "", second.service
+        (second.runningMs ?? 0, first.dueAt?.milliseconds ?? 0, first.service) < (
+            first.runningMs ?? 0, second.dueAt?.milliseconds ?? 0, second.service
         )
     }
 
@@ -103,7 +104,7 @@ package struct JobList: Sendable {
         switch state {
         case .running: await readRunning(of: service, subject: selection.subject, client)
         case .retrying: return await readRetries(of: service, selection, client)
-        case .scheduled: await readTimers(of: service, selection, client)
+        default: await readTimers(of: service, selection, client)
         }
         return jobs.count
     }

@@ -33,14 +33,14 @@ struct JobOutcomeReporter {
 
     /// Its time follows that of the failure, so that it precedes the worker's next outcome, whatever this machine's clock says.
     private static func dueOutcome(after failure: Journey.Entry) -> Outcome? {
-        guard let id = failure.eventId, let failedAt = Timestamp(failure.at) else { return nil }
+        guard let id = failure.eventId else { return nil }
         return Outcome(
             eventID: id,
             eventType: failure.eventType ?? "",
             subject: failure.subject,
             state: .retrying,
             attempt: failure.attempt,
-            at: failedAt + .milliseconds(1),
+            at: failure.at + .milliseconds(1),
             nextAt: .now,
             detail: failure.detail
         )

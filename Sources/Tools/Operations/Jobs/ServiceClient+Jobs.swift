@@ -97,13 +97,13 @@ extension ServiceClient {
         try await get(StoredJobs.self, "/live-jobs/scheduled?\(query)", from: service, timeout: Self.listTimeout)
     }
 
-    /// Sends a request about a timer to any worker of its service.
+    /// Sends a request about a timer to any worker of its service. Returns nil if there is no such timer.
     func changeTimer(
         _ request: JobRequest,
         id: String,
         newID: String? = nil,
         at service: String
-    ) async throws(CommandError) -> JobRequest.Reply? {
+    ) async throws(CommandError) -> JobState? {
         let body: [UInt8] = JSONWriter.object { json in
             json.member("id", id)
             json.member("new_id", newID)
@@ -111,20 +111,20 @@ extension ServiceClient {
         return try Self.reply(in: try await send("POST", request.path, to: service, body: body), from: service)
     }
 
-    /// Returns nil if the outcome is unknown, which includes that the worker has not responded.
-    func stop(_ job: Job, at worker: WorkerAddress) async throws(CommandError) -> JobRequest.Reply? {
+    /// Returns nil if the handler has returned already, and `unknown` also if the worker has not responded.
+    func stop(_ job: Job, at worker: WorkerAddress) async throws(CommandError) -> JobState? {
         let body: [UInt8] = JSONWriter.object { $0.member("id", job.id) }
         guard let response = try? await send(JobRequest.stop.path, to: worker, body: body, timeout: .seconds(30)) else {
-            return nil
+            return .unknown
         }
         return try Self.reply(in: response, from: job.service)
     }
 
-    private static func reply(in response: HTTPResponse, from service: String) throws(CommandError) -> JobRequest.Reply?
-    {
+    private static func reply(in response: HTTPResponse, from service: String) throws(CommandError) -> JobState? {
         struct Body: Decodable { var state: String? }
-        return try decode(Body.self, response, to: "/live-jobs", from: service).state
-            .flatMap { JobRequest.Reply(rawValue: $0) }
+        let text: String? = try decode(Body.self, response, to: "/live-jobs", from: service).state
+        guard text != JobRequest.unchanged else { return nil }
+        return text.flatMap { JobState(rawValue: $0) } ?? .unknown
     }
 
     func retries(of service: String, subject: String? = nil, limit: Int) async throws(CommandError) -> Retries {

@@ -1,3 +1,6 @@
+import OrderEvents
+import ServiceKit
+
 /// What a worker has found in the database of its service.
 struct StoredJobs: Decodable, Sendable {
     /// The timers that are not in the queue yet.
@@ -6,7 +9,7 @@ struct StoredJobs: Decodable, Sendable {
     var subject: String?
 
     // If one job was requested, its receipt. A worker of 1.4.0 returns only the state.
-    var state: String?
+    var state: JobState?
     var detail: String?
-    var handledAt: String?
+    var handledAt: Timestamp?
 }

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Operations
 import OrderEvents
+import ServiceKit
 
 struct EventsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -100,7 +101,7 @@ struct EventsCommand: AsyncParsableCommand {
             guard journey.entries.isEmpty else { return journey }
             if let job = jobs.first(where: \.exists) {
                 throw .negativeResult(
-                    "Event \(id) is \(job.state) at \(job.service), and no result is known; see `orderctl jobs list`."
+                    "Event \(id) is \(job.state.rawValue) at \(job.service), and no result is known; see `orderctl jobs list`."
                 )
             }
             let error: CommandError = .negativeResult("Event \(id) does not exist, or is older than event.retention.")

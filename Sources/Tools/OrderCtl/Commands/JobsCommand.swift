@@ -2,7 +2,14 @@ import ArgumentParser
 import Operations
 import ServiceKit
 
-extension Job.State: ExpressibleByArgument {}
+extension JobState: ExpressibleByArgument {
+    package static var allValueStrings: [String] { listed.map(\.rawValue) }
+
+    package init?(argument: String) {
+        guard Self.allValueStrings.contains(argument) else { return nil }
+        self.init(rawValue: argument)
+    }
+}
 
 struct JobsCommand: AsyncParsableCommand {
     static let configuration: CommandConfiguration = CommandConfiguration(
@@ -18,7 +25,7 @@ struct JobsCommand: AsyncParsableCommand {
         )
 
         @Argument(help: "Only the jobs of this service.", transform: serviceName) var service: String?
-        @Option(help: "Only the jobs in this state.") var state: Job.State?
+        @Option(help: "Only the jobs in this state.") var state: JobState?
         @Option(help: "Only the jobs with this subject, such as the id of an order.", transform: textArgument)
         var subject: String?
         @Option(help: "Maximum number of jobs in each state.") var limit: Int = 50
@@ -34,7 +41,7 @@ struct JobsCommand: AsyncParsableCommand {
             let (services, warning): ([JobList.Service], String?) = try await JobList.Service.read(service, client)
             let selection = JobList.Selection(subject: subject, limit: limit)
             var lists: [JobList] = []
-            for state in state.map({ [$0] }) ?? Job.State.allCases {
+            for state in state.map({ [$0] }) ?? JobState.listed {
                 lists.append(await JobList.read(state, of: services, selection, client))
             }
             if location.json {

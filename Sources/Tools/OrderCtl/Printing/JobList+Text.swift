@@ -1,4 +1,5 @@
 import Operations
+import OrderEvents
 import ServiceKit
 
 extension JobList {
@@ -7,16 +8,18 @@ extension JobList {
             switch state {
             case .running: ["WORKER", "FOR", "ACTIVITY"]
             case .retrying: ["DUE", "ERROR"]
-            case .scheduled: ["DUE", "LAST RESULT"]
+            default: ["DUE", "LAST RESULT"]
             }
         var table = Table(["SERVICE", "ID", "TYPE", "SUBJECT", "ATTEMPT"] + headings)
         for job in jobs {
-            let last: String? = job.lastResult.map { "\($0.state) at \($0.at)\($0.detail.map { ": \($0)" } ?? "")" }
+            let last: String? = job.lastResult.map { result in
+                "\(result.state.rawValue) at \(result.at.text)" + (result.detail.map { ": \($0)" } ?? "")
+            }
             let cells: [String?] =
                 switch state {
                 case .running: [job.worker, job.runningTime, job.activity]
-                case .retrying: [job.dueAt, job.error]
-                case .scheduled: [job.dueAt, last ?? (job.isRepeating == true ? "none known" : nil)]
+                case .retrying: [job.dueAt?.text, job.error]
+                default: [job.dueAt?.text, last ?? (job.isRepeating == true ? "none known" : nil)]
                 }
             table.add(([job.service, job.id, job.type, job.subject, "\(job.attempt)"] + cells).map { $0 ?? "-" })
         }

@@ -1,4 +1,5 @@
 import Operations
+import OrderEvents
 import ServiceKit
 
 extension Journey {
@@ -7,12 +8,12 @@ extension Journey {
         var table = Table("TIME", "SERVICE", "STATE", "ATTEMPT", "EVENT", "NEXT ATTEMPT", "DETAIL")
         for entry in entries {
             table.add(
-                entry.at,
+                entry.at.text,
                 entry.service,
-                entry.state,
+                entry.state.rawValue,
                 entry.knownAttempt.map { "\($0)" } ?? "-",
                 entry.eventType ?? "-",
-                entry.knownNextAt ?? "-",
+                entry.knownNextAt?.text ?? "-",
                 entry.detail ?? "-"
             )
         }
@@ -22,9 +23,10 @@ extension Journey {
 
 extension Journey.Entry {
     var line: String {
-        let next = knownNextAt.map { ", next attempt at \($0)" } ?? ""
+        let next = knownNextAt.map { ", next attempt at \($0.text)" } ?? ""
         let detail = detail.map { ": \($0)" } ?? ""
-        let text = "\(at)  \(service)  \(state)  \(eventType ?? "-")  attempt \(attempt)\(next)\(detail)"
+        let text =
+            "\(at.text)  \(service)  \(state.rawValue)  \(eventType ?? "-")  attempt \(attempt)\(next)\(detail)"
         return LogText.escaped(text)
     }
 }

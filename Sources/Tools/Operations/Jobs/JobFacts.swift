@@ -1,0 +1,71 @@
+import OrderEvents
+import ServiceKit
+
+/// What the workers and the order service report about one job. No single place stores its state, so it follows from these.
+struct JobFacts {
+    var time: Timestamp = .now
+    /// The job, if a worker is running it.
+    var running: (job: Job, worker: WorkerAddress)?
+    /// Whether a worker has not responded with its running jobs.
+    var hasSilentWorker: Bool = false
+    /// The last outcome that the order service has stored.
+    var lastOutcome: Journey.Entry?
+    /// Why that could not be read.
+    var outcomeError: CommandError?
+    /// Nil if no worker has responded.
+    var stored: StoredJobs?
+
+    var state: JobState {
+        if running != nil { return .running }
+        if retry != nil { return .retrying }
+        if timer != nil { return .scheduled }
+        guard let last = stored?.state ?? lastOutcome?.state, last != .retrying else { return .unknown }
+        return last
+    }
+
+    /// The outcome of the last attempt, if the next one is not due yet.
+    var retry: Journey.Entry? {
+        guard let lastOutcome, lastOutcome.state == .retrying, lastOutcome.nextAt ?? time > time else { return nil }
+        return lastOutcome
+    }
+
+    var timer: Job? { stored?.jobs.first }
+
+    /// Nil unless it is running, retrying or scheduled.
+    var job: Job? { running?.job ?? retry.map(Job.init(retrying:)) ?? timer }
+
+    /// Why the state is unknown.
+    ///
+    /// - Parameter name: Begins the message, such as `Job 7 of inventory`.
+    func reasonForUnknownState(of name: String) -> CommandError {
+        let silence: String = hasSilentWorker ? " A worker did not respond, so the job may be running there." : ""
+        if let outcomeError { return .unavailable("\(name) is in an unknown state.\(silence) \(outcomeError)") }
+        guard lastOutcome == nil else {
+            return .negativeResult("\(name) is due for its retry, so it is probably queued.\(silence)")
+        }
+        let timers: String = stored == nil ? " No worker has responded about its timers." : ""
+        return .negativeResult("\(name) is in an unknown state: it may be queued, or not exist.\(silence)\(timers)")
+    }
+}
+
+extension ServiceClient {
+    /// Asks the sources in the order in which a job passes them, and only until one of them has the job.
+    func facts(ofJob id: String, at service: String) async -> JobFacts {
+        let running: RunningJobs = await runningJobs(of: service)
+        for worker in running.workers {
+            guard let job = worker.jobs.first(where: { $0.id == id }), let address = worker.address else { continue }
+            return JobFacts(running: (job, address))
+        }
+        var facts = JobFacts(hasSilentWorker: running.isIncomplete)
+        do {
+            facts.lastOutcome = try await lastOutcome(of: service, "event_id", id)
+        } catch {
+            facts.outcomeError = error
+        }
+        facts.time = .now
+        guard facts.retry == nil else { return facts }
+        // If this fails and the state stays unknown, its reason says so.
+        facts.stored = try? await scheduledJobs(of: service, "id=\(id.percentEncoded)")
+        return facts
+    }
+}
