@@ -38,8 +38,8 @@ struct ErasureRoutes: Sendable {
     private func erase(_ body: [UInt8]) async throws -> Response {
         var reader = try FieldReader(requestBody: body)
         let subjects = reader.identifiers("subjects", limit: 100)
-        let kept: PendingErasure.Kept? = reader.value("keep", "must be key or email") {
-            $0.string.flatMap { PendingErasure.Kept(rawValue: $0) }
+        let kept: Erasure.Kept? = reader.value("keep", "must be key or email") {
+            $0.string.flatMap { Erasure.Kept(rawValue: $0) }
         }
         let erasure = try reader.finishWithErasure()
         var (events, retrying): (Int, [RetryingJob]) = (0, [])

@@ -3,13 +3,6 @@ import ServiceKit
 
 /// What remains of an erased order while `orderctl erase` cannot reach a service, so that its next run finds the order.
 struct PendingErasure {
-    enum Kept: String {
-        /// Only what the same command searches for.
-        case key
-        /// Also the email address, which identifies the person in a service's tables or in a dead letter.
-        case email
-    }
-
     static let migration: Migration = Migration(
         "pending-erasures-1",
         sql: "CREATE TABLE pending_erasures (order_id TEXT PRIMARY KEY, customer_id TEXT, email TEXT) WITHOUT ROWID"
@@ -26,7 +19,7 @@ struct PendingErasure {
     /// Must precede the erasure of the order.
     ///
     /// - Parameter kept: Nil if all services were reached.
-    static func update(order id: String, keeping kept: Kept?, _ erasure: Erasure, in tx: Transaction) throws {
+    static func update(order id: String, keeping kept: Erasure.Kept?, _ erasure: Erasure, in tx: Transaction) throws {
         guard let kept else {
             let select: SQLStatement =
                 "SELECT order_id, customer_id, email FROM pending_erasures WHERE order_id = \(id)"

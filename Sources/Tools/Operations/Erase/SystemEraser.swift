@@ -38,6 +38,8 @@ package struct SystemEraser {
     /// The event ids of the person's dead letters without an order. Only they show whose timers these were.
     private var failedJobs: [String] = []
     private var retries: Set<Retry> = []
+    /// What the next run needs in order to complete this one; nil while no step has failed.
+    private var kept: Erasure.Kept?
 
     package init(_ erasure: Erasure, at location: SystemLocation, isDryRun: Bool) {
         self.erasure = erasure
@@ -71,40 +73,48 @@ package struct SystemEraser {
         }
         let services: [String] = Set(known.names + StandardService.names).subtracting(known.retired).sorted()
         for service in services + [Topology.orderServiceName] {
-            await attempt("\(service).dead") { try await $0.eraseDeadLetters(of: service, messages) }
+            await attempt("\(service).dead", keeping: .email) { try await $0.eraseDeadLetters(of: service, messages) }
         }
-        await attempt("The dashboard's database") { try await $0.eraseRepairs(messages, waiting: waiting) }
+        await attempt("The dashboard's database", keeping: .email) {
+            try await $0.eraseRepairs(messages, waiting: waiting)
+        }
         guard !report.dryRun else { return report }
-        var needsEmails: Bool = !report.failures.isEmpty
         for service in services where StandardService(rawValue: service) == nil {
-            let failures: Int = report.failures.count
-            await attempt("The timers and rows of \(service)") {
-                try await $0.erase(found, in: service, known.records[service])
+            let record: ServiceRecord? = known.records[service]
+            await attempt("The timers and rows of \(service)", keeping: record?.hasErasure == false ? .key : .email) {
+                try await $0.erase(found, in: service, record)
             }
-            if report.failures.count > failures, known.records[service]?.hasErasure != false { needsEmails = true }
         }
-        let failures: Int = report.failures.count
-        await attempt("The results of jobs") { try await $0.eraseJobResults(withAddressesIn: found) }
+        await attempt("The results of jobs", keeping: .email) { try await $0.eraseJobResults(withAddressesIn: found) }
         // The next outcome of a waiting job has the address again.
-        if report.failures.count > failures || !retries.isEmpty { needsEmails = true }
-        let kept: String? = if needsEmails { "email" } else if report.failures.isEmpty { nil } else { "key" }
+        if !retries.isEmpty { kept = .email }
         await purgeWorkers(of: services, known, customerIDs: found.customerIds)
         if kept != nil {
             report.notReached.append("The email address or customer id by which the next run finds these orders.")
         }
         await attempt(Topology.orderServiceName) { eraser in
-            try await eraser.apply(eraser.erasure, to: mentions + eraser.failedJobs + found.orders, keeping: kept)
+            try await eraser.apply(
+                eraser.erasure,
+                to: mentions + eraser.failedJobs + found.orders,
+                keeping: eraser.kept
+            )
             try await eraser.purge(Topology.orderServiceName, customerIDs: [])
         }
         reportRetries()
         return report
     }
 
-    private mutating func attempt(_ place: String, _ step: (inout SystemEraser) async throws -> Void) async {
+    /// - Parameter needed: What the next run needs if the step fails.
+    private mutating func attempt(
+        _ place: String,
+        keeping needed: Erasure.Kept? = nil,
+        _ step: (inout SystemEraser) async throws -> Void
+    ) async {
         do {
             try await step(&self)
         } catch {
             report.failures.append("\(place): \((error as? any ExplainedError)?.explanation ?? "\(error)")")
+            if kept != .email { kept = needed ?? kept }
         }
     }
 
@@ -190,12 +200,12 @@ package struct SystemEraser {
             let owner = Erasure(customerID: nil, email: address, personalData: erasure.personalData)
             // This table is the last one of a search.
             let jobs: [String] = try await search(for: owner, after: "job_outcomes:").mentions
-            try await apply(owner, to: Set(jobs).sorted(), keeping: "email")
+            try await apply(owner, to: Set(jobs).sorted(), keeping: .email)
         }
     }
 
     /// Changes the order service's rows about orders, other subjects, and the event ids of jobs.
-    private mutating func apply(_ erasure: Erasure, to subjects: [String], keeping kept: String?) async throws {
+    private mutating func apply(_ erasure: Erasure, to subjects: [String], keeping kept: Erasure.Kept?) async throws {
         struct Changes: Decodable {
             var events: Int
             var retrying: [Retry]?
@@ -204,7 +214,7 @@ package struct SystemEraser {
             let part = JSONValue.array(subjects[start...].prefix(100).map { .string($0) })
             let changes = try await post(Changes.self, "/erasures", erasure) {
                 $0.member("subjects", part)
-                if let kept { $0.member("keep", kept) }
+                if let kept { $0.member("keep", kept.rawValue) }
             }
             report.events += changes.events
             retries.formUnion(changes.retrying ?? [])
