@@ -1,7 +1,7 @@
 openapi: 3.1.0
 info:
   title: Order service
-  version: 1.5.0
+  version: 1.6.0
   description: >-
     Accepts orders, stores them and publishes an event for each. `201` means that the order and its event are on
     disk. Errors are RFC 9457 problem documents. HEAD is supported wherever GET is, and OPTIONS everywhere. Ids
@@ -569,6 +569,11 @@ paths:
                 customer_id: { type: [string, integer, 'null'] }
                 email: { type: [string, 'null'], description: Compared without case. }
                 names: { type: array, items: { type: string }, maxItems: 1000, description: The setting personal.names. }
+                other_addresses:
+                  type: array
+                  items: { type: string }
+                  maxItems: 1000
+                  description: Further email addresses of the person. They select only the results of jobs.
                 after: { type: [string, 'null'], description: The value of next. }
       responses:
         '200':
@@ -617,6 +622,11 @@ paths:
                 customer_id: { type: [string, integer, 'null'] }
                 email: { type: [string, 'null'], description: Compared without case. }
                 names: { type: array, items: { type: string }, maxItems: 1000, description: The setting personal.names. }
+                other_addresses:
+                  type: array
+                  items: { type: string }
+                  maxItems: 1000
+                  description: Further email addresses of the person. They select only the results of jobs.
                 subjects:
                   type: array
                   items: { type: string }
@@ -626,7 +636,7 @@ paths:
                   enum: [key, email]
                   description: >-
                     The search finds these orders again until they are erased without this member. With `email`, it
-                    also returns their addresses, and the results of a job that waits for a retry stay unchanged.
+                    also returns their addresses.
       responses:
         '200':
           description: The changes are on disk.
@@ -638,7 +648,9 @@ paths:
                 properties:
                   events: { type: integer, description: The number of changed events. }
                   retrying:
-                    description: The jobs without an order that wait for a retry, and still have the data.
+                    description: >-
+                      The jobs without an order that wait for a retry, and still have the data. The search finds the linked
+                      ones again until they are erased after their end.
                     type: array
                     items:
                       type: object
@@ -646,6 +658,10 @@ paths:
                         service: { type: string }
                         event_id: { type: string }
                         is_linked: { type: boolean, description: False if only the job's subject equals the customer id. }
+                  overdue:
+                    description: Like retrying, for retries that were due over 15 s ago. They are queued, or their result was lost.
+                    type: array
+                    items: { type: object }
         '400': { $ref: '#/components/responses/Problem' }
         '401': { $ref: '#/components/responses/Unauthorized' }
         '403': { $ref: '#/components/responses/Problem' }

@@ -7,16 +7,9 @@ extension Erasure {
     ///
     /// - Parameters:
     ///   - subject: Can also be the event id of a job without an order.
-    ///   - keepsWaitingJob: Leaves the results of that job unchanged while it waits for a retry, so that the next run
-    ///     finds it again.
     ///   - retrying: Receives those jobs that wait for a retry, because their messages still have the data.
-    func apply(
-        toSubject subject: String,
-        keepsWaitingJob: Bool,
-        retrying: inout [RetryingJob],
-        in tx: Transaction
-    ) throws -> Int {
-        retrying += try applyToJob(subject, isLinked: false, keepsWaiting: keepsWaitingJob, in: tx)
+    func apply(toSubject subject: String, retrying: inout [RetryingJob], in tx: Transaction) throws -> Int {
+        retrying += try apply(toJob: subject, isLinked: false, in: tx)
         // An event whose subject has the address is the person's own.
         let erasedSubject = redacted(subject)
         let isOwn =
@@ -37,7 +30,7 @@ extension Erasure {
             let (id, subject): (String, String) = (try row.text("id"), erasedSubject.singleLine(limit: 255))
             try tx.enqueue(sql: "UPDATE events SET body = \(text), subject = \(subject) WHERE id = \(id)")
             try tx.enqueue(sql: "UPDATE event_keys SET is_erased = 1 WHERE event_id = \(id)")
-            retrying += try applyToJob(id, isLinked: true, keepsWaiting: false, in: tx)
+            retrying += try apply(toJob: id, isLinked: true, in: tx)
             count += 1
         }
         return count
@@ -85,43 +78,6 @@ extension Erasure {
             }
         }
         return order.isErased
-    }
-
-    /// Returns the services that are retrying the event.
-    ///
-    /// - Parameter isLinked: Whether the event is known to have data of the person.
-    private func applyToJob(
-        _ event: String,
-        isLinked: Bool,
-        keepsWaiting: Bool,
-        in tx: Transaction
-    ) throws -> [RetryingJob] {
-        let entries: [JourneyEntry] = try JobOutcomes.entries(of: event, orders: "''", in: tx)
-        let retrying: [JourneyEntry] = Dictionary(entries.map { ($0.service, $0) }) { $1 }.values
-            .filter { $0.state == .retrying && $0.nextAt ?? $0.at > .now }
-        for entry in entries where retrying.isEmpty || !keepsWaiting {
-            let detail: String? = entry.detail.map {
-                entry.state.isFinal ? redacted($0, isOwn: true) : redacted(error: $0, of: entry.service, isOwn: true)
-            }
-            try tx.enqueue(
-                sql: """
-                    UPDATE job_outcomes SET detail = \(detail), subject = \(redacted(entry.subject ?? ""))
-                    WHERE event_id = \(event) AND number = \(entry.number)
-                    """
-            )
-        }
-        guard !retrying.isEmpty else { return [] }
-        let hasAddress: Bool = entries.flatMap { [$0.subject ?? "", $0.detail ?? ""] }.contains { redacted($0) != $0 }
-        let isLinked: Bool = try isLinked || hasAddress || ownsLoggedEvent(event, in: tx)
-        return retrying.map { RetryingJob(service: $0.service, eventID: event, isLinked: isLinked) }
-    }
-
-    /// Also true for an event that an earlier run has erased.
-    private func ownsLoggedEvent(_ id: String, in tx: Transaction) throws -> Bool {
-        guard let body = try tx.queryOne(sql: "SELECT body FROM events WHERE id = \(id)")?.json("body") else {
-            return false
-        }
-        return try owns(body) || ownsOrder(namedIn: body, in: tx) || body.object?["erased"] == .bool(true)
     }
 
     private func applyToJourney(of order: String, isOwn: Bool, in tx: Transaction) throws {

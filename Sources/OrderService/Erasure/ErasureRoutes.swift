@@ -48,22 +48,19 @@ struct ErasureRoutes: Sendable {
             let (count, jobs): (Int, [RetryingJob]) = try await database.write(timeout: Self.timeout) { tx in
                 try PendingErasure.update(order: subject, keeping: kept, erasure, in: tx)
                 var jobs: [RetryingJob] = []
-                let count: Int = try erasure.apply(
-                    toSubject: subject,
-                    keepsWaitingJob: kept == .email,
-                    retrying: &jobs,
-                    in: tx
-                )
+                let count: Int = try erasure.apply(toSubject: subject, retrying: &jobs, in: tx)
                 return (count, jobs)
             }
             (events, retrying) = (events + count, retrying + jobs)
         }
         return Response.json { json in
             json.member("events", events)
-            json.member("retrying", objects: retrying) { json, entry in
-                json.member("service", entry.service)
-                json.member("event_id", entry.eventID)
-                json.member("is_linked", entry.isLinked)
+            for (name, isOverdue) in [("retrying", false), ("overdue", true)] {
+                json.member(name, objects: retrying.filter { $0.isOverdue == isOverdue }) { json, entry in
+                    json.member("service", entry.service)
+                    json.member("event_id", entry.eventID)
+                    json.member("is_linked", entry.isLinked)
+                }
             }
         }
     }

@@ -52,6 +52,7 @@ struct ErasureSearch: Sendable {
                 addOrder(pending.orderID, customerID: pending.customerID, email: pending.email)
             }
         }
+        if table == .jobs, position.key.isEmpty { mentions += try PendingJob.all(of: erasure, in: tx) }
         customerIDs = try customerIDs.filter { try erasure.ownsAllOrders(of: $0, in: tx) }
         let last = try rows.count == limit ? rows[limit - 1].text(key) : end
         next =
@@ -96,6 +97,7 @@ struct ErasureSearch: Sendable {
         if let pattern = erasure.emailPattern { matches += columns.map { "LOWER(\(sql: $0)) LIKE \(pattern)" } }
         if let id = erasure.customerID, position.table == .orders { matches.append("customer_id = \(id)") }
         if let id = erasure.customerID, position.table == .jobs { matches.append("subject = \(id)") }
+        if position.table == .jobs { matches += columns.flatMap { erasure.conditionsForOtherAddresses(in: $0, tx) } }
         if position.table == .events {
             matches += erasure.customerPatterns.map { "body LIKE \($0)" }
             matches += Erasure.orderMembers.map { namesOrder(of: erasure, in: $0, tx) }
@@ -135,8 +137,12 @@ struct ErasureSearch: Sendable {
         case .orders: try add(StoredOrder(row: row), erasure)
         case .events:
             let (subject, body) = (try row.text("subject"), try row.json("body") ?? .null)
-            let erased: JSONValue = erasure.applied(to: body, isOwn: try erasure.ownsOrder(namedIn: body, in: tx))
-            if erased != body || erasure.redacted(subject) != subject { mentions.append(subject) }
+            let isOwn: Bool = try erasure.owns(body) || erasure.ownsOrder(namedIn: body, in: tx)
+            if erasure.applied(to: body, isOwn: isOwn) != body || erasure.redacted(subject) != subject {
+                mentions.append(subject)
+            } else if isOwn, case let id = try row.text("id"), try erasure.changesResults(ofOwnJob: id, in: tx) {
+                mentions.append(id)
+            }
         case .journey:
             let detail = try row.text("detail")
             if erasure.redacted(detail) != detail { mentions.append(try row.text("order_id")) }

@@ -159,7 +159,7 @@ struct ErasureTests {
                 let result = try await erase()
                 #expect(result.exit == .code(69) && result.output.contains("on their way: 1 event"), "\(result)")
             }
-            #expect(try await system.count("job_outcomes WHERE subject LIKE 'mira%'", of: "order-service") == 1)
+            #expect(try await system.count("job_outcomes WHERE subject LIKE 'mira%'", of: "order-service") == 0)
             try office.repair()
             try await office.perform("run", failing)
             try await office.result(of: failing, is: "done")
@@ -168,6 +168,72 @@ struct ErasureTests {
             #expect(try await subjects() == ["[erased]", "otto@home.example"])
             #expect(try await system.count("orders WHERE email IS NOT NULL", of: "order-service") == 1)
             #expect(try await system.count("events WHERE subject = 'mira@home.example'", of: "order-service") == 2)
+        }
+    }
+
+    @Test(
+        "a job of the person is waited for on each run, and the results that it reports later are erased",
+        arguments: [["--customer", "71"], ["--email", "mira@home.example"]]
+    )
+    func laterResults(person: [String]) async throws {
+        try await BackOffice.run(withStandardWorkers: true) { office in
+            let system = office.system
+            func erase() async throws -> FinishedProgram { try await system.orderctl("erase", person[0], person[1]) }
+            func traces() async throws -> Int {
+                try await system.count("job_outcomes WHERE LOWER(detail) LIKE '%mira%'", of: "order-service")
+            }
+            let job = try await office.post("fail", #","customer_id":"71","name":"Mira","email":"mira@home.example""#)
+            try await office.result(of: job, is: "retrying")
+            for _ in 1...2 {
+                let result = try await erase()
+                #expect(result.exit == .code(69) && result.output.contains("on their way: 1 event"), "\(result)")
+                #expect(try await traces() == 0)
+            }
+            try await office.perform("run", job)
+            try await eventually("the second attempt has quoted the address") { try await traces() == 1 }
+
+            // An overdue retry counts while the queues of its service have messages.
+            try await system.change("order-service", "UPDATE job_outcomes SET next_ms = at_ms - 60000")
+            #expect(try await erase().exit == .code(69))
+
+            try office.repair()
+            #expect(try await system.orderctl("jobs", "run", "jobs", "--all").exit == .code(0))
+            try await office.result(of: job, is: "done")
+            try await system.change("order-service", "UPDATE job_outcomes SET detail = 'Mira' WHERE attempt = 1")
+            #expect(try await erase().exit == .code(0))
+            #expect(try await traces() == 0)
+            #expect(try await system.count("pending_erasures", of: "order-service") == 0)
+        }
+    }
+
+    @Test("the results of jobs are searched once for all addresses of a customer")
+    func manyAddresses() async throws {
+        try await BackOffice.run(withStandardWorkers: true) { office in
+            let system = office.system
+            let addresses = (1...20).map { "Mira\($0)@home.example" } + ["é@ü.example"]
+            for address in addresses {
+                let body = #"{"user_id":71,"email":"\#(address)","product_id":1,"quantity":1,"price":1}"#
+                try await system.journey(of: system.place(body).accepted(), has: "jobs", "done")
+            }
+            let subjects = addresses.suffix(3) + ["otto@x.example, mira7@HOME.example", "amira1@home.example"]
+            for subject in subjects {
+                try await office.result(of: office.post("quick", subject: subject), is: "done")
+            }
+            func requests() async throws -> Int {
+                let text = try await system.send(to: "\(system.state().order_service)/metrics").text
+                return try #require(text.firstMatch(of: /http_request_seconds_count ([0-9]+)/).flatMap { Int($0.1) })
+            }
+            try await system.waitUntilIdle(["order-service"])
+            func erase(_ flags: String...) async throws -> Int {
+                let before = try await requests()
+                let arguments = ["erase", "--customer", "71", "--directory", system.directory.text] + flags
+                #expect(try await ProgramUnderTest.run("orderctl", arguments).exit == .code(0))
+                return try await requests() - before
+            }
+            let dryRun = try await erase("--dry-run")
+            #expect(try await erase() - dryRun < addresses.count)
+            let rest = try await system.rows("SELECT DISTINCT subject AS x FROM job_outcomes", of: "order-service")
+            #expect(rest.sorted() == ["[erased]", "amira1@home.example", "otto@x.example, [erased]"])
         }
     }
 

@@ -17,9 +17,17 @@ package struct Erasure: Sendable {
     package let customerID: String?
     /// In lower case.
     package let email: String?
+    /// Further addresses of the person, in lower case. They are removed from texts, but select no orders or events.
+    package let otherAddresses: Set<String>
     package let personalData: PersonalData
 
-    package init(customerID: String?, email: String?, personalData: PersonalData = PersonalData()) {
+    package init(
+        customerID: String?,
+        email: String?,
+        otherAddresses: [String] = [],
+        personalData: PersonalData = PersonalData()
+    ) {
+        self.otherAddresses = Set(otherAddresses.map { $0.lowercased() })
         self.personalData = personalData
         self.customerID = customerID
         self.email = email?.lowercased()
@@ -87,7 +95,7 @@ package struct Erasure: Sendable {
     /// come from the customer directory.
     package func redacted(_ text: String, isOwn: Bool = false) -> String {
         Contact.replacingWords(in: text, with: Self.placeholder) { word, hasDomain in
-            (isOwn && hasDomain) || endsWithEmail(word)
+            (isOwn && hasDomain) || endsWithAddress(word)
         }
     }
 
@@ -125,11 +133,21 @@ package struct Erasure: Sendable {
 
     /// `to=ada@example.com` ends with `ada@example.com`, but `nada@example.com` and `d'ada@example.com` are other
     /// addresses.
-    private func endsWithEmail(_ word: String) -> Bool {
-        guard let email, case let word = word.lowercased(), word.hasSuffix(email) else { return false }
-        var prefix = word.dropLast(email.count)
-        if prefix.last == "'" || prefix.last == "&" { prefix.removeLast() }
-        guard let previous = prefix.last else { return true }
+    private func endsWithAddress(_ word: String) -> Bool {
+        let word: String = word.lowercased()
+        // No address is longer.
+        return word.indices.suffix(254)
+            .contains { start in
+                guard Self.canPrecedeAddress(word[..<start]), case let end = String(word[start...]) else {
+                    return false
+                }
+                return end == email || otherAddresses.contains(end)
+            }
+    }
+
+    private static func canPrecedeAddress(_ text: Substring) -> Bool {
+        let text: Substring = text.last == "'" || text.last == "&" ? text.dropLast() : text
+        guard let previous = text.last else { return true }
         return !previous.isCased && !previous.isNumber && !"._+-".contains(previous)
     }
 }

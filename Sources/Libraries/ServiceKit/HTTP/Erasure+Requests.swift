@@ -9,9 +9,16 @@ extension FieldReader {
             reject("customer_id", "is missing; provide customer_id or email")
         }
         let names: [String] = identifiers("names", limit: 1_000)
+        let others: [String] = identifiers("other_addresses", limit: 1_000)
+        if !others.allSatisfy(Contact.isEmail) { reject("other_addresses", "must have only email addresses") }
         rejectUnknownMembers()
         try finish()
-        return Erasure(customerID: customerID, email: email, personalData: PersonalData(adding: names))
+        return Erasure(
+            customerID: customerID,
+            email: email,
+            otherAddresses: others,
+            personalData: PersonalData(adding: names)
+        )
     }
 }
 
@@ -19,6 +26,24 @@ extension FieldReader {
 extension Erasure {
     /// Matches the address in `LOWER(column)`. SQLite changes the case of ASCII letters only.
     package var emailPattern: String? { email.map { "%\(Self.pattern($0, keepsNonASCII: false))%" } }
+
+    /// Conditions, of which one holds if a column has one of the other addresses.
+    ///
+    /// A pattern per address would read each text once per address. So the characters around the `@` are looked up instead.
+    package func conditionsForOtherAddresses(in column: SQLStatement, _ tx: Transaction) -> [SQLStatement] {
+        let ascii: Set<String> = otherAddresses.filter { $0.allSatisfy(\.isASCII) }
+        let patterns: [SQLStatement] = otherAddresses.subtracting(ascii)
+            .map { "LOWER(\(sql: column)) LIKE \("%\(Self.pattern($0, keepsNonASCII: false))%")" }
+        let parts: [[Substring]] = ascii.map { $0.split(separator: "@") }
+        guard let before = parts.map({ $0[0].count }).min(), let after = parts.map({ $0[1].count }).min() else {
+            return patterns
+        }
+        let excerpts: [String] = parts.map { "\($0[0].suffix(before))@\($0[1].prefix(after))" }
+        let start: SQLStatement =
+            "\(unescaped: tx.isPostgreSQL ? "strpos" : "instr")(\(sql: column), '@') - \(unescaped: String(before))"
+        let excerpt: SQLStatement = "substr(\(sql: column), \(sql: start), \(unescaped: String(before + 1 + after)))"
+        return patterns + ["LOWER(\(sql: excerpt)) \(in: excerpts)", "\(sql: column) LIKE '%@%@%'"]
+    }
 
     /// These match `customer_id`, `customerId` and `customer.id`, and the same for `user`, in JSON without spaces.
     package var customerPatterns: [String] {

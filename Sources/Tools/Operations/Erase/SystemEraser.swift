@@ -196,8 +196,15 @@ package struct SystemEraser {
     /// can use the same address, so it selects no orders or events.
     private mutating func eraseJobResults(withAddressesIn found: Found) async throws {
         let texts: [String] = found.emails + found.customerIds + [erasure.customerID].compactMap(\.self)
-        for address in Set(texts.filter(Contact.isEmail).map { $0.lowercased() }) where address != erasure.email {
-            let owner = Erasure(customerID: nil, email: address, personalData: erasure.personalData)
+        let addresses: [String] = Set(texts.filter(Contact.isEmail).map { $0.lowercased() })
+            .filter { $0 != erasure.email }.sorted()
+        for start in stride(from: 0, to: addresses.count, by: 1_000) {
+            let owner = Erasure(
+                customerID: erasure.customerID,
+                email: addresses[start],
+                otherAddresses: Array(addresses[start...].prefix(1_000).dropFirst()),
+                personalData: erasure.personalData
+            )
             // This table is the last one of a search.
             let jobs: [String] = try await search(for: owner, after: "job_outcomes:").mentions
             try await apply(owner, to: Set(jobs).sorted(), keeping: .email)
@@ -209,7 +216,9 @@ package struct SystemEraser {
         struct Changes: Decodable {
             var events: Int
             var retrying: [Retry]?
+            var overdue: [Retry]?
         }
+        var overdue: [Retry] = []
         for start in stride(from: 0, to: subjects.count, by: 100) {
             let part = JSONValue.array(subjects[start...].prefix(100).map { .string($0) })
             let changes = try await post(Changes.self, "/erasures", erasure) {
@@ -218,6 +227,11 @@ package struct SystemEraser {
             }
             report.events += changes.events
             retries.formUnion(changes.retrying ?? [])
+            overdue += changes.overdue ?? []
+        }
+        // If the queues are empty, the job has ended, and its last result was lost.
+        for (service, jobs) in Dictionary(grouping: overdue, by: \.service) {
+            if await !WaitingEvents(client: client).hasEmptyQueues(service) { retries.formUnion(jobs) }
         }
     }
 
@@ -323,6 +337,9 @@ package struct SystemEraser {
             writer.member("email", erasure.email)
             let names: [String] = erasure.personalData.addedNames
             if !names.isEmpty { writer.member("names", JSONValue.array(names.map { .string($0) })) }
+            if !erasure.otherAddresses.isEmpty {
+                writer.member("other_addresses", JSONValue.array(erasure.otherAddresses.map { .string($0) }))
+            }
             members(&writer)
         }
     }

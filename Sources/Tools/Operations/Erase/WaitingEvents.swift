@@ -25,12 +25,16 @@ struct WaitingEvents {
             try await Task.sleep(for: .seconds(1))
             open = try await unfinished(Set(open.map(\.order)))
         }
-        for service in Set(open.map(\.service)) {
-            // If the queues cannot be counted, they may have the events.
-            guard let queues = try? await ServiceQueues.count(of: service, client.location) else { continue }
-            if queues.waiting == 0, queues.skipped.isEmpty { open.removeAll { $0.service == service } }
+        for service in Set(open.map(\.service)) where await hasEmptyQueues(service) {
+            open.removeAll { $0.service == service }
         }
         return open
+    }
+
+    /// False if the queues cannot be counted, because they may then have events.
+    func hasEmptyQueues(_ service: String) async -> Bool {
+        guard let queues = try? await ServiceQueues.count(of: service, client.location) else { return false }
+        return queues.waiting == 0 && queues.skipped.isEmpty
     }
 
     /// Those of the services that have never registered or reported, so that waiting for them is useless.
