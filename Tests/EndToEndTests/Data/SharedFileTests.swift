@@ -1,10 +1,12 @@
 import BrokerNode
 import Curl
+import FoundationEssentials
 import ServiceKit
+import SystemPackage
 import TestSupport
 import Testing
 
-@Suite("Services in one SQLite file", .serialized, .broker)
+@Suite("Services in one SQLite file", .serialized, .broker, .tags(.core))
 struct SharedFileTests {
     private static let shared = ["DATABASE_URL": "sqlite:.run/shop.db"]
     private static let webhooks = shared.merging([
@@ -41,12 +43,63 @@ struct SharedFileTests {
         }
     }
 
-    @Test("a service with timers cannot join another one")
+    @Test("a service cannot join a file that has timers, and doctor reports them once they exist")
     func timers() async throws {
         try await Terminals.run { shop in
             try await shop.startReady("order-service")
-            try await shop.startReady("webhooks-worker", Self.webhooks)
-            try await expectRefusal(of: "fulfillment-worker", "share their timers", shop)
+            let webhooks = try await shop.startReady("webhooks-worker", Self.webhooks)
+            try await shop.startReady("fulfillment-worker", Self.shared)
+            try await shop.waitForStatistics()
+            #expect(try await !shop.orderctl("doctor").output.contains("shop.db"))
+
+            try await shop.order()
+            _ = try await webhooks.line(containing: "ERROR", "share their timers")
+            try await eventually("doctor reports them") {
+                try await shop.orderctl("doctor").output.contains(/✗.*fulfillment and webhooks share their timers/)
+            }
+            await webhooks.stop()
+            let other = try await shop.launch(
+                "loyalty-worker",
+                Self.shared.merging(["WORKER_FILTER": "user_id == 1"]) { $1 }
+            )
+            #expect(try await other.exit(within: .seconds(30)) == .code(78))
+            #expect(other.count("share their timers") == 1, "\(other.transcript)")
+        }
+    }
+
+    @Test("a type that begins with a service's name is not taken for a timer")
+    func ownType() async throws {
+        try await Terminals.run { shop in
+            try await shop.startReady("order-service")
+            let link = shop.directory.text(of: "payment-worker")
+            try FileManager.default.createSymbolicLink(
+                atPath: link,
+                withDestinationPath: "\(PackageLayout.programs)/webhooks-worker"
+            )
+            try await shop.startReady(link, Self.webhooks.merging(["ENDPOINT_EVENTS": "payment.completed"]) { $1 })
+            try await shop.startReady("loyalty-worker", Self.shared)
+        }
+    }
+
+    @Test("services with a common type and disjoint filters each handle their events, and doctor only warns")
+    func filters() async throws {
+        try await Terminals.run { shop in
+            let orders = try await shop.startReady("order-service")
+            var workers: [ProgramUnderTest] = []
+            for (user, program) in ["inventory-worker", "loyalty-worker"].enumerated() {
+                let filter = ["WORKER_FILTER": "user_id == \(user + 1)"]
+                workers.append(try await shop.startReady(program, Self.shared.merging(filter) { $1 }))
+            }
+            for user in 1...2 { try await shop.place(orderBody(user: user), at: orders.address()).accepted() }
+            for worker in workers {
+                try await eventually("each has handled one order") {
+                    try await shop.outcomes(at: worker.address())["done"] == 1
+                }
+            }
+            try await eventually("doctor warns") {
+                try await shop.orderctl("doctor").output.contains(/! .*inventory and loyalty both handle.*filters/)
+            }
+            #expect(workers.allSatisfy { $0.count("ERROR") == 0 })
         }
     }
 

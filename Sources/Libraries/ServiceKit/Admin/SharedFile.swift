@@ -14,28 +14,37 @@ package struct SharedFile: Service {
     private static let maxRenewalDelay: Duration = .seconds(25)
 
     let subscriptions: Subscriptions
+    let hasFilter: Bool
     let database: Database
     let logger: Logger
 
     /// What these services cannot share; nil if they can use one file.
     ///
-    /// - Parameter types: The types that each service handles.
-    package static func conflict(between first: String, and second: String, types: [String: [String]]) -> String? {
+    /// - Parameters:
+    ///   - types: The types that each service handles.
+    ///   - hasFilter: Whether a filter may give the services different events of a common type.
+    ///   - hasTimers: Whether the file has timers.
+    package static func conflict(
+        between first: String,
+        and second: String,
+        types: [String: [String]],
+        hasFilter: Bool,
+        hasTimers: Bool
+    ) -> String? {
+        if !hasFilter, let events = commonEvents(of: first, and: second, types: types) {
+            return "\(first) and \(second) both handle \(events) and share their receipts, so effects are lost"
+        }
+        return hasTimers ? "\(first) and \(second) share their timers, which can reach the wrong service" : nil
+    }
+
+    /// A type that both services handle, or `all events`; nil if there is none.
+    package static func commonEvents(of first: String, and second: String, types: [String: [String]]) -> String? {
         let own: Set<String> = Set(types[first] ?? [])
         let other: Set<String> = Set(types[second] ?? [])
         let common: Set<String> =
             (other.contains(EventHandler.anyType) ? own : own.intersection(other))
             .union(own.contains(EventHandler.anyType) ? other : [])
-        if let type = common.min() {
-            let events: String = type == EventHandler.anyType ? "all events" : type
-            return "\(first) and \(second) both handle \(events) and share their receipts, so effects are lost"
-        }
-        for (service, handled) in [(first, own), (second, other)] {
-            let ownTypes: Set<String> = handled.subtracting(OrderEvents.builtInTypes + [Order.Reserved.eventType])
-            guard ownTypes.contains(where: { $0.hasPrefix("\(service).") }) else { continue }
-            return "\(first) and \(second) share their timers, so those of \(service) can reach the wrong service"
-        }
-        return nil
+        return common.min().map { $0 == EventHandler.anyType ? "all events" : $0 }
     }
 
     /// Throws if a service is about to join a file in which it would conflict with a running one. It changes nothing.
@@ -49,6 +58,7 @@ package struct SharedFile: Service {
         _ location: DatabaseLocation,
         as service: String,
         migrations: Set<String>,
+        hasFilter: Bool,
         handledTypes: () async -> [String]?
     ) async throws(StartError) {
         guard case .sqlite(let path) = location, !migrations.isEmpty else { return }
@@ -62,9 +72,16 @@ package struct SharedFile: Service {
         let others: [String] = types.keys.filter { $0 != service }.sorted()
         guard !others.isEmpty, file.isInUse, let handled = await handledTypes() else { return }
         types[service] = handled
+        let hasTimers: Bool = (try? file.rows(selectedBy: "SELECT id FROM event_timers LIMIT 1"))?.isEmpty == false
         for other in others {
-            guard let conflict = conflict(between: service, and: other, types: types), await isRunning(other, in: file)
-            else { continue }
+            let conflict: String? = Self.conflict(
+                between: service,
+                and: other,
+                types: types,
+                hasFilter: hasFilter,
+                hasTimers: hasTimers
+            )
+            guard let conflict, await isRunning(other, in: file) else { continue }
             throw StartError(
                 .settings,
                 "database.url: \(location) is the database of \(other), which is running. In one file, \(conflict); "
@@ -108,7 +125,14 @@ package struct SharedFile: Service {
                 var types: [String: [String]] = Dictionary(grouping: leases ?? [], by: \.0).mapValues { $0.map(\.1) }
                 types[service] = subscriptions.handled
                 for other in types.keys where !reported.contains(other) {
-                    guard let conflict = Self.conflict(between: service, and: other, types: types) else { continue }
+                    let conflict: String? = Self.conflict(
+                        between: service,
+                        and: other,
+                        types: types,
+                        hasFilter: hasFilter,
+                        hasTimers: await Timers.exist(in: database)
+                    )
+                    guard let conflict else { continue }
                     reported.insert(other)
                     logger.error(
                         "Another service uses the same SQLite file",

@@ -35,7 +35,9 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
     ///   - summary: What the worker does, for `--help`.
     ///   - migrations: The tables of the service.
     ///   - settings: Reads the service's own settings.
-    ///   - setUp: Registers the handlers. If it throws, the program does not start.
+    ///   - setUp: Registers the handlers. If it throws, the program does not start. It can run twice, so it must have no
+    ///     other effect that cannot be repeated: before a service joins the SQLite file of another one, it runs on a
+    ///     temporary database.
     public init(
         service: String,
         summary: String,
@@ -167,6 +169,7 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
             settings.database,
             as: service,
             migrations: Set(migrations.map(\.name)).subtracting(shared.map(\.name)),
+            hasFilter: settings.worker.filter != nil,
             handledTypes: { try? await handledTypes(settings) }
         )
         let database = try await Database.openAtStart(
@@ -238,7 +241,12 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
             logger: logger
         )
         let recovery: RecoveryService = RecoveryService(breakers: setup.breakers)
-        let sharedFile = SharedFile(subscriptions: setup.subscriptions, database: database, logger: logger)
+        let sharedFile = SharedFile(
+            subscriptions: setup.subscriptions,
+            hasFilter: settings.worker.filter != nil,
+            database: database,
+            logger: logger
+        )
         // They stop in the reverse order.
         return [
             DatabaseService(database: database), retention, recovery, sharedFile, leases, admin, outbox, deadline,

@@ -37,7 +37,8 @@ package struct Doctor {
         for service in known.addressed {
             findings += await LostTimers(of: service, at: location).findings()
         }
-        findings += ofBroker + Finding.sharedFiles(of: consumers, types: known.records.mapValues(\.types))
+        findings += ofBroker
+        findings += await SharedFileChecks(client: client, records: known.records).findings(for: consumers)
         for index in findings.indices { findings[index].remedy = findings[index].remedy.map(adapted) }
         return findings
     }

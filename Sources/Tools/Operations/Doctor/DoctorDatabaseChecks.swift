@@ -23,35 +23,6 @@ extension Finding {
             }
     }
 
-    /// Reports the running services that share a SQLite file, and a type or timers.
-    ///
-    /// - Parameter types: The types that each service has announced.
-    static func sharedFiles(of consumers: [BrokerFacts.Consumer], types: [String: [String]]) -> [Finding] {
-        let standard: [(String, [String])] = StandardService.allCases.map { ($0.name, $0.eventTypes) }
-        let types: [String: [String]] = types.merging(standard) { announced, _ in announced }
-        let workers: [BrokerFacts.Consumer] = consumers.filter {
-            $0.databaseID != nil && $0.database?.hasPrefix("sqlite:") == true && !$0.queue.contains(".")
-        }
-        var findings: [Finding] = []
-        for workers in Dictionary(grouping: workers, by: \.databaseID).values {
-            let services: [String] = Set(workers.map(\.queue)).sorted()
-            let check = "database \(workers[0].database ?? "")"
-            let remedy = "orderctl audit  # first stop them, and \(SharedFile.remedy)"
-            for (index, first) in services.enumerated() {
-                for second in services[(index + 1)...] {
-                    if let conflict = SharedFile.conflict(between: first, and: second, types: types) {
-                        findings.problem(check, conflict, remedy)
-                    } else if types[first] == nil || types[second] == nil {
-                        let detail =
-                            "\(first) and \(second) share it; whether they also share a type or timers is unknown"
-                        findings.append(.warning(check, detail, remedy))
-                    }
-                }
-            }
-        }
-        return findings.sorted { $0.detail < $1.detail }
-    }
-
     /// By the name of the `DatabaseError.Kind`.
     private static let databaseErrorMeanings: [String: String] = [
         "busy": "another process holds a lock, or too many writes are waiting",
