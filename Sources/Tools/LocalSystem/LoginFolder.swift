@@ -11,9 +11,14 @@ package struct LoginFolder {
     let address: String
     /// Host, port and name of the PostgreSQL database of all services.
     let database: String?
+    /// Follows the name of each PostgreSQL role, after an underscore.
+    let roleSuffix: String?
 
-    package init(path: FilePath, address: String, database: String? = nil) {
-        (self.path, self.address, self.database) = (path, address, database)
+    package init(path: FilePath, address: String, database: String? = nil, roleSuffix: String? = nil) {
+        self.path = path
+        self.address = address
+        self.database = database
+        self.roleSuffix = roleSuffix
     }
 
     /// Writes all files and returns the users. The containers run as other users, so the files are readable by
@@ -42,24 +47,48 @@ package struct LoginFolder {
     }
 
     private func writeDatabaseLogins(_ logins: BrokerLogins, of users: [String], at database: String) throws {
-        // Runs at each start, so that services that were added later get a login, too.
-        var script = "SET client_min_messages = warning;\n"
+        var checks: String = ""
+        var changes: String = ""
         for user in users {
             guard let password = logins.password(of: user) else { continue }
-            try put("postgres://\(user):\(password)@\(database)\n", "database", in: path.appending(user))
+            let role: String = roleSuffix.map { "\(user)_\($0)" } ?? user
+            try put("postgres://\(role):\(password)@\(database)\n", "database", in: path.appending(user))
             let schema = user == BrokerLogins.operatorName ? "dashboard" : user
-            script += """
-                \(Database.ownershipScript(for: schema, owner: "'\(user)'", keepsAccess: false));
-                ALTER ROLE "\(user)" LOGIN PASSWORD '\(password)';
+            checks += Self.check(role: role, schema: schema)
+            changes += """
+                \(Database.ownershipScript(for: schema, owner: "'\(role)'", keepsAccess: false));
+                ALTER ROLE "\(role)" LOGIN PASSWORD '\(password)';
 
                 """
         }
+        // Runs at each start, so that services that were added later get a login, too. A transaction would also prevent
+        // the changes after a failed check, but the server would log each refused statement with its password.
+        let script: String = "\\set ON_ERROR_STOP on\nSET client_min_messages = warning;\n" + checks + changes
         let server = path.appending("postgresql")
         try put(script, "logins.sql", in: server)
         // The superuser's password. The server reads it only when it creates the database.
         if !FileManager.default.fileExists(atPath: server.appending("password").string) {
             try put(BrokerLogins.secret(), "password", in: server)
         }
+    }
+
+    /// A statement that fails if the role belongs to another system. Roles are shared by all databases of a server, so a
+    /// new password would lock that system out, and would give this one its tables.
+    private static func check(role: String, schema: String) -> String {
+        """
+        DO $do$
+        DECLARE
+            owner OID := (SELECT oid FROM pg_roles WHERE rolname = '\(role)');
+            other TEXT := (SELECT min(datname) FROM pg_shdepend JOIN pg_database ON pg_database.oid = dbid
+                WHERE refobjid = owner AND deptype = 'o' AND datname <> current_database());
+        BEGIN
+            IF other IS NOT NULL AND NOT EXISTS (SELECT FROM pg_namespace WHERE nspname = '\(schema)' AND nspowner = owner) THEN
+                RAISE EXCEPTION 'The role \(role) owns objects in the database %, so it belongs to another system. Nothing was changed. Run orderctl broker logins again with a --role-suffix of its own, such as --role-suffix staging.', other;
+            END IF;
+        END
+        $do$;
+
+        """
     }
 
     private func put(_ text: String, _ name: String, in folder: FilePath) throws {

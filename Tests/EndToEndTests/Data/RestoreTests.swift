@@ -201,7 +201,10 @@ private struct RestoreRig: Sendable {
         guard let database, let address = database.split(separator: "@").last else { return }
         _ = try await ProgramUnderTest.run(
             "orderctl",
-            ["broker", "logins", "--into", login(""), "--database", "\(address)"]
+            [
+                "broker", "logins", "--into", login(""), "--database", "\(address)", "--role-suffix",
+                "\(UInt32.random(in: 0...(.max)))",
+            ]
         )
         let script = login("postgresql/logins.sql")
         let created = try await ProgramUnderTest.run(

@@ -95,6 +95,63 @@ struct DatabaseLoginTests {
         #expect(try await read(as: "analytics").error.contains("permission denied for schema inventory"))
     }
 
+    @Test("the script of a second system on a server changes nothing, unless its roles have a suffix")
+    func secondSystem() async throws {
+        try await TestPostgreSQL.withServer { server in
+            let folder = try TemporaryDirectory("two-systems")
+            func prepare(_ database: TestPostgreSQL, _ flags: String...) async throws -> FinishedProgram {
+                let into = folder.text(of: database.name)
+                let address = "127.0.0.1:\(database.port)/\(database.name)"
+                let arguments = ["broker", "logins", "--into", into, "--database", address] + flags
+                try #require(try await ProgramUnderTest.run("orderctl", arguments).exit == .code(0))
+                return try await ProgramUnderTest.run(
+                    "/usr/bin/psql",
+                    ["-f", "\(into)/postgresql/logins.sql", database.url]
+                )
+            }
+            let shop = try await server.createDatabase(named: "shop")
+            let staging = try await server.createDatabase(named: "staging")
+            let passwords = "SELECT rolname, rolpassword FROM pg_authid WHERE rolname NOT LIKE '%staging' ORDER BY 1"
+            for _ in 1...2 { #expect(try await prepare(shop).exit == .code(0)) }
+            try await shop.login(as: "inventory").query("CREATE TABLE inventory.stock (sku TEXT)")
+            let before = try await server.query(passwords)
+
+            let refused = try await prepare(staging)
+            try #require(refused.exit == .code(3) && refused.error.contains("--role-suffix"), "\(refused)")
+            #expect(try await staging.query("SELECT to_regnamespace('analytics')") == "")
+            for _ in 1...2 { #expect(try await prepare(staging, "--role-suffix", "staging").exit == .code(0)) }
+            #expect(try await server.query(passwords) == before)
+            let url = try String(contentsOfFile: folder.text(of: "staging/inventory/database"), encoding: .utf8)
+            #expect(url.hasPrefix("postgres://inventory_staging:"))
+            try await staging.login(as: "inventory_staging").query("CREATE TABLE inventory.stock (sku TEXT)")
+            await #expect(throws: TestFailure.self) {
+                try await shop.login(as: "inventory_staging").query("SELECT * FROM inventory.stock")
+            }
+            #expect(try await prepare(shop).exit == .code(0))
+        }
+    }
+
+    @Test("the script names the administrator's role, because CURRENT_USER as a grantee crashes some servers")
+    func grantee() async throws {
+        try await TestPostgreSQL.withServer { server in
+            let folder = try TemporaryDirectory("grantee")
+            let administrator = try await server.createRole("CREATEROLE")
+            let shop = try await server.createDatabase(named: "shop", "OWNER \(administrator)")
+            _ = try await ProgramUnderTest.run(
+                "orderctl",
+                ["broker", "logins", "--into", folder.text, "--database", "db/shop"]
+            )
+            let script = folder.text(of: "postgresql/logins.sql")
+            #expect(try !String(contentsOfFile: script, encoding: .utf8).contains("TO CURRENT_USER"))
+            let result = try await ProgramUnderTest.run(
+                "/usr/bin/psql",
+                ["-f", script, shop.login(as: administrator).url]
+            )
+            #expect(result.exit == .code(0), "\(result)")
+            #expect(try await shop.query("SELECT pg_has_role('\(administrator)', 'inventory', 'MEMBER')") == "t")
+        }
+    }
+
     /// Like `orderctl database copy` with the administrator's login.
     private func createTableAsAdministrator(at url: String) async throws {
         _ = try await query(

@@ -58,11 +58,26 @@ struct BrokerCommand: AsyncParsableCommand {
         @Option(help: "Host and port at which programs reach the broker; for a cluster, a list: a,b,c.")
         var address = "127.0.0.1:5672"
         @Option(help: "Host, port and name of a PostgreSQL database, such as db:5432/shop.") var database: String?
+        @Option(help: "Appended to the PostgreSQL roles, for a further system on the same server: inventory_<suffix>.")
+        var roleSuffix: String?
         @Flag(help: "Print JSON.") var json = false
+
+        func validate() throws {
+            guard let roleSuffix else { return }
+            guard database != nil else { throw ValidationError("--role-suffix requires --database") }
+            guard roleSuffix.wholeMatch(of: /[a-z0-9_-]{1,30}/) != nil else {
+                throw ValidationError("--role-suffix must be 1 to 30 lowercase letters, digits, hyphens or underscores")
+            }
+        }
 
         func run() async throws {
             let configuration = try ProgramFolder.own.configuration(environment: ProcessInfo.processInfo.environment)
-            let folder = LoginFolder(path: .current.pushing(FilePath(into)), address: address, database: database)
+            let folder = LoginFolder(
+                path: .current.pushing(FilePath(into)),
+                address: address,
+                database: database,
+                roleSuffix: roleSuffix
+            )
             var reader: SettingsReader = SettingsReader(
                 of: "orderctl",
                 environment: ProcessInfo.processInfo.environment
@@ -70,6 +85,12 @@ struct BrokerCommand: AsyncParsableCommand {
             let services: [String] = ProgramFolder.own.builtServices() + reader.otherServices()
             // Its permissions would include the shared exchanges, whose names begin with `orders.`.
             if services.contains("orders") { reader.refuse("other.services", because: "the name orders is reserved") }
+            // PostgreSQL would cut the suffix off.
+            if let roleSuffix, let service = services.first(where: { "\($0)_\(roleSuffix)".utf8.count > 63 }) {
+                throw CommandError.usage(
+                    "The role \(service)_\(roleSuffix) is over 63 bytes; use a shorter --role-suffix."
+                )
+            }
             let publishers: [String] = reader.publishers()
             guard reader.problems.isEmpty else { throw SettingsError(problems: reader.problems) }
             let users = try folder.write(configuration: configuration, services: services, publishers: publishers)

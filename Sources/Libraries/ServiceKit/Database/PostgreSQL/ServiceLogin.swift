@@ -74,8 +74,8 @@ extension Database {
         BEGIN
             IF NOT EXISTS (SELECT FROM pg_roles WHERE rolname = owner) THEN
                 EXECUTE format('CREATE ROLE %I', owner);
-                -- Only a member can give tables to the role.
-                EXECUTE format('GRANT %I TO CURRENT_USER', owner);
+                -- Only a member can give tables to the role. The keyword CURRENT_USER crashes some Supabase servers.
+                EXECUTE format('GRANT %I TO %I', owner, current_user);
             END IF;
             IF to_regnamespace('"\(schema)"') IS NULL THEN CREATE SCHEMA "\(schema)"; END IF;
             EXECUTE format('GRANT ALL ON SCHEMA "\(schema)" TO %I', owner);
