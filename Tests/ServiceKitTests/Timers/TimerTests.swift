@@ -75,6 +75,21 @@ struct TimerTests {
         #expect(try await worker.number("SELECT COUNT(*) FROM event_receipts") == 1)
     }
 
+    @Test("a timer that is canceled while its external handler runs reports that the handler ran")
+    func canceledWhileRunning() async throws {
+        let worker = try await WorkerFixture("clock", migrations: []) { worker in
+            worker.onExternal(Reminder.self, timeout: .seconds(30)) { [database = worker.database] _, _ in
+                _ = try await database.write { try $0.cancelScheduled(Reminder.self, key: "a") }
+                return .done("Called")
+            }
+        }
+        try await schedule(Reminder(text: "call"), in: 0, worker)
+        try await worker.database.write { try $0.enqueue(sql: "UPDATE event_timers SET id = 'a', send_ms = NULL") }
+        let text = "The handler ran, but a cancellation of its timer discarded its writes. Its result: Called"
+        // The second result is that of the receipt.
+        for _ in 1...2 { #expect(try await worker.handle(Reminder(text: "call"), id: "a") == .done(text)) }
+    }
+
     @Test("a failed timer stays, unless it is a dead letter")
     func failures() async throws {
         let worker = try await worker()

@@ -89,7 +89,8 @@ struct ExternalHandlers: Sendable {
                 }
             }
             CrashPoint.reached(.effectCommitted)
-            return stored
+            guard stored == Timers.canceled, result != stored else { return stored }
+            return await Timers.recordRun(ofCanceled: context.eventID, returning: result, in: transactional.database)
         } catch {
             return .failure(error)
         }

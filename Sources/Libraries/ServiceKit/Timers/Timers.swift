@@ -39,6 +39,10 @@ enum Timers {
     /// The columns that ``message(_:service:)`` reads.
     static let columns: String = "id, type, version, subject, traceparent, body, due_ms"
 
+    private static let canceledDetail: String = "The timer was canceled"
+    /// The receipt of a timer that was canceled after it was sent.
+    static let canceled: HandlerResult = .done(canceledDetail)
+
     /// Begins a query with the table `types`, whose last `name` is null. It reads one index entry per type.
     static let withTypes: SQLStatement = """
         WITH RECURSIVE types (name) AS (
@@ -77,6 +81,24 @@ enum Timers {
     static func remove(_ events: [EventEnvelope], in transaction: Transaction) throws(DatabaseError) {
         let ids = events.filter(\.isTimer).map(\.id)
         if !ids.isEmpty { try transaction.enqueue(sql: "DELETE FROM event_timers WHERE id \(in: ids)") }
+    }
+
+    /// The result of an external handler that was running when its timer was canceled. Its call has happened, so this also
+    /// corrects the receipt. If that fails, only the journey has the result.
+    static func recordRun(
+        ofCanceled id: String,
+        returning result: HandlerResult,
+        in database: Database
+    ) async -> HandlerResult {
+        let own: String = result.finalOutcome?.detail.map { ". Its result: \($0)" } ?? ""
+        let detail: String = "The handler ran, but a cancellation of its timer discarded its writes\(own)"
+        try? await database.write(lock: .none, timeout: .seconds(5)) {
+            try $0.enqueue(
+                sql:
+                    "UPDATE event_receipts SET detail = \(detail) WHERE event_id = \(id) AND detail = \(canceledDetail)"
+            )
+        }
+        return .done(detail)
     }
 
     /// For an event that has left the queue without a receipt from the worker. If this fails, a restore sends it again.
@@ -137,7 +159,7 @@ extension Transaction {
         )
         guard let row = rows.first else { return false }
         if try row.integerIfPresent("send_ms") != row.integer("due_ms") {
-            try EventReceipts.insert(row.text("id"), .done("The timer was canceled"), mayExist: true, in: self)
+            try EventReceipts.insert(row.text("id"), Timers.canceled, mayExist: true, in: self)
         }
         return true
     }
