@@ -39,6 +39,10 @@ BROKER_HEADERS: tuple[str, ...] = (
     "x-death", "x-first-death-", "x-last-death-", "x-delivery-count", "x-acquired-count", "CC", "BCC"
 )
 
+# With an empty URL, pika would connect to its default address.
+if not os.environ.get("RABBITMQ_URL"):
+    sys.exit("RABBITMQ_URL is empty or not set; `orderctl broker url` prints it while the system is running")
+
 store = sqlite3.connect("shipping.db")
 store.execute("CREATE TABLE IF NOT EXISTS parcels (event_id TEXT PRIMARY KEY, order_id TEXT)")
 store.execute("CREATE INDEX IF NOT EXISTS parcels_by_order ON parcels (order_id)")

@@ -503,7 +503,10 @@ extension Connection {
         case .end:
             var reason = "the broker closed the connection"
             if let step { reason += " during \(step.name)" }
-            if lastReceived == nil, socket?.usesTLS == false {
+            // An HTTP server waits for the end of a line, whereas a TLS server rejects the protocol header at once.
+            if lastReceived == nil, lastSent.advanced(by: .seconds(2)).isPast(at: .now) {
+                reason += "; \(FrameDecoder.portAdvice)"
+            } else if lastReceived == nil, socket?.usesTLS == false {
                 reason += "; if the port expects TLS, use amqps://"
             }
             throw RabbitMQError(.unreachable, during: step?.operation ?? .run, reason)

@@ -15,6 +15,19 @@ import Testing
     .enabled(if: Python.hasPika, "pika is not installed")
 )
 struct PythonConsumerTests {
+    @Test("an empty RABBITMQ_URL is an error, and does not stand for the default address")
+    func emptyURL() async throws {
+        let folder = try TemporaryDirectory("shipping")
+        let program = PackageLayout.root.appending("Sources/Examples/shipping.py").string
+        let result = try await ProgramUnderTest.run(
+            Scenario.systemPython,
+            [program],
+            environment: ["RABBITMQ_URL": ""],
+            in: folder.path
+        )
+        #expect(result.exit == .code(1) && result.error.hasPrefix("RABBITMQ_URL is empty"), "\(result)")
+    }
+
     @Test(
         "the documented Python program packs each reserved order once although it is killed",
         // With Debian's pika, and with the current one.

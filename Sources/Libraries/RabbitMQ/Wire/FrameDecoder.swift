@@ -48,6 +48,9 @@ internal import CRabbitMQ
         }
     }
 
+    static let portAdvice: String =
+        "check that the URL has the AMQP port (by default 5672), and not that of the management UI (15672)"
+
     /// The size of the frame at the start of the input; `nil` while it is incomplete (AMQP 0-9-1, section 4.2.3).
     private func frameSize(_ bytes: Span<UInt8>) throws(RabbitMQError) -> Int? {
         if bytes.count >= 2, bytes[0] == 0x15, bytes[1] == 0x03 {
@@ -57,6 +60,9 @@ internal import CRabbitMQ
                 during: .connect,
                 "the broker expects TLS on this port; the URL must begin with amqps://"
             )
+        }
+        if bytes.count >= 2, bytes[0] == UInt8(ascii: "H"), bytes[1] == UInt8(ascii: "T") {
+            throw Self.malformed("an HTTP response; \(Self.portAdvice)")
         }
         if bytes.count >= 1, bytes[0] == UInt8(ascii: "A") {
             throw Self.malformed("a protocol version other than AMQP 0-9-1")

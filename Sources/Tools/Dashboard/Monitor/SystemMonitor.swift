@@ -57,7 +57,7 @@ actor SystemMonitor {
         var outbox: Int { Int(orders.sum("outbox_pending")) }
     }
 
-    private let locate: @Sendable () async throws -> SystemLocation
+    let locate: @Sendable () async throws -> SystemLocation
     private let recorder: LoadRecorder
     let http = HTTPClient(connections: 8)
     private var broker: BrokerAdmin?

@@ -35,12 +35,13 @@ extension DashboardPages {
             entries = journey.entries
             services = Set(state.services.filter { $0.types?.contains(event?.type ?? "") == true }.map(\.name))
         } else {
-            let timers: [JobDetails] = await client.timers(withID: id).filter(\.exists)
-            guard !timers.isEmpty else {
-                throw HTTPProblem(.notFound, "This event does not exist, or has no result yet.")
+            let search = await TimerSearch(for: id, client)
+            guard !search.jobs.isEmpty else {
+                let note: String = search.note.map { " \($0)" } ?? ""
+                throw HTTPProblem(.notFound, "This event does not exist, or has no result yet.\(note)")
             }
-            entries = timers.flatMap(\.results)
-            services = Set(timers.map(\.service))
+            entries = search.jobs.flatMap(\.results)
+            services = Set(search.jobs.map(\.service))
         }
         services.formUnion(entries.map(\.service))
         services.remove(Topology.orderServiceName)

@@ -1,3 +1,4 @@
+import HTTPTypes
 import Operations
 import OrderEvents
 import ServiceKit
@@ -26,7 +27,8 @@ extension DashboardPages {
     /// The path of the page for the id of an order or an event, for a reference, or for a customer id.
     func searchResult(for text: String) async throws -> String {
         guard !text.isEmpty else { return "orders" }
-        let client = ServiceClient(try await location(), http: monitor.http)
+        // The monitor's state and its connections would wait for a frozen broker or worker.
+        let client = ServiceClient(try await monitor.locate(), connections: 16)
         let id: UUIDv7? = UUIDv7(text)
         if let id, try await client.json("/orders/\(id)") != nil { return "orders/\(id)" }
         func eventPage() async throws -> String? {
@@ -43,10 +45,10 @@ extension DashboardPages {
         // Another publisher's ids can be any text.
         if matches.isEmpty, !isCustomer, id == nil, let page = try? await eventPage() { return page }
         // Only its worker knows a timer that has not run, and the id of an order's timer.
-        if matches.isEmpty, !isCustomer, let id = id?.description,
-            let job = await client.timers(withID: id).first(where: \.exists)
-        {
-            return PageAddress.job(id, at: job.service, subject: job.subject)
+        if matches.isEmpty, !isCustomer, let id = id?.description {
+            let search = await TimerSearch(for: id, client)
+            if let job = search.jobs.first { return PageAddress.job(id, at: job.service, subject: job.subject) }
+            if let note = search.note { throw HTTPProblem(.notFound, "No order or event has this id. \(note)") }
         }
         if let match = matches.first, next == nil, !isCustomer { return "orders/\(match.order.id)" }
         return "orders?\(matches.isEmpty && isCustomer ? customer : reference)"

@@ -72,7 +72,9 @@ struct Problems {
                 let waiting = service.waiting
                 let consequence =
                     waiting > 0 ? "; \(counted(waiting, "event")) waiting" : ""
-                problems.append(Problem("\(service.name): no worker is running\(consequence)", isError: waiting > 0))
+                let cause: String =
+                    service.measuredWorkers > 0 ? "a worker is running, but is not consuming" : "no worker is running"
+                problems.append(Problem("\(service.name): \(cause)\(consequence)", isError: waiting > 0))
             }
             for outage in service.outages {
                 problems.append(

@@ -70,6 +70,16 @@ extension Finding {
         )
     }
 
+    /// For a worker that is running but not consuming, for example because the broker refuses its login.
+    static func idleWorker(of service: String, at address: String, waiting: Int) -> Finding {
+        Finding(
+            check: "queue \(service)",
+            state: waiting > 0 ? .problem : .warning,
+            detail: "\(counted(waiting, "message")), but no consumer, although a worker is running",
+            remedy: "curl \(address)/health/ready  # shows why the worker does not consume"
+        )
+    }
+
     /// Names the largest event that an instance cannot publish because of its size.
     static func oversizedEvents(in metrics: MetricSamples, of instance: String, check: String) -> [Finding] {
         let count = Int(metrics.sum("outbox_oversized"))

@@ -1,4 +1,5 @@
 import Curl
+import OrderEvents
 import RabbitMQ
 import ServiceKit
 
@@ -125,7 +126,9 @@ package struct BrokerFacts: Sendable {
         }
         let api = ManagementAPI(location)
         let host = api.virtualHost
-        let date = try await api.response("overview").header("Date")
+        let first: HTTPResponse = try await api.response("overview")
+        guard (try? JSONValue(first.body))?.object?["lavinmq_version"] == nil else { throw .lavinMQ }
+        let date: String? = first.header("Date")
         var skipped: Set<Restricted> = []
         func get<Value: Decodable>(_ path: String, _ part: Restricted) async throws(CommandError) -> Value? {
             do throws(CommandError) {

@@ -67,11 +67,15 @@ package struct ManagementAPI: Sendable {
         let timeout: Duration = .seconds(isOptional ? 2 : 15)
         let responsive: [String] = urls.filter { !Self.isSilent($0) }
         for url in responsive + urls.filter({ !isOptional && !responsive.contains($0) }).prefix(1) {
-            let login = (endpoint.user, endpoint.password)
             let start: ContinuousClock.Instant = .now
             let response: HTTPResponse
             do {
-                response = try await http.send(HTTPRequest("GET", "\(url)/api/\(path)", login: login, timeout: timeout))
+                response = try await send(path, to: url, timeout: timeout)
+                // Below a wrong path, everything would seem to be missing.
+                if response.status == 404, try await send("overview", to: url, timeout: timeout).status == 404 {
+                    failure = .unavailable("There is no management API at \(url) (status 404); correct MANAGEMENT_URL.")
+                    continue
+                }
             } catch {
                 if .now >= start + timeout * 0.9 { Self.timeouts.withLock { $0[url] = .now } }
                 failure = .unavailable("No response from the broker's management API; set MANAGEMENT_URL. (\(error))")
@@ -86,9 +90,18 @@ package struct ManagementAPI: Sendable {
         }
         throw failure
     }
+
+    private func send(_ path: String, to url: String, timeout: Duration) async throws(HTTPClientError) -> HTTPResponse {
+        let login = (endpoint.user, endpoint.password)
+        return try await http.send(HTTPRequest("GET", "\(url)/api/\(path)", login: login, timeout: timeout))
+    }
 }
 
 extension CommandError {
+    static let lavinMQ: CommandError = .settings(
+        "The broker is LavinMQ, but only RabbitMQ is supported: LavinMQ has no quorum queues, and can drop a due retry."
+    )
+
     /// For an error of ``ManagementAPI``: whether the password is wrong, or the login lacks a tag.
     var isRefusedLogin: Bool { code == CommandError.negativeResult.code }
 }

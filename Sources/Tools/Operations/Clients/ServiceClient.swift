@@ -138,10 +138,14 @@ package struct ServiceClient: Sendable {
             addresses.isEmpty
             ? "The address of \(service) is unknown"
             : "No response from \(service) at \(addresses.joined(separator: ", "))"
-        let remedy =
-            ProcessInfo.processInfo.isContainer
-            ? "is it running? See `docker compose ps`."
-            : "is `orderctl up` running? Without it, set \(Self.setting(of: service))."
+        let remedy: String =
+            if ProcessInfo.processInfo.isContainer {
+                "is it running? See `docker compose ps`."
+            } else if ProcessInfo.processInfo.isDebianPackage {
+                "is it running? See `systemctl status 'order-events-*'`, or set \(Self.setting(of: service))."
+            } else {
+                "is `orderctl up` running? Without it, set \(Self.setting(of: service))."
+            }
         throw .unavailable("\(problem); \(remedy)\(reason)")
     }
 
@@ -204,4 +208,7 @@ package struct ServiceClient: Sendable {
 extension ProcessInfo {
     /// Whether the command runs in a container of `compose.yaml`, whose entry point sets this variable.
     package var isContainer: Bool { environment["ORDER_EVENTS_CONTAINER"] != nil }
+
+    /// Whether the command belongs to the system of the Debian package, whose units and `order-events-ctl` set this variable.
+    var isDebianPackage: Bool { environment["ORDER_EVENTS_DEBIAN"] != nil }
 }

@@ -74,7 +74,15 @@ package struct Doctor {
 
     private func noResponse(of service: String, at address: String, check: String) -> Finding {
         guard let (name, pid, isSupervised) = location.process(of: service, at: address) else {
-            let start: String = location.isUp ? "orderctl scale  # shows the workers that run;" : "orderctl up  #"
+            let unit: String = service == Topology.orderServiceName ? service : "\(service)@1"
+            let start: String =
+                if location.isUp {
+                    "orderctl scale  # shows the workers that run;"
+                } else if ProcessInfo.processInfo.isDebianPackage {
+                    "sudo systemctl start order-events-\(unit)  #"
+                } else {
+                    "orderctl up  #"
+                }
             return .problem(check, "no response at \(address)", "\(start) or set \(ServiceClient.setting(of: service))")
         }
         return .problem(
@@ -125,7 +133,17 @@ package struct Doctor {
         do {
             facts = try await BrokerFacts.read(location)
         } catch {
-            if !error.isRefusedLogin {
+            if error == .lavinMQ {
+                return (
+                    [
+                        .problem(
+                            "broker version",
+                            error.message,
+                            "export RABBITMQ_URL=…  # the URL of a RabbitMQ broker"
+                        )
+                    ], []
+                )
+            } else if !error.isRefusedLogin {
                 let remedy = "rabbitmq-plugins enable rabbitmq_management  # or set MANAGEMENT_URL"
                 findings = [.problem("management API", error.message, remedy)]
             } else if refusal == nil {
@@ -212,6 +230,10 @@ package struct Doctor {
                 .replacing("sudo systemctl start rabbitmq-server", with: "docker compose --profile cluster up --detach")
                 .replacing("orderctl up ", with: "docker compose up --detach ")
                 .replacing("orderctl ", with: "docker compose exec operator orderctl ")
+        }
+        if ProcessInfo.processInfo.isDebianPackage, !location.isUp {
+            return remedy.replacing("orderctl up ", with: "sudo systemctl start order-events.target ")
+                .replacing("orderctl ", with: "sudo order-events-ctl ")
         }
         // The installed `rabbitmqctl` does not find the node of `up`, which has its own cookie and ports.
         guard usesBrokerOfUp, logins() != nil else { return remedy }

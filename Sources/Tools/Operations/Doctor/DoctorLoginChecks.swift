@@ -1,4 +1,5 @@
 import BrokerNode
+import FoundationEssentials
 import OrderEvents
 import RabbitMQ
 import ServiceKit
@@ -187,7 +188,9 @@ extension LoginChecks {
                 "openssl s_client -connect \(endpoint.host):\(endpoint.port) </dev/null  # shows the certificate; "
                 + "correct amqp:// or amqps:// in RABBITMQ_URL, or RABBITMQ_CA"
         default:
-            return "orderctl up  # or set RABBITMQ_URL, if the broker is somewhere else"
+            let start: String =
+                ProcessInfo.processInfo.isDebianPackage ? "sudo systemctl start rabbitmq-server" : "orderctl up"
+            return "\(start)  # or set RABBITMQ_URL, if the broker is somewhere else"
         }
     }
 }

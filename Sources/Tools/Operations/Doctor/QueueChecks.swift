@@ -1,4 +1,5 @@
 import BrokerNode
+import Curl
 import RabbitMQ
 import ServiceKit
 
@@ -75,9 +76,12 @@ struct QueueChecks {
             }
             instances.append("\(name) \(counts[name]?.workers ?? 0)")
             guard counts[name]?.workers ?? 0 == 0 else { continue }
-            let (waiting, isScalable): (Int, Bool) = (
-                (counts[name]?.ready ?? 0) + retrying, location.scalableServices.contains(name)
-            )
+            let waiting: Int = (counts[name]?.ready ?? 0) + retrying
+            if let address = await addressOfRunningWorker(of: name) {
+                findings.append(.idleWorker(of: name, at: address, waiting: waiting))
+                continue
+            }
+            let isScalable: Bool = location.scalableServices.contains(name)
             var finding: Finding = .missingWorker(of: name, waiting: waiting, isScalable: isScalable)
             if !expected.contains(name), services.neverStarted.contains(name) { finding.state = .warning }
             findings.append(finding)
@@ -94,6 +98,14 @@ struct QueueChecks {
                 ? [] : [.ok("retries", "events that wait in retry queues: \(retries.joined(separator: ", "))")])
             + warnings
             + (findings.isEmpty ? [.ok("queues", "no dead letters, and no messages without a consumer")] : findings)
+    }
+
+    private func addressOfRunningWorker(of service: String) async -> String? {
+        let client = ServiceClient(location)
+        for address in client.addresses(of: service) {
+            if await client.response(to: "/health/live", at: address, timeout: .seconds(2)) != nil { return address }
+        }
+        return nil
     }
 
     private func warning(about retries: Int, of service: String) async -> Finding {

@@ -67,15 +67,16 @@ package struct JobActions: Sendable {
 
     package func runAll() async throws -> Result {
         try await RetryQueues.withLock(of: service, at: client.location) { queues, publisher in
+            let note: String = queues.listingError.map { " Only the queues of retry.delays were read. \($0)" } ?? ""
             guard !isDryRun else {
-                return result(count: queues.count, "Would run \(counted(queues.count, "retrying job")) now.")
+                return result(count: queues.count, "Would run \(counted(queues.count, "retrying job")) now.\(note)")
             }
             let known: [Journey.Entry]? = try? await client.retries(of: service, limit: 100_000).outcomes
             let moved: Set<String> = try await queues.replace(nil, delay: nil, through: publisher, with: copyForQueue)
             let isReported: Bool = await reporter.reportAsDue((known ?? []).filter { moved.contains($0.eventId ?? "") })
             var message = "Moved \(counted(moved.count, "retrying job")) to the queue of \(service)."
             if !moved.isEmpty, known == nil || !isReported { message += Self.staleListNote }
-            return result(count: moved.count, message)
+            return result(count: moved.count, message + note)
         }
     }
 
@@ -89,7 +90,7 @@ package struct JobActions: Sendable {
         let facts: JobFacts = await client.facts(ofJob: id, at: service)
         if let (job, worker) = facts.running { return try await stop(job, at: worker) }
         // An earlier run of the command may have ended before this step.
-        if facts.state == .deadLettered, !isDryRun, await !forgetTimer(id) {
+        if facts.state == .deadLettered, !isDryRun, await !forgetTimer(id), await mayBeTimer(id) {
             throw CommandError.negativeResult(
                 "Job \(id) of \(service) is dead-lettered. If it is a timer, repeat this while a worker is running, to remove its row."
             )
@@ -109,6 +110,12 @@ package struct JobActions: Sendable {
             text += " No worker has removed the row of its timer; repeat this while one is running."
         }
         return result(id, text)
+    }
+
+    /// The event log has no timers.
+    private func mayBeTimer(_ id: String) async -> Bool {
+        guard (try? await client.event(id)) == nil else { return false }
+        return await KnownServices(recordsOf: client, timeout: .seconds(5)).records[service]?.hasTimers ?? true
     }
 
     /// Returns whether a worker has confirmed it.

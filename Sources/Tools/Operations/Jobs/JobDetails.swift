@@ -21,11 +21,19 @@ package struct JobDetails: Sendable {
     /// Whether a source has shown that the service has this job, or had it.
     package var exists: Bool { state != .unknown || !results.isEmpty }
 
-    /// - Parameter order: The order that the job may belong to. The outcomes of an order's timer are stored only in that
-    ///   order's journey, and its receipt does not name the order.
-    package init(of id: String, at service: String, order: String? = nil, _ client: ServiceClient) async {
+    /// - Parameters:
+    ///   - order: The order that the job may belong to. The outcomes of an order's timer are stored only in that order's
+    ///     journey, and its receipt does not name the order.
+    ///   - timeout: The wait for a frozen worker.
+    package init(
+        of id: String,
+        at service: String,
+        order: String? = nil,
+        within timeout: Duration = .seconds(5),
+        _ client: ServiceClient
+    ) async {
         self.service = service
-        var facts: JobFacts = await client.facts(ofJob: id, at: service)
+        var facts: JobFacts = await client.facts(ofJob: id, at: service, within: timeout)
         // If the outcome could not be read, the reading of the results fails, too, and adds a note.
         let last: Journey.Entry? = facts.lastOutcome
         let found: Job? = facts.running?.job ?? facts.timer
@@ -72,20 +80,5 @@ package struct JobDetails: Sendable {
             if !results.isEmpty { subject = order.description }
         }
         type = type ?? results.first?.eventType
-    }
-}
-
-extension ServiceClient {
-    /// Asks each service that has timers for this id. The order service stores a timer's outcome only after it has run, and
-    /// cannot find the timer of an order by its id.
-    package func timers(withID id: String) async -> [JobDetails] {
-        let known = await KnownServices(self, timeout: .seconds(5))
-        let services: [String] = known.names.filter { known.records[$0]?.hasTimers ?? known.addressed.contains($0) }
-        return await withTaskGroup(of: JobDetails.self) { group in
-            for service in services {
-                group.addTask { await JobDetails(of: id, at: service, self) }
-            }
-            return await group.reduce(into: []) { $0.append($1) }.sorted { $0.service < $1.service }
-        }
     }
 }

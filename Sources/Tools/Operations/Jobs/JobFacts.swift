@@ -50,8 +50,10 @@ struct JobFacts {
 
 extension ServiceClient {
     /// Asks the sources in the order in which a job passes them, and only until one of them has the job.
-    func facts(ofJob id: String, at service: String) async -> JobFacts {
-        let running: RunningJobs = await runningJobs(of: service)
+    ///
+    /// - Parameter timeout: The wait for a frozen worker.
+    func facts(ofJob id: String, at service: String, within timeout: Duration = .seconds(5)) async -> JobFacts {
+        let running: RunningJobs = await runningJobs(of: service, within: timeout)
         for worker in running.workers {
             guard let job = worker.jobs.first(where: { $0.id == id }), let address = worker.address else { continue }
             return JobFacts(running: (job, address))
@@ -63,9 +65,8 @@ extension ServiceClient {
             facts.outcomeError = error
         }
         facts.time = .now
-        guard facts.retry == nil else { return facts }
-        // If this fails and the state stays unknown, its reason says so.
-        facts.stored = try? await scheduledJobs(of: service, "id=\(id.percentEncoded)")
+        guard facts.retry == nil, let worker = running.workers.first?.address else { return facts }
+        facts.stored = await storedJob(id, at: worker)
         return facts
     }
 }

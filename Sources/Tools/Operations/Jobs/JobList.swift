@@ -163,7 +163,10 @@ package struct JobList: Sendable {
             jobs = stored.jobs
         } catch {
             guard service.hasTimers else { return }
-            notes.append("\(name): its timers are unknown, because they need a worker of this release. \(error)")
+            let isOld: Bool = error.code == CommandError.negativeResult.code
+            notes.append(
+                "\(name): its timers are unknown\(isOld ? ", because they need a worker of 1.4.0 or later" : ""). \(error)"
+            )
         }
         for (index, job) in jobs.enumerated() where job.isRepeating == true {
             do {

@@ -15,6 +15,8 @@ struct RetryQueues {
     private let broker: BrokerAdmin
     /// The longest delay is first, so that an event that fails again is not read a second time.
     private(set) var queues: [(delay: Duration, count: Int)] = []
+    /// Why the broker could not list the queues. They are then those of the setting `retry.delays`.
+    let listingError: CommandError?
 
     /// Whether a message that was returned to its retry queue brings that delivery count to the worker. On RabbitMQ 3, it
     /// does not, so it can be returned any number of times.
@@ -26,6 +28,7 @@ struct RetryQueues {
     init(of service: String, _ reader: QueueReader, _ location: SystemLocation) async throws {
         topology = ServiceTopology(service)
         broker = reader.broker
+        listingError = reader.error
         let prefix: String = "\(service).retry."
         let listed: [Duration] = reader.entries.keys.filter { $0.hasPrefix(prefix) }
             .compactMap { Duration(text: String($0.dropFirst(prefix.count))) }

@@ -92,9 +92,18 @@ extension ServiceClient {
         return try await http.send(request)
     }
 
-    /// The timers that are not due yet: the next ones of each type or of one subject, or the one with an id.
+    /// The timers that are not due yet: the next ones of each type or of one subject.
     func scheduledJobs(of service: String, _ query: String) async throws(CommandError) -> StoredJobs {
         try await get(StoredJobs.self, "/live-jobs/scheduled?\(query)", from: service, timeout: Self.listTimeout)
+    }
+
+    /// The timer or the receipt with this id; nil if the worker does not respond with it.
+    func storedJob(_ id: String, at worker: WorkerAddress) async -> StoredJobs? {
+        let path: String = "/live-jobs/scheduled?id=\(id.percentEncoded)"
+        guard let response = try? await send(path, to: worker, timeout: Self.listTimeout), response.status == 200 else {
+            return nil
+        }
+        return try? StoredJobs(snakeCaseJSON: response.body)
     }
 
     /// Sends a request about a timer to any worker of its service. Returns nil if there is no such timer.

@@ -64,6 +64,13 @@ package struct KnownServices: Sendable {
             .subtracting([Topology.orderServiceName]).sorted()
     }
 
+    /// Does not ask the broker, and so lacks the services that have neither a record nor an address.
+    init(recordsOf client: ServiceClient, timeout: Duration) async {
+        self.client = client
+        do { try await readRecords(timeout: timeout) } catch { errors.records = error }
+        names = Set(records.keys + client.location.servicesWithWorkers).subtracting(retired).sorted()
+    }
+
     private mutating func readRecords(timeout: Duration) async throws(CommandError) {
         let response: HTTPResponse = try await client.send("GET", "/services", timeout: timeout)
         // An order service of an earlier release does not have the route.

@@ -96,20 +96,16 @@ struct EventsCommand: AsyncParsableCommand {
 
         /// The order service cannot find the timer of an order by its id, but its worker has a receipt.
         private func resultsFromWorkers(_ client: ServiceClient) async throws(CommandError) -> Journey {
-            let jobs: [JobDetails] = await client.timers(withID: id)
-            let journey = Journey(entries: jobs.flatMap(\.results))
+            let search = await TimerSearch(for: id, client)
+            let journey = Journey(entries: search.jobs.flatMap(\.results))
             guard journey.entries.isEmpty else { return journey }
-            if let job = jobs.first(where: \.exists) {
+            if let job = search.jobs.first {
                 throw .negativeResult(
                     "Event \(id) is \(job.state.rawValue) at \(job.service), and no result is known; see `orderctl jobs list`."
                 )
             }
             let error: CommandError = .negativeResult("Event \(id) does not exist, or is older than event.retention.")
-            let silent: [String] = jobs.filter(\.lacksWorker).map(\.service)
-            guard !silent.isEmpty else { throw error.adding("A timer has no result until it has run.") }
-            throw error.adding(
-                "It may also be a timer of a service whose workers did not respond: \(silent.joined(separator: ", "))."
-            )
+            throw error.adding(search.note ?? "A timer has no result until it has run.")
         }
     }
 }
