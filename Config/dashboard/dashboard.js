@@ -2,11 +2,14 @@
 
 const waiting = new Map();
 
+function changedFields(region) {
+  return [...region.querySelectorAll("input, textarea")].filter((field) => field.value !== field.defaultValue);
+}
+
 /** A reader uses a region if it has the focus, a selection, an open detail or a changed field. */
 function isInUse(region) {
   const selection = getSelection();
-  const fields = [...region.querySelectorAll("input, textarea")];
-  return fields.some((field) => field.value !== field.defaultValue) || region.contains(document.activeElement) || region.querySelector("details[open]") !== null ||
+  return changedFields(region).length > 0 || region.contains(document.activeElement) || region.querySelector("details[open]") !== null ||
     (!selection.isCollapsed && region.contains(selection.anchorNode));
 }
 
@@ -14,7 +17,12 @@ function replace(id, html) {
   const region = document.getElementById(id);
   if (!region) return;
   waiting.delete(id);
+  const typed = changedFields(region);
   region.innerHTML = html;
+  for (const { name, value } of typed) {
+    const field = region.querySelector(`[name="${name}"]:not([type=hidden])`);
+    if (field) field.value = value;
+  }
   if (id === "latest") animateOrder();
 }
 

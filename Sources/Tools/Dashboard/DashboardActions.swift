@@ -108,8 +108,7 @@ struct DashboardActions: Sendable {
             var rate: Int?
             var body: String?
         }
-        // The largest event of an order has about 5 MiB, and percent encoding can triple that.
-        let form = try await request.form(Form.self, limit: 16 << 20)
+        let form = try await request.form(Form.self, limit: RepeatedForms.maxSize)
         let service = try context.parameters.require("service")
         // The messages may have failed again since the page was shown.
         await pages.monitor.forgetFailures(of: service)

@@ -32,23 +32,27 @@ struct DashboardRoutes: Sendable {
         router.post("/login") { request, _ in try await logIn(request) }
         let actions = DashboardActions(pages: pages)
         router.post("/place") { request, _ in try await actions.placeOrders(request) }
-        router.post("/orders/{id}/cancel") { request, context in
-            try await actions.cancelOrder(request, context, by: user(of: request))
+        let repeated = RepeatedForms()
+        func postOnce(
+            _ path: String,
+            _ action: @escaping @Sendable (Request, ServiceRequestContext) async throws -> Response
+        ) {
+            router.post(RouterPath(path)) { request, context in
+                try await repeated.respond(to: request) { try await action($0, context) }
+            }
         }
-        router.post("/jobs") { request, _ in try await actions.changeJob(request, by: user(of: request)) }
-        router.post("/stock") { request, _ in try await actions.addStock(request) }
-        router.post("/failures/{service}/{group}") { request, context in
-            try await actions.change(request, context, by: user(of: request))
+        postOnce("/orders/{id}/cancel") { try await actions.cancelOrder($0, $1, by: user(of: $0)) }
+        postOnce("/jobs") { request, _ in try await actions.changeJob(request, by: user(of: request)) }
+        postOnce("/stock") { request, _ in try await actions.addStock(request) }
+        for path in ["/failures/{service}/{group}", "/failures/{service}/message/{key}"] {
+            postOnce(path) { try await actions.change($0, $1, by: user(of: $0)) }
         }
-        router.post("/failures/{service}/message/{key}") { request, context in
-            try await actions.change(request, context, by: user(of: request))
-        }
-        router.post("/replays/{id}/stop") { request, context in
+        postOnce("/replays/{id}/stop") { request, context in
             let note = "stopped by \(user(of: request))"
             try await pages.store.end(context.parameters.require("id"), .stopped, note: note)
             return Response.redirect(from: request, to: "failures")
         }
-        router.post("/restore") { request, _ in try await actions.restore(request, by: user(of: request)) }
+        postOnce("/restore") { request, _ in try await actions.restore(request, by: user(of: request)) }
         return router
     }
 
@@ -140,11 +144,14 @@ private actor LivePages {
 }
 
 extension Request {
+    func checkLength(limit: Int) throws(HTTPProblem) {
+        guard let length = headers[.contentLength].flatMap({ Int($0) }), length > limit else { return }
+        throw HTTPProblem(.contentTooLarge, "The form is larger than \(limit >> 20) MiB.")
+    }
+
     /// Decodes a form.
     func form<Form: Decodable>(_ type: Form.Type, limit: Int = 1 << 20) async throws -> Form {
-        if let length = headers[.contentLength].flatMap({ Int($0) }), length > limit {
-            throw HTTPProblem(.contentTooLarge, "The form is larger than \(limit >> 20) MiB.")
-        }
+        try checkLength(limit: limit)
         let body = try await body.collect(upTo: limit)
         do {
             return try URLEncodedFormDecoder().decode(type, from: String(buffer: body))

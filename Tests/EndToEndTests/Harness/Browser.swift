@@ -99,6 +99,20 @@ struct Browser: Sendable {
     func pressMouse() async throws { try await mouse(#"{"type":"pointerDown","button":0}"#) }
     func releaseMouse() async throws { try await mouse(#"{"type":"pointerUp","button":0}"#) }
 
+    /// Clicks twice, so that the second click precedes the response to the first one.
+    func doubleClick(_ selector: String) async throws {
+        _ = try await box(of: selector)
+        let code = """
+            const button = document.querySelector(arguments[0]);
+            setTimeout(() => button.click());
+            setTimeout(() => button.click(), 30);
+            """
+        // As over a slow network.
+        let conditions = #"{"network_conditions":{"latency":300,"throughput":10000000}}"#
+        _ = try await Self.value(String?.self, http, "POST", "\(session)/chromium/network_conditions", conditions)
+        _ = try await script(String?.self, code, selector)
+    }
+
     private func mouse(_ action: String) async throws {
         let body = #"{"actions":[{"type":"pointer","id":"mouse","actions":[\#(action)]}]}"#
         _ = try await Self.value(String?.self, http, "POST", "\(session)/actions", body)

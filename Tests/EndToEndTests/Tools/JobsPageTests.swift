@@ -142,8 +142,11 @@ struct JobsPageTests {
             let last = try #require(try await office.jobs("retrying", count: 151).last)
             try office.repair()
             try await Browser.run { browser in
+                try await open("", of: office.system, in: browser)
+                try await browser.click("View jobs")
                 try await open("jobs?service=jobs&state=retrying", of: office.system, in: browser)
                 try await browser.shows("Retrying: 151")
+                try await browser.shows("jobs: 151 jobs wait for a retry")
                 var listed = try await browser.texts(of: ".job-id")
                 for page in 2...4 {
                     try await browser.click("Next page")
@@ -163,6 +166,37 @@ struct JobsPageTests {
                 try await browser.click("All jobs of")
                 try await browser.click("Run all retries of jobs now")
                 try await browser.shows("Moved 150 retrying jobs")
+            }
+        }
+    }
+
+    @Test("a long URL in an error wraps, a subject can name an order, and an update keeps a typed subject")
+    func subjects() async throws {
+        try await BackOffice.run { office in
+            let system = office.system
+            let body = #"{"reference":"WEB-7","items":[{"sku":"1","quantity":1,"price":2}]}"#
+            let order = try await system.place(body).accepted()
+            let link = "https://shop.example/" + String(repeating: "abcdefghij", count: 18)
+            let ofOrder = try await office.post("fail", subject: order, #","name":"\#(link)""#)
+            let other = try await office.post("fail", subject: "WEB-7")
+            try await office.jobs("retrying", count: 2)
+            try await Browser.run { browser in
+                for (subject, ids) in [("WEB-7", [ofOrder, other]), (order.uppercased(), [ofOrder])] {
+                    try await open("jobs?subject=\(subject)", of: system, in: browser)
+                    #expect(try await browser.texts(of: ".job-id") == ids)
+                }
+                let overflow =
+                    "const list = document.getElementById('jobs'); return list.scrollWidth - list.clientWidth"
+                for width in [390, 1_000, 1_280] {
+                    try await browser.resize(width: width)
+                    #expect(try await browser.script(Int.self, overflow) == 0, "\(width)")
+                    try await browser.takePicture("long-error-\(width)", height: 800)
+                }
+                try await browser.fill("subject", with: "WEB-8")
+                try await office.perform("fail", ofOrder)
+                try await browser.click("Show new data")
+                let typed = "return document.querySelector('[name=subject]').value"
+                #expect(try await browser.script(String.self, typed) == "WEB-8")
             }
         }
     }

@@ -1,4 +1,6 @@
 import Operations
+import RabbitMQ
+import ServiceKit
 
 /// All problems, most important first, or one sentence that says that everything is working.
 struct Problems {
@@ -84,10 +86,15 @@ struct Problems {
                     )
                 )
             }
+            let jobsOf: String? = page.section == "jobs" ? nil : service.name
+            if service.retrying >= JobList.manyRetries, service.name != Topology.orderServiceName {
+                let text: String = "\(service.name): \(service.retrying) jobs wait for a retry"
+                problems.append(Problem(text, isError: false, jobsOf: jobsOf))
+            }
             let longest: Duration = .milliseconds(service.running.compactMap(\.runningMs).max() ?? 0)
             if longest > .seconds(60) {
                 let text: String = "\(service.name): a job has been running for \(longest.shortText)"
-                problems.append(Problem(text, isError: false, jobsOf: page.section == "jobs" ? nil : service.name))
+                problems.append(Problem(text, isError: false, jobsOf: jobsOf))
             }
             // The age of an event includes the time for which it has run.
             if let oldest = service.oldest.map({ $0 - longest }), oldest > .seconds(60) {

@@ -5,9 +5,6 @@ import ServiceKit
 
 /// Examines the messages, consumers and members of the system's queues.
 struct QueueChecks {
-    /// Fewer retries of one service are normal.
-    private static let manyRetries: Int = 20
-
     let location: SystemLocation
     let topology: Topology
     let services: KnownServices
@@ -69,7 +66,7 @@ struct QueueChecks {
         var (instances, retries, warnings): ([String], [String], [Finding]) = ([], [], [])
         for name in services.names where !unread.values.contains(where: { $0.contains(name) }) {
             let retrying: Int = counts.filter { $0.key.hasPrefix("\(name).retry.") }.map(\.value.ready).reduce(0, +)
-            if retrying >= Self.manyRetries {
+            if retrying >= JobList.manyRetries {
                 warnings.append(await warning(about: retrying, of: name))
             } else if retrying > 0 {
                 retries.append("\(name) \(retrying)")

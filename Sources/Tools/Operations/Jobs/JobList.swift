@@ -37,6 +37,11 @@ package struct JobList: Sendable {
         }
     }
 
+    /// From this number of retries of one service, `doctor` and the dashboard warn. Fewer are normal.
+    package static let manyRetries: Int = 20
+    /// Several orders can have the same reference, and each costs a request per service.
+    private static let maxOrders: Int = 10
+
     /// One of `JobState.listed`.
     package let state: JobState
     /// Those that have run for the longest time, or are due first.
@@ -66,12 +71,15 @@ package struct JobList: Sendable {
     ) async -> JobList {
         var list = JobList(state: state)
         var count: Int = 0
+        let selections: [Selection] = await [selection] + list.ordersNamed(by: selection, client)
         await withTaskGroup(of: (JobList, Int).self) { group in
-            for service in services {
-                group.addTask {
-                    var part = JobList(state: state)
-                    let count: Int = await part.read(service, selection, client)
-                    return (part, count)
+            for selection in selections {
+                for service in services {
+                    group.addTask {
+                        var part = JobList(state: state)
+                        let count: Int = await part.read(service, selection, client)
+                        return (part, count)
+                    }
                 }
             }
             for await (part, number) in group {
@@ -81,7 +89,7 @@ package struct JobList: Sendable {
                 count += number
             }
         }
-        list.notes.sort()
+        list.notes = Set(list.notes).sorted()
         list.queued = services.reduce(0) { sum, service in sum.flatMap { sum in service.retrying.map { sum + $0 } } }
         list.hasMore = count > selection.end
         if list.hasMore, selection.offset == 0 { list.notes.append("Only the first \(selection.limit) are listed.") }
@@ -90,6 +98,24 @@ package struct JobList: Sendable {
         let chosen: [Job] = sorted.filter { $0.isRepeating == true } + sorted.filter { $0.isRepeating != true }
         list.jobs = chosen.dropFirst(selection.offset).prefix(selection.limit).sorted(by: isBefore).map(\.masked)
         return list
+    }
+
+    /// A selection for each order that has the subject as its reference, or as its id in capitals.
+    private mutating func ordersNamed(by selection: Selection, _ client: ServiceClient) async -> [Selection] {
+        guard let subject = selection.subject else { return [] }
+        var ids: Set<String> = Set([UUIDv7(subject)?.description].compactMap(\.self))
+        do {
+            let page = try await client.orders("limit=\(Self.maxOrders)&reference=\(subject.percentEncoded)")
+            ids.formUnion(page.orders.map(\.order.id))
+            if page.next != nil { notes.append("Older orders with this reference are left out; search for their ids.") }
+        } catch {
+            // The order service refuses a text that cannot be a reference.
+            if error.code != CommandError.negativeResult.code, ids.isEmpty {
+                notes.append("It is unknown whether the subject is the reference of an order. \(error)")
+            }
+        }
+        return ids.subtracting([subject]).sorted()
+            .map { Selection(subject: $0, offset: selection.offset, limit: selection.limit) }
     }
 
     /// Jobs that are due at the same time keep the order of their source, so that no job is missing between two pages.

@@ -26,7 +26,10 @@ struct JobsCommand: AsyncParsableCommand {
 
         @Argument(help: "Only the jobs of this service.", transform: serviceName) var service: String?
         @Option(help: "Only the jobs in this state.") var state: JobState?
-        @Option(help: "Only the jobs with this subject, such as the id of an order.", transform: textArgument)
+        @Option(
+            help: "Only the jobs with this subject, or those of the order with this id or reference.",
+            transform: textArgument
+        )
         var subject: String?
         @Option(help: "Maximum number of jobs in each state.") var limit: Int = 50
         @OptionGroup var location: LocationOptions
