@@ -105,10 +105,10 @@ struct Browser: Sendable {
         let code = """
             const button = document.querySelector(arguments[0]);
             setTimeout(() => button.click());
-            setTimeout(() => button.click(), 30);
+            setTimeout(() => button.click(), 400);
             """
         // As over a slow network.
-        let conditions = #"{"network_conditions":{"latency":300,"throughput":10000000}}"#
+        let conditions = #"{"network_conditions":{"latency":1500,"throughput":10000000}}"#
         _ = try await Self.value(String?.self, http, "POST", "\(session)/chromium/network_conditions", conditions)
         _ = try await script(String?.self, code, selector)
     }
