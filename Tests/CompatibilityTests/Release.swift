@@ -1,3 +1,4 @@
+import FoundationEssentials
 import SystemPackage
 import TestSupport
 
@@ -14,7 +15,7 @@ struct Release {
     /// The releases that also have database ids and pending erasures.
     static let withErasures: [Release] = [Release(name: "3e845a6")] + withJobResults
     /// The releases that also have handler leases and job results.
-    static let withJobResults: [Release] = [Release(name: "608263c5")]
+    static let withJobResults: [Release] = [Release(name: "608263c5"), Release(name: "e59b0a64")]
 
     let name: String
 
@@ -31,4 +32,10 @@ struct Release {
 extension [Release] {
     /// Each release was checked against the earlier ones, so the newest has the behavior of all that are in between.
     var oldestAndNewest: [Release] { Array(prefix(1)) + suffix(1) }
+
+    /// To save time, the core leaves out 1.4.0, whose tables are those of 1.5.0 without `service_leases`.
+    var fewerInCore: [Release] {
+        let isCore = ProcessInfo.processInfo.environment["TEST_SUITES"] == "core"
+        return isCore ? filter { $0.name != "608263c5" } : self
+    }
 }

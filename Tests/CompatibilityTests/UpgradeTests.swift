@@ -26,22 +26,28 @@ struct UpgradeTests {
         try await release.check("backup")
     }
 
-    @Test("waiting timers and posted events survive an upgrade and a restore", arguments: Release.withTimers)
+    @Test(
+        "waiting timers and posted events survive an upgrade and a restore",
+        arguments: Release.withTimers.fewerInCore
+    )
     func timers(release: Release) async throws {
         try await release.check("timers_and_posted_events")
     }
 
-    @Test("payments and service records survive an upgrade and a restore", arguments: Release.withPayments)
+    @Test("payments and service records survive an upgrade and a restore", arguments: Release.withPayments.fewerInCore)
     func payments(release: Release) async throws {
         try await release.check("payments_and_services")
     }
 
-    @Test("database ids and pending erasures survive an upgrade and a restore", arguments: Release.withErasures)
+    @Test(
+        "database ids and pending erasures survive an upgrade and a restore",
+        arguments: Release.withErasures.fewerInCore
+    )
     func erasures(release: Release) async throws {
         try await release.check("pending_erasures")
     }
 
-    @Test("job results and handler leases survive an upgrade and a restore", arguments: Release.withJobResults)
+    @Test("job results and leases survive an upgrade and a restore", arguments: Release.withJobResults)
     func jobResults(release: Release) async throws {
         try await release.check("job_results_and_leases")
     }

@@ -88,13 +88,14 @@ def pending_erasures(release):
 
 
 def job_results_and_leases(release):
+    has_service_leases = "service-leases-1" in load(release / "migrations.json")
     with System.current(release) as system:
         state = system.restore(release / "jobs")
-        jobs.assert_continued(system, state)
+        jobs.assert_continued(system, state, has_service_leases)
     with System.current(release) as system:
         system.broker("POST", "definitions/{}", load(release / "jobs/topology.json"))
         restore_backup(system, release / "jobs" / system.engine)
-        jobs.assert_continued(system, state)
+        jobs.assert_continued(system, state, has_service_leases)
 
 
 def odd_amounts(release):

@@ -64,6 +64,9 @@ def link_identical(folder):
     """Replaces fixtures with links to identical ones. A README service is then built only once."""
 
     def contents(path):
+        # The order of a journey's entries varies between runs.
+        if path.suffix == ".json":
+            return load(path)
         return {file.name: file.read_bytes() for file in path.iterdir()} if path.is_dir() else path.read_bytes()
 
     for pattern in ["ReadmeService", "templates", "catalog.csv", "customers.csv", "*/baskets.json"]:

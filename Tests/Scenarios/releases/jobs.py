@@ -1,4 +1,4 @@
-"""Uses what format 7 has added: job results and handler leases. The fixtures are in a release's folder `jobs`."""
+"""Uses what formats 7 and 8 have added: job results and leases. The fixtures are in a release's folder `jobs`."""
 
 import base64
 import contextlib
@@ -33,7 +33,12 @@ def leave_results(system):
     for event in ids:
         await_done(system, event)
     assert system.number("webhooks", "SELECT COUNT(*) FROM handler_leases") == len(TYPES)
+    assert service_leases(system) == len(TYPES)
     return {event: journey(system, event) for event in ids}
+
+
+def service_leases(system):
+    return system.number("webhooks", "SELECT COUNT(*) FROM service_leases WHERE service = 'webhooks'")
 
 
 def post(system, kind, key):
@@ -48,11 +53,12 @@ def await_done(system, event):
     eventually(f"the result of {event}", lambda: [entry["state"] for entry in journey(system, event)], ["done"])
 
 
-def assert_continued(system, results):
+def assert_continued(system, results, has_service_leases):
     """The new worker lacks a handler, so it passes on the events for as long as the lease of the old one is renewed."""
 
     def renew():
-        system.execute("webhooks", f"UPDATE handler_leases SET renewed_ms = {int(time.time() * 1000)};")
+        for table in ["handler_leases", "service_leases"] if has_service_leases else ["handler_leases"]:
+            system.execute("webhooks", f"UPDATE {table} SET renewed_ms = {int(time.time() * 1000)};")
 
     def is_passed_on():
         renew()
@@ -65,3 +71,5 @@ def assert_continued(system, results):
         await_done(system, post(system, TYPES[0], "handled"))
         post(system, TYPES[1], "passed-on")
         eventually("the event is passed on", is_passed_on)
+        # The event is also passed on if its row is lost, because a type without one counts for every service.
+        assert_kept(len(TYPES) if has_service_leases else 1, service_leases(system))
