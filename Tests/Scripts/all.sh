@@ -115,7 +115,14 @@ debian_package() {
       echo "$program uses these libraries of the toolchain." >&2 && return 1
     fi
   done
-  verify_units "$root" && verify_alerts "$root" && rm -rf "$root"
+  verify_commands "$root" && verify_units "$root" && verify_alerts "$root" && rm -rf "$root"
+}
+
+# `InstallTests` runs the originals of these scripts.
+verify_commands() {
+  local name
+  for name in order-events-{ctl,deploy,setup}; do cmp "Config/debian/$name" "$1/usr/sbin/$name" || return 1; done
+  "$1/usr/sbin/order-events-deploy" --help >/dev/null
 }
 
 # promtool fails if the rules that the configuration names are missing.

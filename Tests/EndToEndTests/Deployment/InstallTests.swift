@@ -168,6 +168,63 @@ struct InstallTests {
                 """
         )
     }
+
+    @Test(
+        "order-events-deploy restarts each instance beside a spare one, and rolls back if one is not ready",
+        arguments: [
+            ("none", true, "99 new,1 new,2 new,99 stopped"),
+            ("99", false, "99 new,99 stopped"),
+            ("1", false, "99 new,1 new,1 old,99 stopped"),
+        ]
+    )
+    func deployUnits(failingInstance: String, isDeployed: Bool, steps: String) async throws {
+        let machine = try Machine([
+            "systemctl": """
+            case $1 in
+              list-units) printf 'order-events-rewards@%s.service loaded active running\\n' 1 2 ;;
+              show) echo 'ExecStart={ path=installed ; }' ;;
+              restart) echo "${2#*@} $(cat installed)" >>steps ;;
+              stop) echo "${2#*@} stopped" >>steps ;;
+            esac
+            """,
+            "curl": #"case $* in *127.0.0.\#(failingInstance):9200/*) grep -q old installed ;; esac"#,
+        ])
+        try await machine.shell("echo old >installed; echo new >new")
+        let script = "debian/order-events-deploy"
+        let finished = try await machine.run(script, "--timeout", "1", "rewards", "9200", "new", "installed")
+        #expect(finished.exit == .code(isDeployed ? 0 : 69), "\(finished.error)")
+        #expect(try await machine.shell("paste -sd , steps") == steps)
+        #expect(try await machine.shell("cat installed*") == (isDeployed ? "new" : "old"))
+    }
+
+    @Test(
+        "the deploy script replaces an unhealthy container, but only with a healthy one",
+        arguments: [
+            ("running 0 healthy", true), ("running 0 starting", false), ("running 0 unhealthy", false),
+            ("running 0 unchecked", false), ("running 1 healthy", false), ("exited 0 unhealthy", false),
+        ]
+    )
+    func deployContainers(state: String, isDeployed: Bool) async throws {
+        let machine = try Machine([
+            "docker": """
+            case $* in
+              'compose ps'*) ls containers ;;
+              'compose config'*) echo "source: $MACHINE/installed" ;;
+              'compose up'*) echo '\(state)' >containers/new ;;
+              inspect*oneoff*) shift 3; printf '%s False\\n' "$@" ;;
+              inspect*Health*) shift 3; cd containers; cat "$@" ;;
+              inspect*) shift 3; printf '%s\\n' "$@" ;;
+              stop*) echo "$2" ;;
+              rm*) rm "containers/$2" ;;
+            esac
+            """
+        ])
+        try await machine.shell("echo old >installed; echo new >new")
+        try await machine.shell("mkdir containers; echo running 0 unhealthy >containers/old")
+        let finished = try await machine.run("container/deploy", "--timeout", "1", "rewards", "new", "installed")
+        #expect(finished.exit == .code(isDeployed ? 0 : 69), "\(finished.error)")
+        #expect(try await machine.shell("ls containers; cat installed*") == (isDeployed ? "new\nnew" : "old\nold"))
+    }
 }
 
 /// A directory that replaces the system's folders for the scripts of `Config`, and has its own database of packages.
