@@ -47,23 +47,34 @@ package struct LoginFolder {
     }
 
     private func writeDatabaseLogins(_ logins: BrokerLogins, of users: [String], at database: String) throws {
+        var passwords: String = ""
         var checks: String = ""
         var changes: String = ""
-        for user in users {
+        for (index, user) in users.enumerated() {
             guard let password = logins.password(of: user) else { continue }
             let role: String = roleSuffix.map { "\(user)_\($0)" } ?? user
             try put("postgres://\(role):\(password)@\(database)\n", "database", in: path.appending(user))
             let schema = user == BrokerLogins.operatorName ? "dashboard" : user
+            passwords += "SET LOCAL order_events.password_\(index) = '\(password)';\n"
             checks += Self.check(role: role, schema: schema)
             changes += """
                 \(Database.ownershipScript(for: schema, owner: "'\(role)'", keepsAccess: false));
-                ALTER ROLE "\(role)" LOGIN PASSWORD '\(password)';
+                EXECUTE format('ALTER ROLE "\(role)" LOGIN PASSWORD %L', current_setting('order_events.password_\(index)'));
 
                 """
         }
-        // Runs at each start, so that services that were added later get a login, too. A transaction would also prevent
-        // the changes after a failed check, but the server would log each refused statement with its password.
-        let script: String = "\\set ON_ERROR_STOP on\nSET client_min_messages = warning;\n" + checks + changes
+        // Runs at each start, so that services that were added later get a login, too. psql continues after an error, so
+        // one statement has all checks and changes. The server logs it if it fails, so it must not contain the passwords.
+        let script: String = """
+            SET client_min_messages = warning;
+            BEGIN;
+            \(passwords)DO $all$
+            BEGIN
+            \(checks)\(changes)END
+            $all$;
+            COMMIT;
+
+            """
         let server = path.appending("postgresql")
         try put(script, "logins.sql", in: server)
         // The superuser's password. The server reads it only when it creates the database.

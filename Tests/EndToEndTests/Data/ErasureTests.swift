@@ -176,7 +176,7 @@ struct ErasureTests {
         arguments: [["--customer", "71"], ["--email", "mira@home.example"]]
     )
     func laterResults(person: [String]) async throws {
-        try await BackOffice.run(withStandardWorkers: true) { office in
+        try await BackOffice.run(environment: ["WORKER_DRAIN": "1s"], withStandardWorkers: true) { office in
             let system = office.system
             func erase() async throws -> FinishedProgram { try await system.orderctl("erase", person[0], person[1]) }
             func traces() async throws -> Int {
@@ -200,6 +200,17 @@ struct ErasureTests {
             #expect(try await system.orderctl("jobs", "run", "jobs", "--all").exit == .code(0))
             try await office.result(of: job, is: "done")
             try await system.change("order-service", "UPDATE job_outcomes SET detail = 'Mira' WHERE attempt = 1")
+            // As if the last result was lost, while another job is running.
+            try await office.post("sleep")
+            try await office.jobs("running", count: 1)
+            try await system.waitForStatistics()
+            try await system.change(
+                "order-service",
+                "UPDATE job_outcomes SET state = 'lost' WHERE state = 'done'",
+                "UPDATE job_outcomes SET next_ms = at_ms - 60000"
+            )
+            #expect(try await erase().exit == .code(0))
+            try await system.change("order-service", "UPDATE job_outcomes SET state = 'done' WHERE state = 'lost'")
             #expect(try await erase().exit == .code(0))
             #expect(try await traces() == 0)
             #expect(try await system.count("pending_erasures", of: "order-service") == 0)

@@ -112,14 +112,14 @@ struct DatabaseLoginTests {
             let shop = try await server.createDatabase(named: "shop")
             let staging = try await server.createDatabase(named: "staging")
             let passwords = "SELECT rolname, rolpassword FROM pg_authid WHERE rolname NOT LIKE '%staging' ORDER BY 1"
-            for _ in 1...2 { #expect(try await prepare(shop).exit == .code(0)) }
+            for _ in 1...2 { #expect(try await prepare(shop).error == "") }
             try await shop.login(as: "inventory").query("CREATE TABLE inventory.stock (sku TEXT)")
             let before = try await server.query(passwords)
 
             let refused = try await prepare(staging)
-            try #require(refused.exit == .code(3) && refused.error.contains("--role-suffix"), "\(refused)")
+            try #require(refused.error.contains("--role-suffix"), "\(refused)")
             #expect(try await staging.query("SELECT to_regnamespace('analytics')") == "")
-            for _ in 1...2 { #expect(try await prepare(staging, "--role-suffix", "staging").exit == .code(0)) }
+            for _ in 1...2 { #expect(try await prepare(staging, "--role-suffix", "staging").error == "") }
             #expect(try await server.query(passwords) == before)
             let url = try String(contentsOfFile: folder.text(of: "staging/inventory/database"), encoding: .utf8)
             #expect(url.hasPrefix("postgres://inventory_staging:"))
@@ -127,7 +127,8 @@ struct DatabaseLoginTests {
             await #expect(throws: TestFailure.self) {
                 try await shop.login(as: "inventory_staging").query("SELECT * FROM inventory.stock")
             }
-            #expect(try await prepare(shop).exit == .code(0))
+            // Clients other than psql can run it, too.
+            try await shop.query(String(contentsOfFile: folder.text(of: "shop/postgresql/logins.sql"), encoding: .utf8))
         }
     }
 
@@ -147,7 +148,7 @@ struct DatabaseLoginTests {
                 "/usr/bin/psql",
                 ["-f", script, shop.login(as: administrator).url]
             )
-            #expect(result.exit == .code(0), "\(result)")
+            #expect(result.error == "", "\(result)")
             #expect(try await shop.query("SELECT pg_has_role('\(administrator)', 'inventory', 'MEMBER')") == "t")
         }
     }

@@ -29,7 +29,7 @@ extension Erasure {
 
     /// Conditions, of which one holds if a column has one of the other addresses.
     ///
-    /// A pattern per address would read each text once per address. So the characters around the `@` are looked up instead.
+    /// A pattern per address would read each text once per address. So the characters around each `@` are looked up instead.
     package func conditionsForOtherAddresses(in column: SQLStatement, _ tx: Transaction) -> [SQLStatement] {
         let ascii: Set<String> = otherAddresses.filter { $0.allSatisfy(\.isASCII) }
         let patterns: [SQLStatement] = otherAddresses.subtracting(ascii)
@@ -39,10 +39,19 @@ extension Erasure {
             return patterns
         }
         let excerpts: [String] = parts.map { "\($0[0].suffix(before))@\($0[1].prefix(after))" }
-        let start: SQLStatement =
-            "\(unescaped: tx.isPostgreSQL ? "strpos" : "instr")(\(sql: column), '@') - \(unescaped: String(before))"
-        let excerpt: SQLStatement = "substr(\(sql: column), \(sql: start), \(unescaped: String(before + 1 + after)))"
-        return patterns + ["LOWER(\(sql: excerpt)) \(in: excerpts)", "\(sql: column) LIKE '%@%@%'"]
+        let find: String = tx.isPostgreSQL ? "strpos" : "instr"
+        let distance: SQLStatement = "\(unescaped: find)(substr(\(sql: column), mark + 1), '@')"
+        let excerpt: SQLStatement = "substr(\(sql: column), \(unescaped: "mark - \(before), \(before + 1 + after)"))"
+        let hasExcerpt: SQLStatement = """
+            (\(sql: column) LIKE '%@%' AND EXISTS (
+                WITH RECURSIVE marks (mark) AS (
+                    SELECT \(unescaped: find)(\(sql: column), '@')
+                    UNION ALL SELECT mark + \(sql: distance) FROM marks WHERE \(sql: distance) > 0
+                )
+                SELECT 1 FROM marks WHERE LOWER(\(sql: excerpt)) \(in: excerpts)
+            ))
+            """
+        return patterns + [hasExcerpt]
     }
 
     /// These match `customer_id`, `customerId` and `customer.id`, and the same for `user`, in JSON without spaces.

@@ -46,9 +46,15 @@ extension DashboardPages {
         if matches.isEmpty, !isCustomer, id == nil, let page = try? await eventPage() { return page }
         // Only its worker knows a timer that has not run, and the id of an order's timer.
         if matches.isEmpty, !isCustomer, let id = id?.description {
+            // The page of orders needs the monitor's state, which waits for a frozen broker or worker.
+            async let state: SystemMonitor.State? = withTimeout(.milliseconds(1_500)) { await monitor.current() }
             let search = await TimerSearch(for: id, client)
             if let job = search.jobs.first { return PageAddress.job(id, at: job.service, subject: job.subject) }
-            if let note = search.note { throw HTTPProblem(.notFound, "No order or event has this id. \(note)") }
+            let isSlow: Bool = await state == nil
+            if let note = search.note ?? (isSlow ? "RabbitMQ or a worker is slow to respond; see the page Flow." : nil)
+            {
+                throw HTTPProblem(.notFound, "No order or event has this id. \(note)")
+            }
         }
         if let match = matches.first, next == nil, !isCustomer { return "orders/\(match.order.id)" }
         return "orders?\(matches.isEmpty && isCustomer ? customer : reference)"

@@ -229,10 +229,20 @@ package struct SystemEraser {
             retries.formUnion(changes.retrying ?? [])
             overdue += changes.overdue ?? []
         }
-        // If the queues are empty, the job has ended, and its last result was lost.
         for (service, jobs) in Dictionary(grouping: overdue, by: \.service) {
-            if await !WaitingEvents(client: client).hasEmptyQueues(service) { retries.formUnion(jobs) }
+            retries.formUnion(await unfinished(jobs, at: service))
         }
+    }
+
+    /// An overdue retry has ended if it has a receipt, or if the queues are empty. Only its last result was lost.
+    private func unfinished(_ jobs: [Retry], at service: String) async -> [Retry] {
+        guard await !WaitingEvents(client: client).hasEmptyQueues(service) else { return [] }
+        guard let worker = await client.runningJobs(of: service).workers.first?.address else { return jobs }
+        for (index, job) in jobs.enumerated() {
+            // One waiting job makes the erasure incomplete, so the others need no request.
+            guard await client.storedJob(job.eventId, at: worker)?.state != nil else { return Array(jobs[index...]) }
+        }
+        return []
     }
 
     private mutating func reportRetries() {
