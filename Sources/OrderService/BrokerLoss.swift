@@ -4,24 +4,30 @@ import OrderEvents
 import RabbitMQ
 import ServiceKit
 
-/// Holds the outbox after the broker has lost its queues, so that the workers can bind theirs again. Otherwise, only the
-/// first of them would get the waiting events.
+/// Holds the outbox after the broker has lost its queues or the exchange of the events, so that the workers can bind their
+/// queues again. One binding is enough for a confirm, so otherwise only the first of them would get the waiting events.
 struct BrokerLoss: Sendable {
     private static let maxHold: Duration = .seconds(60)
     /// Time for consumers that do not register, such as those in other languages.
     private static let minHold: Duration = .seconds(20)
 
     /// For all connections of the order service. Its own queue is the only one that its login may check.
-    let watch: QueueWatch
+    let watch: TopologyWatch
     private let database: Database
     private let logger: Logger
 
     init(database: Database, hasPublished: Bool, logger: Logger) {
         self.database = database
         self.logger = logger
-        watch = QueueWatch(queue: Topology.orderServiceName, isUsed: hasPublished) {
+        let objects: [TopologyWatch.Object] = [.queue(Topology.orderServiceName), .exchange(OrderEvents.exchange)]
+        watch = TopologyWatch(objects, isUsed: hasPublished) { object in
+            let loss: String =
+                switch object {
+                case .queue(let name): "The queue \(name) is gone, so the broker may have lost its data"
+                case .exchange(let name): "The exchange \(name) is gone, and so are its bindings"
+                }
             logger.error(
-                "The queue order-service is gone, so the broker may have lost its data; holding the outbox for the workers",
+                "\(loss); holding the outbox for the workers",
                 metadata: [
                     "limit": "\(Self.maxHold.text)", "remedy": "run `orderctl audit`, and replay the missing events",
                 ]
@@ -33,7 +39,7 @@ struct BrokerLoss: Sendable {
     func addMetric(to metrics: PrometheusRegistry) {
         let remaining = metrics.gauge(
             "outbox_hold_remaining_seconds",
-            help: "Maximum time until publishing resumes after the broker has lost its queues."
+            help: "Maximum time until publishing resumes after the broker has lost its queues or the exchange."
         )
         metrics.addCollector {
             let age: Duration? = await holdsOutbox() ? watch.lostAt?.duration(to: .now) : nil

@@ -48,7 +48,7 @@ enum OrderService {
         let loss = BrokerLoss(database: database, hasPublished: published.event, logger: logger)
         loss.addMetric(to: context.metrics)
         var settings: OrderServiceSettings = settings
-        settings.broker.queueWatch = loss.watch
+        settings.broker.topologyWatch = loss.watch
         let outbox = try await openOutbox(
             settings,
             declaring: published.order ? [] : MainQueues.topologies(database),

@@ -27,7 +27,7 @@ public struct BrokerSettings: Hashable, Sendable {
     /// queue of a topology, the rest of that topology is skipped.
     package var optionalTopologies: [Topology] = []
     /// Consulted before each connection declares its topology.
-    package var queueWatch: QueueWatch?
+    package var topologyWatch: TopologyWatch?
 
     /// Creates settings with at least one endpoint.
     public init(

@@ -196,10 +196,10 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
     /// timeout on every attempt.
     private mutating func declareTopology() throws(RabbitMQError) {
         let declarations = handle.topology.declarations(renewingBindingsOf: deletedExchanges, renewalID: renewalID)
-        let watch: QueueWatch? = handle.settings.queueWatch
+        let watch: TopologyWatch? = handle.settings.topologyWatch
         if let watch { try check(watch) }
         for method in declarations { try declare(method) }
-        if let watch, handle.topology.queues.contains(where: { $0.name == watch.queue }) { watch.markDeclared() }
+        watch?.markDeclared(handle.topology)
         if !hasOpened { try declareOptionalTopologies() }
         if let value = handle.settings.sharedValue { try compare(value) }
         for method in channel.setup { try declare(method) }
@@ -215,17 +215,16 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
         handle.logger.info("Broker connection established", metadata: description)
     }
 
-    private mutating func check(_ watch: QueueWatch) throws(RabbitMQError) {
-        let probe: OutboundMethod = .queueDeclare(QueueDeclaration(watch.queue), isPassive: true)
-        // The broker also returns 404 for a queue whose node is down.
-        if watch.expectsQueue, let (code, text) = try refusal(of: probe), code == .notFound, text.contains("no queue") {
-            watch.markMissing()
+    private mutating func check(_ watch: TopologyWatch) throws(RabbitMQError) {
+        for object in watch.expected {
+            if let (code, text) = try refusal(of: object.probe), code == .notFound { watch.notFound(text) }
         }
-        guard let end = watch.lostAt?.advanced(by: QueueWatch.delay) else { return }
-        limit(to: QueueWatch.delay * 2)
+        guard let end = watch.endOfDelay else { return }
+        step = (.declare, "the delay after a loss")
+        limit(to: max(.zero, ContinuousClock.now.duration(to: end)) + handle.settings.connectTimeout)
         while !end.isPast(at: .now) { try turn(until: end) }
         // The publishes that wait for this connection were requested before the loss was known.
-        channel.closed(RabbitMQError(.refused(.notFound), during: .declare, "the queue \(watch.queue) was missing"))
+        channel.closed(RabbitMQError(.refused(.notFound), during: .declare, "a queue or an exchange was missing"))
     }
 
     /// A queue that exists with other arguments may belong to another application, so it must not be bound.
@@ -337,6 +336,8 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
         if let name = handle.topology.deletedExchange(reportedBy: error, wasOpen: wasOpen) {
             deletedExchanges.insert(name)
         }
+        // Another program may declare the object before the next connection looks for it.
+        if error.kind == .refused(.notFound) { handle.settings.topologyWatch?.notFound(error.detail) }
         if isOpen || handle.hasConflict {
             isOpen = false
             // The socket may still work, for example if the broker closed only the channel.

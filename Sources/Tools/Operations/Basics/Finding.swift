@@ -97,8 +97,9 @@ extension Finding {
     static func heldOutbox(in metrics: MetricSamples, of instance: String, check: String) -> [Finding] {
         guard let seconds = metrics.max("outbox_hold_remaining_seconds"), seconds > 0 else { return [] }
         let detail: String =
-            "\(instance) holds its outbox, because the queue order-service was gone; orders are accepted, and their "
-            + "events wait. The hold ends in \(Int(seconds.rounded(.up))) s, or earlier if all workers have reconnected"
+            "\(instance) holds its outbox, because the queue order-service or the exchange orders.events was gone; "
+            + "orders are accepted, and their events wait. The hold ends in \(Int(seconds.rounded(.up))) s, or earlier "
+            + "if all workers have reconnected"
         return [.warning(check, detail, "orderctl audit  # after the hold, because the broker may have lost its data")]
     }
 

@@ -164,7 +164,7 @@ struct BrokerChecks {
             let remedy =
                 difference.object.hasPrefix("queue ")
                 ? "orderctl topology apply --recreate \(name)  # first empty it and stop the services"
-                : "orderctl topology apply  # first delete the exchange in the management UI"
+                : "orderctl topology apply  # first stop the order service, then delete the exchange in the management UI"
             return .problem(difference.object, detail, remedy)
         }
     }

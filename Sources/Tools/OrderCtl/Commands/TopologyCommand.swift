@@ -106,6 +106,9 @@ struct TopologyCommand: AsyncParsableCommand {
                         "To change an existing object, empty and delete it, then: \(options.applyCommand)"
                     )
                 }
+                if differences.contains(where: { !$0.isMissing && $0.object.hasPrefix("exchange ") }) {
+                    Console.line("Before you delete an exchange, stop the order service.")
+                }
             }
             if !differences.isEmpty { throw CommandError.negativeResult }
         }
