@@ -1,9 +1,11 @@
 import BrokerNode
-import OrderEvents
+package import OrderEvents
 import RabbitMQ
 import ServiceKit
 
 /// Compares all events with all receipts, both in the order of their ids.
+///
+/// With a start, it compares only the events since then, and leaves out the rules that need the whole log.
 package struct Audit {
     typealias OpenEvent = (event: LoggedEvent, previous: String?)
 
@@ -14,6 +16,7 @@ package struct Audit {
     private let isComplete: Bool
     /// If false, events in queues and dead letters count as missing.
     private let readsQueues: Bool
+    private let since: Timestamp?
     private var report = AuditReport()
     private var handledTypes: [String: HandledTypes] = [:]
     /// Events without a receipt, by service, each with the id of the event before it.
@@ -44,16 +47,18 @@ package struct Audit {
     /// Whether retention has deleted data. The sums of the remaining events are then too small.
     private var isPruned: Bool { period.start != nil }
 
-    package init(_ location: SystemLocation, accepted: Set<String>?, isComplete: Bool, readsQueues: Bool) {
+    package init(_ location: SystemLocation, accepted: Set<String>?, isComplete: Bool, readsQueues: Bool, since: Timestamp?) {
         client = ServiceClient(location)
         self.accepted = accepted ?? []
         self.isComplete = isComplete
         self.readsQueues = readsQueues
+        self.since = since
     }
 
     package mutating func run() async throws -> AuditReport {
         await selectServices()
-        sums = try await AuditSums.read(client, services)
+        // Analytics also reports since when it handles rejections.
+        sums = try await AuditSums.read(client, services.filter { since == nil || $0 == StandardService.analytics.name })
         for service in services { handledTypes[service] = try await HandledTypes.read(of: service, client) }
         try await period.update(client, services)
         try await compareEvents()
@@ -69,14 +74,15 @@ package struct Audit {
             unchecked.append("\(timers) of \(service) (`orderctl doctor` finds lost ones)")
         }
         for order in accepted.sorted() where !period.hasDeleted(order: order) {
-            if isPruned, try await client.json("/orders/\(order)") != nil { continue }
+            if RetentionHorizon(since).covers(order) { continue }
+            if isPruned || since != nil, try await client.json("/orders/\(order)") != nil { continue }
             report.add(.missing, Topology.orderServiceName, order, "accepted, but has no event")
         }
-        try await unlessUnavailable("receipts without an event") { try await $0.checkUnmatchedReceipts() }
-        try await compareSums()
-        try await reportForeignReceipts()
-        let statuses: StatusAudit = StatusAudit(client: client, orders: orders, readsQueues: readsQueues)
-        try await unlessUnavailable("the statuses of orders") { try await statuses.run(&$0.report) }
+        if since == nil {
+            try await checkEffects()
+        } else {
+            unchecked += ["sums", "statuses", "payments", "receipts without an event"]
+        }
         if oldRejections > 0 {
             report.hints.append(
                 "The revenue still contains \(counted(oldRejections, "rejected order")) from before the upgrade. "
@@ -84,6 +90,14 @@ package struct Audit {
             )
         }
         return report
+    }
+
+    private mutating func checkEffects() async throws {
+        try await unlessUnavailable("receipts without an event") { try await $0.checkUnmatchedReceipts() }
+        try await compareSums()
+        try await reportForeignReceipts()
+        let statuses: StatusAudit = StatusAudit(client: client, orders: orders, readsQueues: readsQueues)
+        try await unlessUnavailable("the statuses of orders") { try await statuses.run(&$0.report) }
     }
 
     private mutating func unlessUnavailable(_ subject: String, _ check: (inout Audit) async throws -> Void) async throws
@@ -119,7 +133,7 @@ package struct Audit {
 
     private mutating func compareEvents() async throws {
         // Newer orders are still being processed.
-        let query = EventQuery(until: period.end.text)
+        let query = EventQuery(since: since?.text, until: period.end.text)
         var readers = services.map { reader(of: $0, after: period.firstID) }
         var progress = Progress("events compared")
         var (next, previous, count): (String?, String?, Int) = (period.firstID, period.firstID, 0)
@@ -130,7 +144,7 @@ package struct Audit {
                 orders.record(event)
                 for (index, service) in services.enumerated() {
                     let (state, before) = try await readers[index].receipt(for: event.id)
-                    addUnmatched(before, of: service, isBetweenEvents: previous != period.firstID)
+                    if since == nil { addUnmatched(before, of: service, isBetweenEvents: previous != period.firstID) }
                     record(state, (event, previous), service)
                 }
                 previous = event.id
@@ -141,7 +155,7 @@ package struct Audit {
         } while next != nil
         progress.finish()
         lastEvent = previous
-        for (index, service) in services.enumerated() {
+        for (index, service) in services.enumerated() where since == nil {
             let rest = try await readers[index].receipt(for: "\u{10FFFF}").before
             addUnmatched(rest, of: service, isBetweenEvents: false)
         }
@@ -183,7 +197,8 @@ package struct Audit {
         let period = period
         unmatchedReceipts.removeAll { period.isBefore($0.event) }
         open = open.mapValues { $0.filter { !period.isBefore($0.event.id) } }.filter { !$0.value.isEmpty }
-        report.period = AuditReport.Period(from: period.start?.text, to: period.end.text)
+        let start: Timestamp? = [period.start, since].compactMap(\.self).max()
+        report.period = AuditReport.Period(from: start?.text, to: period.end.text, since: since?.text)
     }
 
     /// A rejection reaches the event log through a queue, so a service can have its receipt first.
@@ -285,7 +300,7 @@ package struct Audit {
     }
 
     private func reader(of service: String, after id: String?) -> ReceiptReader {
-        ReceiptReader(after: id) { [client] in try await client.receipts(of: service, after: $0) }
+        ReceiptReader(after: id, skipsGaps: since != nil) { [client] in try await client.receipts(of: service, after: $0) }
     }
 
     private mutating func recordOrder(_ event: LoggedEvent) {

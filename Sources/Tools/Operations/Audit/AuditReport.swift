@@ -13,9 +13,11 @@ package struct AuditReport: Encodable {
 
     /// The times of the orders that were checked.
     package struct Period: Encodable {
-        /// Nil if no data was deleted.
+        /// Nil if the audit begins with the first order.
         package var from: String?
         package var to: String
+        /// The value of `--since`. If `from` is later, retention has deleted data.
+        package var since: String?
     }
 
     package struct Finding: Encodable {

@@ -18,10 +18,17 @@ struct ReceiptReader {
     private var receipts: ArraySlice<Receipt> = []
     private var next: String?
     private var isLast = false
+    private let skipsGaps: Bool
 
-    init(after id: String?, read: @escaping (String?) async throws -> Page) {
+    /// - Parameter skipsGaps: If true, each page begins at the event that is asked for, so `before` is incomplete.
+    init(after id: String?, skipsGaps: Bool = false, read: @escaping (String?) async throws -> Page) {
         self.read = read
+        self.skipsGaps = skipsGaps
         next = id
+    }
+
+    static func path(after id: String?) -> String {
+        "/receipts?limit=10000" + (id.map { "&after=\($0.percentEncoded)" } ?? "")
     }
 
     /// Returns the state in an event's receipt, and the event ids of the receipts before it. Pass events in id order.
@@ -34,7 +41,8 @@ struct ReceiptReader {
                 before.append(first.eventId)
             }
             guard receipts.isEmpty, !isLast else { return (nil, before) }
-            let page = try await read(next)
+            // A prefix of an id sorts before it.
+            let page = try await read(skipsGaps ? max(next ?? "", String(event.dropLast())) : next)
             (receipts, next, isLast) = (page.receipts[...], page.next, page.next == nil)
         }
     }
@@ -42,7 +50,6 @@ struct ReceiptReader {
 
 extension ServiceClient {
     func receipts(of service: String, after id: String?) async throws(CommandError) -> ReceiptReader.Page {
-        let after = id.map { "&after=\($0.percentEncoded)" } ?? ""
-        return try await get(ReceiptReader.Page.self, "/receipts?limit=10000\(after)", from: service)
+        try await get(ReceiptReader.Page.self, ReceiptReader.path(after: id), from: service)
     }
 }

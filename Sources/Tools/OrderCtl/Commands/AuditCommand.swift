@@ -1,5 +1,6 @@
 import ArgumentParser
 import Operations
+import OrderEvents
 
 struct AuditCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -14,6 +15,13 @@ struct AuditCommand: AsyncParsableCommand {
             """
     )
 
+    @Option(
+        help: """
+            Only compare the events at or after this time with the receipts: 2026-01-02T03:04:05Z, a date, or a duration \
+            such as 7d. Leaves out sums, statuses, payments and receipts without an event.
+            """
+    )
+    var since: String?
     @Option(help: "File with the accepted orders: their ids or their JSON.")
     var accepted: String?
     @Flag(help: "The file contains all orders; report others as duplicates. Place no orders during the audit.")
@@ -26,6 +34,7 @@ struct AuditCommand: AsyncParsableCommand {
 
     func validate() throws {
         if complete, accepted == nil { throw ValidationError("--complete requires --accepted") }
+        _ = try Period(since: since, until: nil)
     }
 
     func run() async throws {
@@ -36,7 +45,8 @@ struct AuditCommand: AsyncParsableCommand {
                 "No worker address is configured; is `orderctl up` running? Without it, set INVENTORY_URL."
             )
         }
-        var audit = Audit(location, accepted: orders, isComplete: complete, readsQueues: !noBroker)
+        let start: Timestamp? = try Period(since: since, until: nil).start
+        var audit = Audit(location, accepted: orders, isComplete: complete, readsQueues: !noBroker, since: start)
         var report = try await audit.run()
         if let mails {
             try await MailAudit(client: ServiceClient(location), path: mails, allowsRepeats: allowRepeats).run(&report)

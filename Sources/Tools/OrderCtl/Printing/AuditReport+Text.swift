@@ -38,6 +38,6 @@ extension AuditReport {
 
 extension AuditReport.Period {
     fileprivate var text: String {
-        "Checked from \(from ?? "the first order") to \(to)\(from == nil ? "" : "; retention has deleted earlier data")."
+        "Checked from \(from ?? "the first order") to \(to)\(from == since ? "" : "; retention has deleted earlier data")."
     }
 }
