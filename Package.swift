@@ -147,7 +147,7 @@ let package = Package(
             in: "Tools",
             [
                 "Curl", "DefaultFiles", "Operations", "OrderEvents", "ProductCatalog", "RabbitMQ", "ServiceKit",
-                hummingbird, hummingbirdCore, lifecycle, mustache, nioCore, signals, system,
+                hummingbird, hummingbirdCore, lifecycle, logging, mustache, nioCore, signals, system,
             ]
         ),
 

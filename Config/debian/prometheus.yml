@@ -14,6 +14,9 @@ scrape_configs:
   - job_name: workers
     static_configs:
       - targets: ['127.0.0.1:9111', '127.0.0.1:9112', '127.0.0.1:9113']
+  - job_name: dashboard
+    static_configs:
+      - targets: ['127.0.0.1:8002']
   - job_name: rabbitmq
     static_configs:
       - targets: ['127.0.0.1:15692']

@@ -34,6 +34,12 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations: { summary: 'Events waiting in the outbox: {{ $value }}' }
+      - alert: EventsMissing
+        # A service has no series while the dashboard cannot check it, for example during a deploy.
+        expr: max by (service) (last_over_time(events_missing[10m])) > 0
+        labels:
+          severity: '{{ if match "^(inventory|notification)$" $labels.service }}critical{{ else }}warning{{ end }}'
+        annotations: { summary: '{{ $labels.service }}: missing events: {{ $value }}' }
       - alert: EventsHandledLate
         expr: max by (service) (worker_oldest_event_seconds) > 60
         for: 5m

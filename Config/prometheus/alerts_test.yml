@@ -173,3 +173,19 @@ tests:
       - { eval_time: 25m, alertname: BrokerNodeDown, exp_alerts: [] }
       - { eval_time: 40m, alertname: BrokerNodeDown, exp_alerts: *one-node }
       - { eval_time: 55m, alertname: BrokerNodeDown, exp_alerts: [] }
+  - interval: 1m
+    input_series:
+      # Notification misses events from minute 10 to 24, and is not checked in minutes 15 to 19. Analytics is retired in minute 15.
+      - { series: 'events_missing{service="notification"}', values: '0x9 7x4 stale _x4 7x4 0x20' }
+      - { series: 'events_missing{service="analytics"}', values: '0x9 2x4 stale' }
+      - { series: 'events_missing{service="inventory"}', values: '0x45' }
+    alert_rule_test:
+      - { eval_time: 5m, alertname: EventsMissing, exp_alerts: [] }
+      - eval_time: 18m
+        alertname: EventsMissing
+        exp_alerts:
+          - exp_labels: { severity: critical, service: notification }
+            exp_annotations: { summary: 'notification: missing events: 7' }
+          - exp_labels: { severity: warning, service: analytics }
+            exp_annotations: { summary: 'analytics: missing events: 2' }
+      - { eval_time: 26m, alertname: EventsMissing, exp_alerts: [] }

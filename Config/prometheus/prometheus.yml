@@ -16,6 +16,10 @@ scrape_configs:
       - { names: [notification-worker, inventory-worker, analytics-worker], type: A, port: 9100 }
       # Without their profiles, these names have no address, so there is no target.
       - { names: [webhooks-worker, fulfillment-worker], type: A, port: 9100 }
+  - job_name: dashboard
+    # If you set DASHBOARD_PORT, change this port, too.
+    dns_sd_configs:
+      - { names: [dashboard], type: A, port: 8002 }
   - job_name: rabbitmq
     # All nodes, because each reports only the queues that it leads.
     dns_sd_configs:

@@ -94,7 +94,7 @@ struct AccessMiddleware: RouterMiddleware {
         _ next: (Request, ServiceRequestContext) async throws -> Response
     ) async throws -> Response {
         let path = request.uri.path
-        if path.hasPrefix("/assets/") || path.hasPrefix("/health/") || path == "/login" {
+        if path.hasPrefix("/assets/") || path.hasPrefix("/health/") || path == "/login" || path == "/metrics" {
             return try await next(request, context)
         }
         guard let user = access.user(of: request) else { return .page(pages.login(at: path), .unauthorized) }

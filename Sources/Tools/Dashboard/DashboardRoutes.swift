@@ -16,6 +16,13 @@ struct DashboardRoutes: Sendable {
         for path in ["/health/live", "/health/ready"] {
             router.get(RouterPath(path)) { _, _ in Response.json(Array(#"{"status":"ok"}"#.utf8)) }
         }
+        router.get("/metrics") { _, _ in
+            Response(
+                status: .ok,
+                headers: [.contentType: PrometheusRegistry.contentType],
+                body: ResponseBody(byteBuffer: ByteBuffer(string: await pages.monitor.missingEvents.metrics))
+            )
+        }
         router.get("/assets/{name}") { _, context in try asset(context.parameters.require("name")) }
         for path in [
             "/", "/shop", "/orders", "/orders/{id}", "/jobs", "/failures", "/failures/{service}/{group}",

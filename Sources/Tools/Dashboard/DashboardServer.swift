@@ -5,7 +5,7 @@ import ServiceLifecycle
 import SystemPackage
 import UnixSignals
 
-/// Runs the dashboard: its HTTP server, the monitor of the system, and the replays that operators have started.
+/// Runs the dashboard: its HTTP server, the monitors of the system, and the replays that operators have started.
 package enum DashboardServer {
     /// Runs until SIGTERM or SIGINT, and passes the address with the token to `announce`.
     package static func run(
@@ -17,6 +17,7 @@ package enum DashboardServer {
         let flags = port.map { ["--dashboard-port=\($0)"] } ?? []
         var reader = SettingsReader(of: "orderctl", flags: flags, environment: environment)
         let settings = SystemLocation(reading: &reader)
+        let log = LogSettings(reading: &reader)
         try reader.finish()
         let configuration = try ProgramFolder.own.configuration(environment: environment)
         // If a system is running, its address is in up.json. If it is starting, the pages say so.
@@ -28,7 +29,13 @@ package enum DashboardServer {
         defer { store.close() }
 
         let recorder = LoadRecorder(locate: locate)
-        let monitor = SystemMonitor(locate: locate, recorder: recorder)
+        let missingEvents = MissingEventsMonitor(
+            locate: locate,
+            store: store,
+            interval: dashboard.checkInterval,
+            logger: log.logger(label: "dashboard")
+        )
+        let monitor = SystemMonitor(locate: locate, recorder: recorder, missingEvents: missingEvents)
         let engine = ReplayEngine(store: store, locate: locate)
         let pages = DashboardPages(
             monitor: monitor,
@@ -58,6 +65,7 @@ package enum DashboardServer {
                     group.addTask { await engine.run() }
                     group.addTask { try? await monitor.run() }
                     group.addTask { try? await recorder.run() }
+                    group.addTask { try? await missingEvents.run() }
                 }
             }
         }

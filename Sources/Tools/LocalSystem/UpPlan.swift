@@ -170,6 +170,7 @@ package struct UpPlan: Sendable {
         variables["UP_DIRECTORY"] = directory.string
         variables["ORDER_SERVICE_KEY"] = logins.operatorKey
         variables["DASHBOARD_PORT"] = "\(port)"
+        variables["LOG_FORMAT"] = inherited["LOG_FORMAT"] ?? "pretty"
         // `up` checks at 127.0.0.1 whether the dashboard is ready.
         if variables["DASHBOARD_HOST"] != "0.0.0.0" { variables["DASHBOARD_HOST"] = nil }
         variables["DASHBOARD_DATABASE"] = DashboardSettings.database(in: directory)

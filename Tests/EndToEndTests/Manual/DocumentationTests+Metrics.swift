@@ -31,7 +31,8 @@ extension DocumentationTests {
         let state = try system.state()
         let workers = state.processes.filter { $0.name.contains("-worker") }.compactMap(\.admin)
         var metrics: [String: String] = [:]
-        for address in [state.order_service] + workers {
+        let dashboard = try #require(state.dashboard?.split(separator: "/?").first)
+        for address in [state.order_service, String(dashboard)] + workers {
             let text = try await system.http.send(HTTPRequest("GET", "\(address)/metrics")).text
             for family in text.matches(of: /# TYPE (\S+) (\S+)\n([^\n]+)/) {
                 let labels = family.3.matches(of: /([a-z_]+)="/).map(\.1).filter { $0 != "le" }

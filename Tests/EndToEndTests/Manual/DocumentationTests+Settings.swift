@@ -36,7 +36,7 @@ extension DocumentationTests {
         let orderctl: Set = [
             "order.service.url", "order.service.key", "management.url", "analytics.url", "inventory.url",
             "notification.url", "dashboard.host", "dashboard.port", "dashboard.keys", "dashboard.database",
-            "backup.timeout", "other.services", "dashboard.management", "broker.publishers",
+            "backup.timeout", "other.services", "dashboard.management", "broker.publishers", "dashboard.check.interval",
         ]
         let rows = try Self.rows(of: Self.settingsPage)
         for row in rows where !orderctl.contains(row.key) {

@@ -28,7 +28,8 @@ package struct Subscriptions: Sendable {
         to routes: Router<ServiceRequestContext>,
         database: Database,
         permitsRepeats: Bool,
-        hasFilter: Bool
+        hasFilter: Bool,
+        withoutReceipts: [String]
     ) {
         routes.get("/event-types") { _, _ in
             let rows = try await database.read(timeout: .seconds(10)) {
@@ -45,6 +46,7 @@ package struct Subscriptions: Sendable {
                 json.member("since", JSONValue.object(JSONObject(members: rows.map { ($0, .string($1.text)) })))
                 json.member("permits_repeats", permitsRepeats)
                 json.member("has_filter", hasFilter)
+                json.member("without_receipts", JSONValue.array(withoutReceipts.map { .string($0) }))
             }
         }
     }

@@ -86,6 +86,11 @@ package struct LogSettings: Sendable, Equatable {
         level = reader.choice("log.level", default: .info, synonyms: Self.synonyms, "lowest level logged")
     }
 
+    /// A logger for standard output, in a program whose other loggers stay as they are.
+    package func logger(label: String) -> Logger {
+        Logger(label: label) { ProgramLogHandler(label: $0, format: format, level: level) }
+    }
+
     /// Makes all loggers of the process write to standard output; must be called before the first logger is created.
     func bootstrap(isColorAllowed: Bool) {
         let isColored = isColorAllowed && isatty(STDOUT_FILENO) == 1

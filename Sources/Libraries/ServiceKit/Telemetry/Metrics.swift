@@ -11,7 +11,7 @@ import Synchronization
 /// ends.
 public final class PrometheusRegistry: MetricsFactory, Sendable {
     /// The content type of the text.
-    static let contentType = "text/plain; version=0.0.4; charset=utf-8"
+    package static let contentType = "text/plain; version=0.0.4; charset=utf-8"
 
     private enum Kind: String {
         case counter, gauge, histogram

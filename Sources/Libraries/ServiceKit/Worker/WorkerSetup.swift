@@ -23,6 +23,8 @@ public final class WorkerSetup {
     /// Calls that prevent the start.
     var mistakes: [String] = []
     private var optionalTypes: Set<String> = []
+    /// Their handlers decide themselves whether they write receipts.
+    private var typesWithoutReceipts: [String] = []
     private(set) var breakers: [CircuitBreaker] = []
     /// By the breaker, or else the rate limit, that their handlers share.
     private var servers: [ObjectIdentifier: ExternalServer] = [:]
@@ -303,12 +305,13 @@ public final class WorkerSetup {
         _ type: Event.Type,
         _ handle: @escaping @Sendable (Event, EventContext) async -> HandlerResult
     ) {
+        typesWithoutReceipts.append(type.eventType)
         onExternalWithoutReceipt(type, limits: CallLimits()) { event, context in
             HandlerReport(await BlockingExecutor.run { await handle(event, context) })
         }
     }
 
-    /// Like the method above, for a handler that never blocks its thread.
+    /// Like the method above, for a handler that never blocks its thread, and always writes its receipts.
     ///
     /// - Parameter limits: Nil if the handler takes as little time as one that only uses the database.
     package func onExternalWithoutReceipt<Event: EventPayload>(
@@ -394,7 +397,8 @@ public final class WorkerSetup {
                 to: routes,
                 database: database,
                 permitsRepeats: transactional.permitsRepeats,
-                hasFilter: hasFilter
+                hasFilter: hasFilter,
+                withoutReceipts: typesWithoutReceipts
             )
         }
         if !taken.contains("/timers") { Timers.addRoute(to: routes, database: database) }

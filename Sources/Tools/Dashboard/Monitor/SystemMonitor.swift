@@ -53,12 +53,14 @@ actor SystemMonitor {
         var responseTime: Double?
         var services: [Service] = []
         var load: LoadHistory = LoadHistory()
+        var missingEvents: MissingEventsReport = MissingEventsReport()
 
         var outbox: Int { Int(orders.sum("outbox_pending")) }
     }
 
     let locate: @Sendable () async throws -> SystemLocation
     private let recorder: LoadRecorder
+    let missingEvents: MissingEventsMonitor
     let http = HTTPClient(connections: 8)
     private var broker: BrokerAdmin?
     private var state = State()
@@ -73,9 +75,14 @@ actor SystemMonitor {
     private var failures: [String: (groups: [FailureGroup], count: Int, at: ContinuousClock.Instant)] = [:]
     private var readingFailures: [String: Task<[FailureGroup], any Error>] = [:]
 
-    init(locate: @escaping @Sendable () async throws -> SystemLocation, recorder: LoadRecorder) {
+    init(
+        locate: @escaping @Sendable () async throws -> SystemLocation,
+        recorder: LoadRecorder,
+        missingEvents: MissingEventsMonitor
+    ) {
         self.locate = locate
         self.recorder = recorder
+        self.missingEvents = missingEvents
     }
 
     /// Keeps a connection to the broker open once the system has started.
@@ -118,6 +125,7 @@ actor SystemMonitor {
     private func read() async -> State {
         var new = State()
         new.load = await recorder.history
+        new.missingEvents = await missingEvents.report
         let location: SystemLocation
         do {
             location = try await locate()

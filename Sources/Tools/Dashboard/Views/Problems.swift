@@ -26,9 +26,12 @@ struct Problems {
     let isHealthy: Bool
     let hasProblems: Bool
     let root: String
+    /// What the last check for missing events has left out. Only the first page shows it, because it is no problem.
+    let notChecked: [String]
 
     init(_ state: SystemMonitor.State, on page: DashboardPages.Page, root: String) {
         self.root = root
+        notChecked = page.section.isEmpty ? state.missingEvents.notChecked : []
         problems = page.problems
         if let problem = state.problem { problems.append(Problem(problem)) }
         if let problem = state.orderServiceProblem {
@@ -51,6 +54,10 @@ struct Problems {
             problems.append(Problem("\(text). Events in the outbox: \(state.outbox)"))
         } else if state.outbox > 1_000 {
             problems.append(Problem("\(state.outbox) events in the outbox are waiting for RabbitMQ", isError: false))
+        }
+        for missing in state.missingEvents.findings {
+            let text: String = "\(missing.text). To send them again, run: \(missing.command)"
+            problems.append(Problem(text, isError: missing.isProblem))
         }
         if state.isManagementSilent {
             problems.append(Problem("RabbitMQ's management API does not respond; a node may be frozen"))

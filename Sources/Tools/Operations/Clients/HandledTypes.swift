@@ -10,6 +10,8 @@ struct HandledTypes: Sendable {
     var since: [String: Timestamp]
     /// Whether the worker has the setting `worker.filter`; nil if it does not report that.
     var hasFilter: Bool?
+    /// The types with a handler of `onExternalWithoutReceipt`.
+    var withoutReceipts: [String] = []
 
     /// Nil if the service ignores the type.
     func start(of type: String) -> Timestamp? { since[type] ?? since[Self.wildcard] }
@@ -23,17 +25,22 @@ extension HandledTypes {
         since = Dictionary(types.map { ($0, time) }) { $1 }
     }
 
+    /// Reads a worker's response to `GET /event-types`; nil if it has no times.
+    init?(reported json: JSONValue) {
+        guard let response = json.object, let times = response["since"]?.object else { return nil }
+        since = [:]
+        for (type, time) in times.members { since[type] = time.string.flatMap { Timestamp($0) } }
+        if case .bool(let hasFilter) = response["has_filter"] { self.hasFilter = hasFilter }
+        withoutReceipts = response["without_receipts"]?.array?.compactMap(\.string) ?? []
+    }
+
     /// Asks a running worker. A standard service must handle every order, also those from before its first start.
     static func read(of service: String, _ client: ServiceClient) async throws(CommandError) -> HandledTypes {
         let required = OrderEvents.builtInTypes.filter { needsReceipt($0, from: service) }
         // Workers of release 1.0.0 do not have the route.
-        let response: JSONObject? = try await client.json("/event-types", from: service)?.object
-        guard let times = response?["since"]?.object else { return HandledTypes(required) }
-        var types = HandledTypes(StandardService.names.contains(service) ? required : [])
-        if case .bool(let hasFilter) = response?["has_filter"] { types.hasFilter = hasFilter }
-        for (type, time) in times.members where types.since[type] == nil {
-            types.since[type] = time.string.flatMap { Timestamp($0) }
-        }
+        guard var types = try await client.json("/event-types", from: service).flatMap({ HandledTypes(reported: $0) })
+        else { return HandledTypes(required) }
+        for type in required where StandardService.names.contains(service) { types.since[type] = beginning }
         return types
     }
 }

@@ -3,7 +3,7 @@ package import RabbitMQ
 import ServiceKit
 
 /// An event as the order service returns it. Its JSON is an entry of `events list`.
-package struct LoggedEvent: Encodable {
+package struct LoggedEvent: Encodable, Sendable {
     /// The maximum number of events in a response to `GET /events`.
     package static let pageSize = 1_000
 

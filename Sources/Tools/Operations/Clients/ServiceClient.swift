@@ -14,6 +14,8 @@ package struct ServiceClient: Sendable {
 
     package let location: SystemLocation
     let http: HTTPClient
+    /// Whether ``json(_:from:)`` repeats a request that `http.rate` has refused, for up to 10 s.
+    var waitsForRateLimit: Bool = false
 
     package init(_ location: SystemLocation, connections: Int = 1, http: HTTPClient? = nil) {
         self.location = location
@@ -60,7 +62,11 @@ package struct ServiceClient: Sendable {
         _ path: String,
         from service: String = Topology.orderServiceName
     ) async throws(CommandError) -> JSONValue? {
-        let response = try await send("GET", path, to: service)
+        var response = try await send("GET", path, to: service)
+        for _ in 0..<10 where waitsForRateLimit && response.status == 429 {
+            try? await Task.sleep(for: .seconds(1))
+            response = try await send("GET", path, to: service)
+        }
         guard response.status != 404 else { return nil }
         guard response.status == 200 else { throw Self.error(response, from: service) }
         do {

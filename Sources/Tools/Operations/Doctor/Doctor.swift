@@ -37,6 +37,10 @@ package struct Doctor {
         for service in known.addressed {
             findings += await LostTimers(of: service, at: location).findings()
         }
+        let check = MissingEventsCheck(location) { [location] in
+            try await location.withExistingRepairs { try await RepairHistory($0) }
+        }
+        findings += await check.run(known).doctorFindings
         findings += ofBroker
         findings += await SharedFileChecks(client: client, records: known.records).findings(for: consumers)
         for index in findings.indices { findings[index].remedy = findings[index].remedy.map(adapted) }

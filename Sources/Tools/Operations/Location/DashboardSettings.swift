@@ -12,6 +12,8 @@ package struct DashboardSettings: Sendable {
     package var database: DatabaseLocation
     /// The base URL of the management UI for a browser, if `management.url` is an internal address.
     var management: String?
+    /// The time between two checks for missing events.
+    package var checkInterval: Duration
 
     init(reading reader: inout SettingsReader) {
         host = reader.text("dashboard.host", default: "127.0.0.1", "address of the dashboard")
@@ -24,6 +26,12 @@ package struct DashboardSettings: Sendable {
             "API keys for the dashboard, in the format of http.keys"
         ) { text throws(InvalidValue) in try APIKeys(text) }
         database = DatabaseLocation(reading: &reader, key: "dashboard.database", service: "dashboard")
+        checkInterval = reader.duration(
+            "dashboard.check.interval",
+            in: .seconds(1)...(.seconds(86_400)),
+            default: .seconds(300),
+            "time between two checks for missing events"
+        )
         management = reader.value(
             "dashboard.management",
             default: nil,

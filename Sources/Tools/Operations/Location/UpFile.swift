@@ -114,6 +114,10 @@ package struct UpFile: Codable, Equatable, Sendable {
         func address(_ url: String) -> String { String(url.drop { $0 != "/" }.drop { $0 == "/" }) }
         var targets = [Target(targets: [address(orderService)], labels: ["job": "order-service"])]
         targets.append(Target(targets: processes.compactMap(\.admin).map(address), labels: ["job": "workers"]))
+        if let dashboard {
+            let hostAndPort = String(address(dashboard).prefix { $0 != "/" })
+            targets.append(Target(targets: [hostAndPort], labels: ["job": "dashboard"]))
+        }
         if let brokerPort {
             let broker = ["127.0.0.1:\(brokerPort)"]
             targets.append(Target(targets: broker, labels: ["job": "rabbitmq"]))

@@ -14,6 +14,9 @@ struct ServiceQueues {
     /// The parts of `waiting` that are in retry queues, and that no worker holds in the service's queue.
     var retrying: Int = 0
     var ready: Int = 0
+    /// Like `waiting`, but it uses the statistics even if the queue has no consumer. A worker that is stopping still holds messages, and
+    /// so does a queue that cannot dead-letter them.
+    var atMost: Int = 0
 
     static func read(of service: String, _ location: SystemLocation) async throws -> ServiceQueues {
         var queues = try await count(of: service, location)
@@ -35,7 +38,7 @@ struct ServiceQueues {
         var result = ServiceQueues(waiting: 0, dead: [:])
         do {
             try await QueueReader.with(location, withStatistics: true) { reader in
-                var names: [String] = Array(reader.entries.keys)
+                var names: [String] = Array(Set(reader.entries.keys).union([service]))
                 if let error = reader.error {
                     guard error.isRefusedLogin else { throw error }
                     names = ServiceTopology(service).topology(retry: location.retry).queues.map(\.name)
@@ -48,6 +51,7 @@ struct ServiceQueues {
                     let isExact: Bool = name == service && counts.consumers == 0
                     let all: Int = isExact ? counts.ready : max(counts.ready, counts.total ?? 0)
                     result.waiting += all
+                    result.atMost += max(counts.ready, counts.total ?? 0)
                     if name == service { result.ready = counts.ready } else { result.retrying += all }
                 }
             }

@@ -1,0 +1,71 @@
+import Logging
+import Operations
+
+/// Checks regularly for missing events, also while no page is open.
+actor MissingEventsMonitor {
+    /// While there is a finding, or the order service does not respond.
+    private static let shortInterval: Duration = .seconds(60)
+
+    private let locate: @Sendable () async throws -> SystemLocation
+    private let store: RepairStore
+    private let interval: Duration
+    private let logger: Logger
+    private(set) var report: MissingEventsReport = MissingEventsReport()
+    /// The command of each service's last finding. It stays while the service cannot be checked, so that it is logged only once.
+    private var commands: [String: String] = [:]
+
+    init(
+        locate: @escaping @Sendable () async throws -> SystemLocation,
+        store: RepairStore,
+        interval: Duration,
+        logger: Logger
+    ) {
+        self.locate = locate
+        self.store = store
+        self.interval = interval
+        self.logger = logger
+    }
+
+    func run() async throws {
+        while true {
+            // The pages report a system that is not found, for example because `orderctl up` is still starting it.
+            guard let location = try? await locate() else {
+                try await Task.sleep(for: .seconds(1))
+                continue
+            }
+            let start: ContinuousClock.Instant = .now
+            let known: KnownServices = await KnownServices(ServiceClient(location), timeout: .seconds(5))
+            let new: MissingEventsReport = await MissingEventsCheck(location) { [store] in try await RepairHistory(store) }
+                .run(known)
+            try Task.checkCancellation()
+            if new.failure == nil { commands = commands.filter { known.names.contains($0.key) } }
+            record(new)
+            let isUrgent: Bool = !commands.isEmpty || new.failure != nil
+            let next: ContinuousClock.Instant = start + (isUrgent ? min(interval, Self.shortInterval) : interval)
+            try await Task.sleep(until: max(next, .now + .seconds(1)))
+        }
+    }
+
+    private func record(_ new: MissingEventsReport) {
+        for (service, missing) in new.counts where missing == 0 { commands[service] = nil }
+        for finding in new.findings where commands.updateValue(finding.command, forKey: finding.service) != finding.command {
+            logger.log(
+                level: finding.isProblem ? .error : .warning,
+                "A service has missed events",
+                metadata: ["service": "\(finding.service)", "detail": "\(finding.text)", "remedy": "\(finding.command)"]
+            )
+        }
+        for gap in new.notChecked where !report.notChecked.contains(gap) {
+            logger.info("Not checked for lost events", metadata: ["detail": "\(gap)"])
+        }
+        if let coverage = new.coverage { logger.debug("Checked for lost events", metadata: ["detail": "\(coverage)"]) }
+        report = new
+    }
+
+    /// The response to `/metrics`. A service that was not checked has no series, because its number is unknown.
+    var metrics: String {
+        let series: [String] = report.counts.filter(\.service.isServiceName)
+            .map { "events_missing{service=\"\($0.service)\"} \($0.missing)\n" }
+        return "# HELP events_missing Events that a service has missed.\n# TYPE events_missing gauge\n" + series.joined()
+    }
+}

@@ -1,0 +1,30 @@
+import BrokerNode
+import OrderEvents
+
+/// The events that one service has missed.
+package struct MissingEvents: Sendable {
+    package let service: String
+    package let count: Int
+    /// For example `notification: 7 events are missing, from … to …`.
+    package let text: String
+    /// The replay that repairs it.
+    package let command: String
+
+    /// Another service may have been retired for a while.
+    package var isProblem: Bool { [.inventory, .notification].contains(StandardService(rawValue: service)) }
+
+    /// Nil if the count is not positive.
+    ///
+    /// - Parameter events: Those without a receipt. Queues can be counted, but not searched, so it is unknown which of them are missing.
+    init?(_ count: Int, among events: [LoggedEvent], of service: String) {
+        let times: [String] = events.map(\.time)
+        guard count > 0, let first = times.min(), let last = times.max() else { return nil }
+        self.service = service
+        self.count = count
+        let others: String = events.count > count ? "; \(events.count - count) more may still be in its queues" : ""
+        text =
+            "\(service): \(counted(count, "event")) \(count == 1 ? "is" : "are") missing, from \(first) to \(last)\(others)"
+        let type: String = events.allSatisfy { $0.type == events[0].type } ? " --type \(events[0].type.shellQuoted)" : ""
+        command = "orderctl events replay --to \(service.shellQuoted) --since \(first) --until \(last)\(type)"
+    }
+}

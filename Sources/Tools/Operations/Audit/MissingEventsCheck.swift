@@ -1,0 +1,69 @@
+import OrderEvents
+import RabbitMQ
+import ServiceKit
+
+/// Compares the newest events with the receipts of each service, for `orderctl doctor` and the dashboard.
+///
+/// A purge, a deleted binding, a policy and another program's consumer all have one symptom: an event has no receipt, and is in no
+/// queue. ``MissingEventsSearch`` looks for it in one service. The check changes nothing, because a purge can be intended.
+package struct MissingEventsCheck: Sendable {
+    /// Reads the discarded and edited events; nil if the dashboard has no database yet.
+    package typealias Repairs = @Sendable () async throws -> RepairHistory?
+
+    private static let maxEvents: Int = 10_000
+    private static let maxAge: Duration = .seconds(7 * 86_400)
+    /// Newer events are usually still being handled.
+    private static let minAge: Duration = .seconds(30)
+    private static let timeoutPerService: Duration = .seconds(120)
+
+    private let client: ServiceClient
+    private let repairs: Repairs
+
+    package init(_ location: SystemLocation, repairs: @escaping Repairs) {
+        var client = ServiceClient(location, connections: 16)
+        client.waitsForRateLimit = true
+        self.client = client
+        self.repairs = repairs
+    }
+
+    package func run(_ known: KnownServices) async -> MissingEventsReport {
+        if let error = known.errors.records { return MissingEventsReport(failure: error.message) }
+        let events: [LoggedEvent]
+        do {
+            events = try await newestEvents()
+        } catch {
+            return MissingEventsReport(failure: error.message)
+        }
+        var report = MissingEventsReport(events, limit: Self.maxEvents)
+        await withTaskGroup(of: (String, MissingEventsSearch.Result?).self) { group in
+            for service in known.names {
+                let search = MissingEventsSearch(service: service, client: client, repairs: repairs)
+                group.addTask { (service, await withTimeout(Self.timeoutPerService) { await search.run(events) }) }
+            }
+            for await (service, result) in group {
+                report.results[service] = result ?? .notChecked("the check took more than \(Self.timeoutPerService.text)")
+            }
+        }
+        return report
+    }
+
+    /// In the order of their ids, and without their bodies. It selects them by id, because the time has no index.
+    private func newestEvents() async throws(CommandError) -> [LoggedEvent] {
+        let start: Timestamp = .now + (.zero - Self.maxAge)
+        let end: Timestamp = .now + (.zero - Self.minAge)
+        let firstID: String = UUIDv7(firstAt: start).description
+        var events: [LoggedEvent] = []
+        var next: String? = UUIDv7(firstAt: end).description
+        while let after = next, after > firstID, events.count < Self.maxEvents {
+            let limit: Int = min(LoggedEvent.pageSize, Self.maxEvents - events.count)
+            let page = try await client.events(EventQuery(), after: after, limit: limit, newestFirst: true)
+            // An event that a handler has published has the time of its cause in its id.
+            for var event in page.events where event.id > firstID && event.time <= end.text {
+                event.data = .null
+                events.append(event)
+            }
+            next = page.next
+        }
+        return events.reversed()
+    }
+}

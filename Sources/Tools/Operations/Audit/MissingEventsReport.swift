@@ -1,0 +1,48 @@
+import ServiceKit
+
+/// The result of a ``MissingEventsCheck``.
+package struct MissingEventsReport: Sendable {
+    /// Why the events could not be read.
+    package private(set) var failure: String?
+    var results: [String: MissingEventsSearch.Result] = [:]
+    private var scope: String = ""
+
+    /// Before the first check.
+    package init() {}
+
+    init(failure: String) {
+        self.failure = failure
+    }
+
+    init(_ events: [LoggedEvent], limit: Int) {
+        let times: [String] = events.map(\.time)
+        guard let first = times.min(), let last = times.max() else {
+            scope = "the log has no event from the last 7 days that is older than 30 s"
+            return
+        }
+        let selection: String = events.count == limit ? "the newest ones" : "the last 7 days"
+        scope = "\(counted(events.count, "event")) from \(first) to \(last) (\(selection), without the last 30 s)"
+    }
+
+    private var sorted: [(key: String, value: MissingEventsSearch.Result)] { results.sorted { $0.key < $1.key } }
+
+    package var findings: [MissingEvents] { sorted.compactMap(\.value.missing) }
+
+    /// The number of missing events of each service that was checked.
+    package var counts: [(service: String, missing: Int)] {
+        sorted.filter(\.value.isChecked).map { ($0.key, $0.value.missing?.count ?? 0) }
+    }
+
+    /// What was left out, each with the reason.
+    package var notChecked: [String] {
+        if let failure { return ["all services, because the events cannot be read. \(failure)"] }
+        return sorted.compactMap { service, result in result.gap.map { "\(service), because \($0)" } }
+    }
+
+    /// What was compared for the services without a finding; nil if there is no such service.
+    package var coverage: String? {
+        let clean: [String] = sorted.filter { $0.value.isChecked && $0.value.missing == nil }
+            .map { $0.value.waiting > 0 ? "\($0.key) (\($0.value.waiting) may still be in its queues)" : $0.key }
+        return clean.isEmpty ? nil : "no loss found at \(clean.joined(separator: ", ")): \(scope)"
+    }
+}

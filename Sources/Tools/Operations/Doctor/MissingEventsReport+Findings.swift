@@ -1,0 +1,11 @@
+extension MissingEventsReport {
+    /// A service that was not checked is no warning, because for some, such as those with a filter, that never changes.
+    var doctorFindings: [Finding] {
+        let check: String = "events"
+        let losses: [Finding] = findings.map {
+            Finding(check: check, state: $0.isProblem ? .problem : .warning, detail: $0.text, remedy: $0.command)
+        }
+        let details: [String] = [coverage].compactMap(\.self) + notChecked.map { "not checked: \($0)" }
+        return losses + details.map { .ok(check, $0) }
+    }
+}
