@@ -27,6 +27,8 @@ public final class CircuitBreaker: Sendable {
         package enum Cause: String {
             case server
             case rateLimit = "rate-limit"
+            /// The event has failed, and the dead-letter queue is full.
+            case deadLetterQueue = "dead-letter-queue"
         }
 
         let cause: Cause

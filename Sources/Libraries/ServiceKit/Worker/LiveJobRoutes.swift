@@ -50,16 +50,18 @@ struct LiveJobRoutes: Sendable {
         let subject: String? = query.text("subject")
         try query.finish()
         // A message that cannot be decoded never reaches a handler; the worker makes it a dead letter.
-        let jobs: [(event: EventEnvelope, start: ContinuousClock.Instant)] = worker.inProgress
+        let jobs: [(event: EventEnvelope, start: ContinuousClock.Instant, tag: DeliveryTag)] = worker.inProgress
             .withLock { Array($0.values) }
-            .compactMap { delivery, start in (try? EventEnvelope(delivery)).map { ($0, start) } }
-            .filter { event, _ in subject == nil || event.subject == subject }
+            .compactMap { delivery, start in (try? EventEnvelope(delivery)).map { ($0, start, delivery.tag) } }
+            .filter { event, _, _ in subject == nil || event.subject == subject }
+        let refused: Set<DeliveryTag> = worker.refusedDeadLetters.withLock { $0 }
         let stoppable: Set<String> = attempts.stoppableEvents
         let waits: [String: CircuitBreaker.Wait] = breakers.reduce(into: [:]) { all, breaker in
             all.merge(breaker.waits.withLock { $0 }) { $1 }
         }
         return Response.json { json in
             json.member("worker", name)
+            json.member("refused_dead_letters", refused.count)
             json.member("subject", subject)
             json.member("jobs", objects: jobs) { json, job in
                 json.member("service", service)
@@ -69,7 +71,8 @@ struct LiveJobRoutes: Sendable {
                 json.member("subject", job.event.subject.map(PersonalData.withoutAddresses))
                 json.member("attempt", job.event.attempts + 1)
                 json.member("running_ms", job.start.duration(to: .now).milliseconds)
-                json.member("waits_for", waits[job.event.id]?.cause.rawValue)
+                let cause: CircuitBreaker.Wait.Cause? = refused.contains(job.tag) ? .deadLetterQueue : waits[job.event.id]?.cause
+                json.member("waits_for", cause?.rawValue)
                 json.member("rate_limit", waits[job.event.id]?.rateLimit)
                 json.member("can_stop", stoppable.contains(job.event.id))
             }

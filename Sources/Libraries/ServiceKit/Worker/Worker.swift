@@ -45,6 +45,8 @@ package final class Worker: Service {
     let inProgress: Mutex<[DeliveryTag: (delivery: Delivery, start: ContinuousClock.Instant)]> = Mutex([:])
     /// Events whose copies the broker has refused; see `replace`.
     private let keptEvents: Mutex<[DeliveryTag: Delivery]> = Mutex([:])
+    /// Failed events whose copies the dead-letter queue refuses. Each occupies a handler.
+    let refusedDeadLetters: Mutex<Set<DeliveryTag>> = Mutex([])
     private let databaseID: SharedValue?
     let logger: Logger
 
@@ -129,6 +131,14 @@ package final class Worker: Service {
 
     /// The reason if this worker never consumes, because the others use another database.
     var databaseConflict: String? { consumer.hasConflict ? databaseID?.conflict : nil }
+
+    var brokerHealth: HealthCheck {
+        // While a queue refuses messages, the publisher reconnects from time to time.
+        if consumer.status.isOpen, refusedDeadLetters.withLock({ !$0.isEmpty }) {
+            return .failing("waiting for room in \(service.deadLetters)")
+        }
+        return status.isOpen ? .ok : .failing("\(status)")
+    }
 
     /// Runs until a graceful shutdown or cancellation.
     ///
@@ -524,6 +534,7 @@ package final class Worker: Service {
     ) async -> Bool {
         let due: ContinuousClock.Instant = .now + max(delay ?? .zero, .seconds(1))
         var attempt = 0
+        defer { refusedDeadLetters.withLock { _ = $0.remove(delivery.tag) } }
         while !Task.isCancelled, !consumer.isStale(delivery.tag) {
             let outcome = await publisher.publish(copy, within: .seconds(10))
             switch outcome {
@@ -549,6 +560,7 @@ package final class Worker: Service {
                 kept.properties = copy.properties
                 keptEvents.withLock { [kept] in $0[delivery.tag] = kept }
                 return true
+            case .refused where .now >= due: refusedDeadLetters.withLock { _ = $0.insert(delivery.tag) }
             case .refused, .unknown, .notSent: break
             }
             attempt += 1

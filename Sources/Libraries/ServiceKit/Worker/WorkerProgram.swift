@@ -274,7 +274,7 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
     }
 
     private func addHealthChecks(_ worker: Worker, _ outbox: Outbox, _ setup: WorkerSetup) {
-        setup.health.register("broker") { worker.status.isOpen ? .ok : .failing("\(worker.status)") }
+        setup.health.register("broker") { worker.brokerHealth }
         setup.health.register("running_handler") { [watchdog = setup.watchdog] in watchdog.health }
         setup.health.register("outbox") { outbox.failure.map { .failing("events are not published: \($0)") } ?? .ok }
         setup.health.register("database") { [database = setup.database, databaseGuard = setup.databaseGuard] in

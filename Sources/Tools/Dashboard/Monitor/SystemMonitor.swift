@@ -20,6 +20,8 @@ actor SystemMonitor {
         var hasTimers: Bool = false
         /// The jobs whose handlers are running, in the workers that respond.
         var running: [Job] = []
+        /// Set while its dead-letter queue refuses failed events.
+        var waitForRoom: String?
         var unacknowledged: Int?
         /// Messages in its queue that no worker holds.
         var waiting = 0
@@ -229,6 +231,7 @@ actor SystemMonitor {
             service.measuredWorkers += 1
         }
         service.running = await running.jobs.filter { $0.waitsFor == nil }
+        service.waitForRoom = await running.waitForRoom(of: name)
         service.outages = service.metrics.labels("transport", of: "circuit_breaker_open")
         if let age = service.metrics.max("worker_oldest_event_seconds"), age > 0 { service.oldest = .seconds(age) }
         return service

@@ -65,6 +65,7 @@ struct Problems {
         for node in state.offlineNodes { problems.append(Problem("RabbitMQ's node \(node) is down", isError: false)) }
         for service in state.services {
             if let outage = service.outage { problems.append(Problem(outage)) }
+            if let wait = service.waitForRoom { problems.append(Problem(wait)) }
             if service.dead > 0 {
                 problems.append(
                     Problem(

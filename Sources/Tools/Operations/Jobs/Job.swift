@@ -15,7 +15,7 @@ package struct Job: Codable, Sendable {
     // Only a running job has these.
     package var worker: String?
     package var runningMs: Int64?
-    /// `server` or `rate-limit`; nil while its handler runs.
+    /// `server`, `rate-limit` or `dead-letter-queue`; nil while its handler runs.
     package var waitsFor: String?
     /// The name of the rate limit that it waits for.
     package var rateLimit: String?
@@ -39,8 +39,11 @@ package struct Job: Codable, Sendable {
 
     package var activity: String {
         guard let waitsFor else { return "running" }
-        guard CircuitBreaker.Wait.Cause(rawValue: waitsFor) == .rateLimit else { return "waits for a server" }
-        return "waits for a rate limit" + (rateLimit.map { " (\($0))" } ?? "")
+        return switch CircuitBreaker.Wait.Cause(rawValue: waitsFor) {
+        case .rateLimit: "waits for a rate limit" + (rateLimit.map { " (\($0))" } ?? "")
+        case .deadLetterQueue: "waits for room in \(ServiceTopology(service).deadLetters)"
+        case .server, nil: "waits for a server"
+        }
     }
 
     /// What happens if a scheduled job is run now.

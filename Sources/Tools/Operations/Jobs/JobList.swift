@@ -137,7 +137,9 @@ package struct JobList: Sendable {
 
     private mutating func readRunning(of service: Service, subject: String?, _ client: ServiceClient) async {
         let name: String = service.name
-        let workers: [RunningJobs.Worker] = await client.runningJobs(of: name, subject: subject).workers
+        let running: RunningJobs = await client.runningJobs(of: name, subject: subject)
+        let workers: [RunningJobs.Worker] = running.workers
+        if let wait = running.waitForRoom(of: name) { notes.append("\(wait).") }
         jobs = workers.filter { $0.subject == subject }.flatMap(\.jobs).sorted { $0.id < $1.id }
         if workers.contains(where: { $0.subject != subject }) { noteNoSearch(in: name, by: "a worker") }
         guard let consumers = service.workers else {
