@@ -87,13 +87,15 @@ struct FaultRun {
             let load = system.load(rate: rate)
             var run = FaultRun(system: system, load: load, random: SeededGenerator(seed: seed, name: name))
             defer { record = load.record }
-            try await load.run {
-                try await load.accept(20)
-                try await script(&run)
-                try await load.accept(20)
+            try await system.checkingForMissingEvents {
+                try await load.run {
+                    try await load.accept(20)
+                    try await script(&run)
+                    try await load.accept(20)
+                }
+                try await system.waitUntilIdle(deadLetters: run.unknownProductOrders.count)
             }
             let deadLetters = run.unknownProductOrders
-            try await system.waitUntilIdle(deadLetters: deadLetters.count)
             var expected = load.record.expected
             for id in deadLetters { expected.add(unknownProductOrder, id: id, isCanceled: false) }
             return try await system.wrongEffects(expected, deadLetters: deadLetters)
@@ -138,6 +140,8 @@ enum FaultSettings {
 
     /// The number of orders during which a fault lasts; nil for a random number.
     static let hold = environment["FAULT_HOLD"].flatMap { Int($0) }
+
+    static let checkInterval = environment["DASHBOARD_CHECK_INTERVAL"]
 
     static let hasCluster = environment["FAULT_CLUSTER"] != nil
 

@@ -3,6 +3,7 @@ import Curl
 import FoundationEssentials
 import Glibc
 import OrderPlan
+import ServiceKit
 import Synchronization
 import SystemPackage
 import TestSupport
@@ -13,6 +14,8 @@ import TestSupport
 final class FaultSystem: TestSystem {
     static let services = ["inventory", "notification", "analytics"]
     static let retryDelays = ["200ms", "500ms", "1s", "2s", "5s"]
+    /// The event log needs a key.
+    static let key = "key-of-the-fault-tests"
 
     let brokers: [TestBroker]
     let proxy: FaultProxy
@@ -46,6 +49,7 @@ final class FaultSystem: TestSystem {
             "RABBITMQ_HEARTBEAT": "2s",
             "RETRY_DELAYS": Self.retryDelays.joined(separator: ","),
             "LOG_FORMAT": "json",
+            "HTTP_KEYS": "open," + APIKeys.entry(name: "tests", scopes: "admin", key: Self.key),
             "CATALOG_FILE": directory.text(of: "catalog.csv"),
         ]
         programs = try (["order-service"] + Self.services)

@@ -7,7 +7,7 @@ import ServiceKit
 @main
 enum JobWorker {
     enum Handler: String, CaseIterable {
-        case external, limited, database, batch
+        case external, limited, database, batch, unrecorded
     }
 
     struct Invoiced: EventPayload, Codable {
@@ -44,6 +44,7 @@ enum JobWorker {
                         try await run(order, attempt: context.attempt)
                     }
                 case .database: worker.on(Order.Created.self) { try store($0, in: $1) }
+                case .unrecorded: worker.onExternalWithoutReceipt(Order.Created.self) { _, _ in .done }
                 case .batch:
                     worker.onBatch(Order.Created.self) { orders, tx in try orders.map { try store($0.payload, in: tx) }
                     }

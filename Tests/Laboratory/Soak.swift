@@ -107,7 +107,11 @@ struct Soak: AsyncParsableCommand {
             let summary = counts.sorted { $0.key < $1.key }.map { "\($0.value) \($0.key)" }.joined(separator: ", ")
             print("\(summary); \(differences.count) differences in statuses, stock and revenue")
             await up.teardown(using: options.teardownSequence)
-            return audit.clean && deadLetters == 0 && differences.isEmpty
+            let alarms = try String(contentsOfFile: directory.appending("up.log").string, encoding: .utf8)
+                .split(separator: "\n").filter { $0.contains("A service has missed events") }
+            for alarm in alarms.prefix(20) { print(alarm) }
+            print("\(alarms.count) reports of missing events")
+            return audit.clean && deadLetters == 0 && differences.isEmpty && alarms.isEmpty
         }
         return result.closureResult
     }

@@ -110,6 +110,38 @@ struct AuditTests {
         }
     }
 
+    @Test("with --since, it compares only the newer events with the receipts, and says what it has left out")
+    func since() async throws {
+        try await OrderSystem.run { system in
+            let old = try await system.order()
+            try await system.waitUntilIdle()
+            let start = Timestamp.now.text
+            let new = try await system.order()
+            try await system.waitUntilIdle()
+            try await system.waitForStatistics()
+            let events = try await system.recordedOrders().map(\.eventID)
+            try await system.change("notification", "DELETE FROM event_receipts WHERE event_id = '\(events[0])'")
+            try await system.change(
+                "inventory",
+                "UPDATE stock SET stock = 1",
+                "INSERT INTO event_receipts VALUES ('\(UUIDv7.next())', 'done', NULL, 0)"
+            )
+            try await system.change("order-service", "UPDATE orders SET status = 'rejected'")
+            let accepted = system.directory.text(of: "accepted.txt")
+            try write([old, new], to: accepted)
+
+            let clean = try await system.orderctl("audit", "--since", start, "--accepted", accepted, "--complete")
+            let lines = clean.output.split(separator: "\n")
+            #expect(clean.exit == .code(0) && clean.output.contains(/inventory +1 +0/), "\(clean)")
+            #expect(lines.dropLast().last?.hasPrefix("Checked from \(start) to") == true)
+            #expect(!clean.output.contains("retention"))
+            #expect(lines.last?.hasSuffix("not checked: sums, statuses, payments, receipts without an event") == true)
+            let found = try await audit(system, ["--since", "1h"])
+            #expect(found.findings.map { "\($0.service) \($0.order ?? "")" } == ["notification \(old)"])
+            #expect(try await system.orderctl("audit", "--since", "yesterday").exit == .code(64))
+        }
+    }
+
     private func expect(_ expected: [Expected], in report: Report) {
         for finding in expected {
             let isFound = report.findings.contains {

@@ -26,7 +26,7 @@ package struct MissingEventsCheck: Sendable {
         self.repairs = repairs
     }
 
-    package func run(_ known: KnownServices) async -> MissingEventsReport {
+    @concurrent package func run(_ known: KnownServices) async -> MissingEventsReport {
         if let error = known.errors.records { return MissingEventsReport(failure: error.message) }
         let events: [LoggedEvent]
         do {
