@@ -12,7 +12,12 @@ extension FaultSystem {
             "ORDER_SERVICE_URL": orderService.url, "ORDER_SERVICE_KEY": Self.key,
         ]) { $1 }
         for service in Self.services { settings["\(service.uppercased())_URL"] = program(of: service).url }
-        let dashboard = try await ProgramUnderTest.start("orderctl", ["dashboard"], environment: settings, in: directory.path)
+        let dashboard = try await ProgramUnderTest.start(
+            "orderctl",
+            ["dashboard"],
+            environment: settings,
+            in: directory.path
+        )
         do {
             try await body()
             // The check leaves out the last 30 s.

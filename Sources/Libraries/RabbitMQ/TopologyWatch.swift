@@ -65,7 +65,9 @@ package final class TopologyWatch: Sendable {
     var endOfDelay: ContinuousClock.Instant? { state.withLock { $0.loss.map { $0.at + $0.of.delay } } }
 
     /// The objects whose absence would be a loss.
-    var expected: [Object] { state.withLock { state in objects.filter { state.isUsed && state.existing.contains($0) } } }
+    var expected: [Object] {
+        state.withLock { state in objects.filter { state.isUsed && state.existing.contains($0) } }
+    }
 
     func markDeclared(_ topology: Topology) {
         let declared: [Object] = topology.queues.map { .queue($0.name) } + topology.exchanges.map { .exchange($0.name) }

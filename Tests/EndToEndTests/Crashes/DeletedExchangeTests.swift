@@ -5,7 +5,9 @@ import Testing
 
 @Suite("The exchange of the events is deleted", .serialized, .broker, .tags(.core, .rabbitMQ4))
 struct DeletedExchangeTests {
-    @Test("every service gets the orders that arrive meanwhile, although its worker binds its queue later than another one")
+    @Test(
+        "every service gets the orders that arrive meanwhile, although its worker binds its queue later than another one"
+    )
     func heldOutbox() async throws {
         try await Terminals.run { shop in
             let orderService = try await shop.startReady("order-service")

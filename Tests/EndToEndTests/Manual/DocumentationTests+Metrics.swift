@@ -13,9 +13,9 @@ extension DocumentationTests {
         try await OrderSystem.run { system in
             _ = try await system.place(#"{"user_id":1,"product_id":1,"quantity":1,"price":2}"#)
             var exposed: [String: String] = [:]
-            try await eventually("analytics has counted the order") {
+            try await eventually("analytics has counted the order, and the dashboard has run its check") {
                 exposed = try await Self.metrics(of: system)
-                return exposed["analytics_orders"] != nil
+                return exposed["analytics_orders"] != nil && exposed["events_missing"] != nil
             }
             for (name, description) in exposed { #expect(documented[name] == description, "\(name)") }
             // Some metrics appear only after an error, a cancellation or a deletion.

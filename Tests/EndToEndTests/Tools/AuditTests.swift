@@ -119,7 +119,7 @@ struct AuditTests {
             let new = try await system.order()
             try await system.waitUntilIdle()
             try await system.waitForStatistics()
-            let events = try await system.recordedOrders().map(\.eventID)
+            let events = try await system.rows("SELECT id AS x FROM events ORDER BY id", of: "order-service").sorted()
             try await system.change("notification", "DELETE FROM event_receipts WHERE event_id = '\(events[0])'")
             try await system.change(
                 "inventory",

@@ -23,7 +23,9 @@ struct FalseAlarmTests {
             try await shop.order("jam")
             _ = try await killed.line(containing: "scheduled for retry")
             for sku in ["hold", "hold", "discarded", "edited"] { try await shop.order(sku) }
-            try await eventually("all are dead letters of inventory") { try await shop.messages(in: "inventory.dead") == 5 }
+            try await eventually("all are dead letters of inventory") {
+                try await shop.messages(in: "inventory.dead") == 5
+            }
             try await discardAndEdit(shop)
             killed.process.send(SIGKILL)
             _ = try await killed.exit()
@@ -36,12 +38,16 @@ struct FalseAlarmTests {
                 let details: [String] = try await check(shop)
                 return details.contains { $0.contains("5 events from") } ? details : nil
             }
-            let clean = /no loss found at analytics, inventory, jobs \(\d may still be in its queues\), notification: /
+            let clean = /no loss found at analytics, inventory, jobs \(\d may still be in its queues\), notification:/
             #expect(details.first?.contains(clean) == true, "\(details)")
             #expect(details.last == "not checked: loyalty, because it has a filter")
 
             let unreadable = ["DASHBOARD_DATABASE": "sqlite:\(shop.directory.text)"]
-            try await expectNotChecked("inventory, because the discards in DASHBOARD_DATABASE cannot be read", shop, unreadable)
+            try await expectNotChecked(
+                "inventory, because the discards in DASHBOARD_DATABASE cannot be read",
+                shop,
+                unreadable
+            )
             let withoutTag = ["RABBITMQ_URL": try await shop.host.setUser(password: "secret")]
             try await expectNotChecked("jobs, because the broker login cannot read", shop, withoutTag)
         }
@@ -133,7 +139,8 @@ struct FalseAlarmTests {
             _ = try await inventory.line(containing: "Publishing failed; events stay in the outbox")
             // As if the full queue were that of notification.
             try await addEvents(3, age: .seconds(600), to: shop)
-            let update = "UPDATE events SET type = 'inventory.rejected', source = '/inventory-worker' WHERE source = '/test'"
+            let update =
+                "UPDATE events SET type = 'inventory.rejected', source = '/inventory-worker' WHERE source = '/test'"
             try await shop.change("order-service", update)
             #expect(try await check(shop).first?.contains("no loss found at inventory, notification") == true)
         }
@@ -166,7 +173,9 @@ struct FalseAlarmTests {
     }
 
     private func discardAndEdit(_ shop: Terminals) async throws {
-        #expect(try await shop.orderctl("dead-letters", "discard", "inventory", "--error", "discarded").exit == .code(0))
+        #expect(
+            try await shop.orderctl("dead-letters", "discard", "inventory", "--error", "discarded").exit == .code(0)
+        )
         let sql = "SELECT id || body AS x FROM events WHERE body LIKE '%\"edited\"%'"
         let row = try #require(try await shop.rows(sql, of: "order-service").first)
         let body = String(row.dropFirst(36)).replacing("edited", with: "1")
@@ -180,7 +189,9 @@ struct FalseAlarmTests {
     private func addEvents(_ count: Int, age: Duration, to shop: Terminals) async throws -> [String] {
         let start: Timestamp = .now + (.zero - age)
         let ids: [UUIDv7] = (0..<count).map { UUIDv7(at: start + .milliseconds($0)) }
-        let rows: [String] = ids.map { "('\($0)', \($0.timestamp.milliseconds), 'order.created', 2, '/test', '', '{}')" }
+        let rows: [String] = ids.map {
+            "('\($0)', \($0.timestamp.milliseconds), 'order.created', 2, '/test', '', '{}')"
+        }
         let insert = "INSERT INTO events (id, at_ms, type, version, source, subject, body) VALUES "
         try await shop.change("order-service", insert + rows.joined(separator: ","))
         return ids.map(\.description)

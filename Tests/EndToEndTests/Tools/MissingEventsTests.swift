@@ -50,10 +50,14 @@ struct MissingEventsTests {
                     try await system.metric(#"events_missing{service="\#(service)"}"#, at: dashboard) == 0
                 }
             }
-            try await eventually("the banner is gone") { try await !system.http.send(page).text.contains("are missing") }
+            try await eventually("the banner is gone") {
+                try await !system.http.send(page).text.contains("are missing")
+            }
             let after = try await system.orderctl("doctor")
             #expect(after.exit == .code(0), "\(after)")
-            #expect(after.output.contains("no loss found at analytics, inventory, loyalty, notification: 8 events from"))
+            #expect(
+                after.output.contains("no loss found at analytics, inventory, loyalty, notification: 8 events from")
+            )
             #expect(try await system.stock(of: 8) == 992)
         }
     }

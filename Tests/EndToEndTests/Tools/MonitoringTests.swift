@@ -45,7 +45,9 @@ struct MonitoringTests {
                 DocumentationPage.read(system.directory.text(of: "prometheus.json"))
             )
             var config = try DocumentationPage.read("Config/debian/prometheus.yml")
-            let ports = ["order-service": [8001], "workers": [9111, 9112, 9113], "dashboard": [8002], "rabbitmq": [15692]]
+            let ports = [
+                "order-service": [8001], "workers": [9111, 9112, 9113], "dashboard": [8002], "rabbitmq": [15692],
+            ]
             for group in groups {
                 for (port, target) in zip(ports[group.labels["job", default: ""], default: []], group.targets) {
                     config.replace("'127.0.0.1:\(port)'", with: "'\(target)'")
@@ -54,7 +56,10 @@ struct MonitoringTests {
             let metrics = try DocumentationPage.read("Config/prometheus/alerts.yml")
                 .matches(of: /rabbitmq_[a-z_(|)]+[a-z]/).map { #"{__name__=~"\#($0.output)"}"# }
             #expect(metrics.count >= 6)
-            let programs = [#"outbox_pending{job="order-service"}"#, "worker_oldest_event_seconds", #"events_missing{job="dashboard"}"#, "min(up) == 1"]
+            let programs = [
+                #"outbox_pending{job="order-service"}"#, "worker_oldest_event_seconds",
+                #"events_missing{job="dashboard"}"#, "min(up) == 1",
+            ]
             try await expectData(for: metrics + programs, config: config, of: system)
         }
     }

@@ -71,7 +71,8 @@ struct LiveJobRoutes: Sendable {
                 json.member("subject", job.event.subject.map(PersonalData.withoutAddresses))
                 json.member("attempt", job.event.attempts + 1)
                 json.member("running_ms", job.start.duration(to: .now).milliseconds)
-                let cause: CircuitBreaker.Wait.Cause? = refused.contains(job.tag) ? .deadLetterQueue : waits[job.event.id]?.cause
+                let cause: CircuitBreaker.Wait.Cause? =
+                    refused.contains(job.tag) ? .deadLetterQueue : waits[job.event.id]?.cause
                 json.member("waits_for", cause?.rawValue)
                 json.member("rate_limit", waits[job.event.id]?.rateLimit)
                 json.member("can_stop", stoppable.contains(job.event.id))

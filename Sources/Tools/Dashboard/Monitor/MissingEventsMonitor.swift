@@ -35,8 +35,10 @@ actor MissingEventsMonitor {
             }
             let start: ContinuousClock.Instant = .now
             let known: KnownServices = await KnownServices(ServiceClient(location), timeout: .seconds(5))
-            let new: MissingEventsReport = await MissingEventsCheck(location) { [store] in try await RepairHistory(store) }
-                .run(known)
+            let new: MissingEventsReport = await MissingEventsCheck(location) { [store] in
+                try await RepairHistory(store)
+            }
+            .run(known)
             try Task.checkCancellation()
             if new.failure == nil { commands = commands.filter { known.names.contains($0.key) } }
             record(new)
@@ -48,11 +50,14 @@ actor MissingEventsMonitor {
 
     private func record(_ new: MissingEventsReport) {
         for (service, missing) in new.counts where missing == 0 { commands[service] = nil }
-        for finding in new.findings where commands.updateValue(finding.command, forKey: finding.service) != finding.command {
+        for finding in new.findings
+        where commands.updateValue(finding.command, forKey: finding.service) != finding.command {
             logger.log(
                 level: finding.isProblem ? .error : .warning,
                 "A service has missed events",
-                metadata: ["service": "\(finding.service)", "detail": "\(finding.text)", "remedy": "\(finding.command)"]
+                metadata: [
+                    "service": "\(finding.service)", "detail": "\(finding.text)", "remedy": "\(finding.command)",
+                ]
             )
         }
         for gap in new.notChecked where !report.notChecked.contains(gap) {
@@ -64,8 +69,9 @@ actor MissingEventsMonitor {
 
     /// The response to `/metrics`. A service that was not checked has no series, because its number is unknown.
     var metrics: String {
+        let name = "events_missing"
         let series: [String] = report.counts.filter(\.service.isServiceName)
-            .map { "events_missing{service=\"\($0.service)\"} \($0.missing)\n" }
-        return "# HELP events_missing Events that a service has missed.\n# TYPE events_missing gauge\n" + series.joined()
+            .map { "\(name){service=\"\($0.service)\"} \($0.missing)\n" }
+        return "# HELP \(name) Events that a service has missed.\n# TYPE \(name) gauge\n" + series.joined()
     }
 }

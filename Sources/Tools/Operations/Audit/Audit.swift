@@ -47,7 +47,13 @@ package struct Audit {
     /// Whether retention has deleted data. The sums of the remaining events are then too small.
     private var isPruned: Bool { period.start != nil }
 
-    package init(_ location: SystemLocation, accepted: Set<String>?, isComplete: Bool, readsQueues: Bool, since: Timestamp?) {
+    package init(
+        _ location: SystemLocation,
+        accepted: Set<String>?,
+        isComplete: Bool,
+        readsQueues: Bool,
+        since: Timestamp?
+    ) {
         client = ServiceClient(location)
         self.accepted = accepted ?? []
         self.isComplete = isComplete
@@ -58,7 +64,10 @@ package struct Audit {
     package mutating func run() async throws -> AuditReport {
         await selectServices()
         // Analytics also reports since when it handles rejections.
-        sums = try await AuditSums.read(client, services.filter { since == nil || $0 == StandardService.analytics.name })
+        sums = try await AuditSums.read(
+            client,
+            services.filter { since == nil || $0 == StandardService.analytics.name }
+        )
         for service in services { handledTypes[service] = try await HandledTypes.read(of: service, client) }
         try await period.update(client, services)
         try await compareEvents()
@@ -300,7 +309,9 @@ package struct Audit {
     }
 
     private func reader(of service: String, after id: String?) -> ReceiptReader {
-        ReceiptReader(after: id, skipsGaps: since != nil) { [client] in try await client.receipts(of: service, after: $0) }
+        ReceiptReader(after: id, skipsGaps: since != nil) { [client] in
+            try await client.receipts(of: service, after: $0)
+        }
     }
 
     private mutating func recordOrder(_ event: LoggedEvent) {

@@ -24,7 +24,8 @@ package struct MissingEvents: Sendable {
         let others: String = events.count > count ? "; \(events.count - count) more may still be in its queues" : ""
         text =
             "\(service): \(counted(count, "event")) \(count == 1 ? "is" : "are") missing, from \(first) to \(last)\(others)"
-        let type: String = events.allSatisfy { $0.type == events[0].type } ? " --type \(events[0].type.shellQuoted)" : ""
+        let type: String =
+            events.allSatisfy { $0.type == events[0].type } ? " --type \(events[0].type.shellQuoted)" : ""
         command = "orderctl events replay --to \(service.shellQuoted) --since \(first) --until \(last)\(type)"
     }
 }

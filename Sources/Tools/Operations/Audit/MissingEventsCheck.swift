@@ -41,7 +41,8 @@ package struct MissingEventsCheck: Sendable {
                 group.addTask { (service, await withTimeout(Self.timeoutPerService) { await search.run(events) }) }
             }
             for await (service, result) in group {
-                report.results[service] = result ?? .notChecked("the check took more than \(Self.timeoutPerService.text)")
+                report.results[service] =
+                    result ?? .notChecked("the check took more than \(Self.timeoutPerService.text)")
             }
         }
         return report

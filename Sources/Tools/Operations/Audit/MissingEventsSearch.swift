@@ -78,7 +78,11 @@ struct MissingEventsSearch: Sendable {
         queued = counts.reduce(queued, max) + newDeadLetters
         guard open.count > queued else { return Result(waiting: open.count) }
 
-        let outcomes: [String: Journey.Entry] = try await lastOutcomes(of: open, excess: open.count - queued, since: start)
+        let outcomes: [String: Journey.Entry] = try await lastOutcomes(
+            of: open,
+            excess: open.count - queued,
+            since: start
+        )
         open.removeAll { outcomes[$0.id]?.state == .skipped }
         // An event that moves between the queues can be missing from every count, or be in it. The alarm assumes the first.
         let resting: [LoggedEvent] = open.filter { outcomes[$0.id] == nil }
@@ -129,7 +133,11 @@ struct MissingEventsSearch: Sendable {
         for source in Set(events.map(\.source)) {
             guard let publisher = source.wholeMatch(of: /\/(.+)-worker/)?.1 else { continue }
             for address in client.addresses(of: String(publisher)) {
-                let response: HTTPResponse? = await client.response(to: "/health/ready", at: address, timeout: .seconds(3))
+                let response: HTTPResponse? = await client.response(
+                    to: "/health/ready",
+                    at: address,
+                    timeout: .seconds(3)
+                )
                 let outbox: String? = response.flatMap { try? Health(snakeCaseJSON: $0.body) }?.checks["outbox"]
                 if let outbox, outbox != "ok" { blocked.insert(source) }
             }
@@ -147,7 +155,9 @@ struct MissingEventsSearch: Sendable {
     // MARK: - Queues
 
     private func countQueues() async throws -> ServiceQueues {
-        let queues: ServiceQueues = try await reading("its queues") { try await ServiceQueues.count(of: service, location) }
+        let queues: ServiceQueues = try await reading("its queues") {
+            try await ServiceQueues.count(of: service, location)
+        }
         if let skipped = queues.skipped.first { throw NotChecked(reason: "the broker login cannot read \(skipped)") }
         return queues
     }
@@ -196,7 +206,9 @@ struct MissingEventsSearch: Sendable {
         guard let history = try await reading("the discards in DASHBOARD_DATABASE", { try await repairs() }) else {
             return events
         }
-        return events.filter { !history.isSetAside($0.id, for: service) && history.lastCopy(of: $0.id, for: service) == $0.id }
+        return events.filter {
+            !history.isSetAside($0.id, for: service) && history.lastCopy(of: $0.id, for: service) == $0.id
+        }
     }
 
     /// The outcomes that are newer than `start`, and those of events that an earlier filter has skipped, by the event's id.

@@ -37,7 +37,8 @@ package struct Doctor {
         for service in known.addressed {
             findings += await LostTimers(of: service, at: location).findings()
             if let wait = await client.runningJobs(of: service, within: .seconds(2)).waitForRoom(of: service) {
-                let remedy: String = "orderctl dead-letters list \(service)  # replay or discard some, or raise the queue's limit"
+                let remedy: String =
+                    "orderctl dead-letters list \(service)  # replay or discard some, or raise the queue's limit"
                 findings.problem(service, wait, remedy)
             }
         }
