@@ -102,6 +102,7 @@ struct FalseAlarmTests {
     func restored() async throws {
         let directory = try TemporaryDirectory("order-system")
         let backup: String = directory.text(of: "backup")
+        let start: Timestamp = .now
         var settings = ["JOBS_HOLD_WHILE": backup, "WORKER_CONCURRENCY": "2", "WORKER_DRAIN": "0s"]
         try await OrderSystem.run(OrderSystem.onlyJobs, environment: settings, in: directory) { system in
             try await system.scale("jobs=0")
@@ -120,7 +121,9 @@ struct FalseAlarmTests {
             try await eventually(within: .seconds(90), "all events are old enough") {
                 let findings = try DoctorFinding.aboutEvents(in: await system.orderctl("doctor", "--json"))
                 #expect(findings.allSatisfy { $0.state == "ok" }, "\(findings)")
-                return findings.contains { $0.detail.contains("jobs (5 may still be in its queues): 5 events") }
+                let covered = findings.first { $0.detail.contains("jobs (5 may still be in its queues): 5 events") }
+                #expect(covered == nil || Timestamp.now > start + .seconds(30), "since \(start.text): \(findings)")
+                return covered != nil
             }
         }
     }

@@ -24,6 +24,8 @@ struct MissingEventsSearch: Sendable {
     }
 
     private static let maxDeadLetters: Int = 1_000
+    /// Enough for the same check in another process, so that `doctor` does not pass over a loss that the dashboard is looking at.
+    private static let lockTimeout: Duration = .seconds(3)
     /// One per second. Only the broker's statistics count the messages that workers hold, and they are up to 10 s old.
     private static let countsBeforeAlarm: Int = 12
 
@@ -177,7 +179,9 @@ struct MissingEventsSearch: Sendable {
 
     private func deadLetterIDs() async throws -> [String?] {
         try await reading("its dead letters") {
-            try await DeadLetterQueue.withLock(of: service, at: location, timeout: .zero) { queue, _ -> [String?] in
+            try await DeadLetterQueue.withLock(of: service, at: location, timeout: Self.lockTimeout) {
+                queue,
+                _ -> [String?] in
                 guard let count = try await queue.count(), count > 0 else { return [] }
                 guard count <= Self.maxDeadLetters else {
                     throw NotChecked(reason: "it has more than 1,000 dead letters")
