@@ -24,14 +24,17 @@ enum ServiceRecords {
         )
     }
 
+    /// The name of each service, and its record in JSON unless it is retired.
+    static func all(in tx: Transaction) throws -> [(String, String?)] {
+        try tx.query(
+            sql: "SELECT name, record FROM services ORDER BY at_ms DESC LIMIT 1000",
+            as: (String, String?).self
+        )
+    }
+
     static func addRoutes(to router: Router<ServiceRequestContext>, database: Database) {
         router.get("/services") { _, _ in
-            let rows: [(String, String?)] = try await database.read(timeout: .seconds(10)) {
-                try $0.query(
-                    sql: "SELECT name, record FROM services ORDER BY at_ms DESC LIMIT 1000",
-                    as: (String, String?).self
-                )
-            }
+            let rows: [(String, String?)] = try await database.read(timeout: .seconds(10)) { try all(in: $0) }
             return Response.json { json in
                 json.member("services", objects: rows) { json, row in
                     json.member("name", row.0)

@@ -391,6 +391,41 @@ paths:
         '404': { $ref: '#/components/responses/Problem' }
         '429': { $ref: '#/components/responses/TryLater' }
         '503': { $ref: '#/components/responses/TryLater' }
+  /events/{id}/state:
+    get:
+      operationId: showEventState
+      security: [{ key: [] }]
+      summary: Shows the results of a posted event, without its data. Always requires a key with the scope `events:write`.
+      description: It responds only for the types that clients may post. A worker that crashes can lose a result, so poll with a timeout.
+      parameters:
+        - { name: id, in: path, required: true, schema: { type: string } }
+      responses:
+        '200':
+          description: The latest state at each service that handles the type.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [id, type, finished, services]
+                properties:
+                  id: { type: string }
+                  type: { type: string }
+                  finished: { type: boolean, description: 'True if at least one service is listed, and none is pending or retrying.' }
+                  services:
+                    type: array
+                    items:
+                      type: object
+                      required: [service, state, attempt]
+                      properties:
+                        service: { type: string }
+                        state: { type: string, enum: [pending, retrying, done, rejected, dead-lettered, skipped] }
+                        attempt: { type: integer, description: The attempt that has ended in this state; 0 while it is pending. }
+                        detail: { type: string, description: 'Only for done and rejected, with addresses masked.' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Problem' }
+        '404': { $ref: '#/components/responses/Problem' }
+        '429': { $ref: '#/components/responses/TryLater' }
+        '503': { $ref: '#/components/responses/TryLater' }
   /jobs/{service}/retrying:
     get:
       operationId: listRetryingJobs

@@ -38,7 +38,7 @@ struct DescriptionTests {
             guard let match = line.firstMatch(of: /^      security: (.*)$/) else { continue }
             let access = RouteAccess.orderService(.get, route: path)
             #expect((access == .everyone) == (match.1 == "[]"), "\(path)")
-            #expect((access == .strict) == (match.1 == "[{ key: [] }]"), "\(path)")
+            #expect([.strict, .key(.writeEvents)].contains(access) == (match.1 == "[{ key: [] }]"), "\(path)")
         }
     }
 

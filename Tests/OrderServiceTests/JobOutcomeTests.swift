@@ -11,7 +11,9 @@ struct JobOutcomeTests {
 
     private func rig() async throws -> OrderRig {
         let digest = Hex.text(Digest.sha256(Array(Self.key.utf8)))
-        return try await OrderRig(keys: APIKeys("open,ops/admin/\(digest)"), types: ["export.requested"])
+        let others = ["events:write", "orders:read"]
+            .map { APIKeys.entry(name: String($0.prefix(5)), scopes: $0, key: $0) }.joined(separator: ",")
+        return try await OrderRig(keys: APIKeys("open,ops/admin/\(digest),\(others)"), types: ["export.requested"])
     }
 
     private func send(
@@ -90,6 +92,73 @@ struct JobOutcomeTests {
         #expect(ids.sorted() == ["job-replayed", "job-twice", "order-replayed", "order-twice"])
         #expect(try await send(rig, "/jobs/office/retrying?limit=1").body.hasPrefix(#"{"count":4,"#))
         #expect(try await send(rig, "/jobs/office/last?event_id=order-done").body.contains(#""state":"done""#))
+    }
+
+    @Test("a key that may post events reads the state of a posted event, and of no other")
+    func state() async throws {
+        let rig = try await rig()
+        func state(_ id: String, key: String? = "events:write") async throws -> TestResponse {
+            try await rig.send(
+                .get,
+                "/events/\(id)/state",
+                headers: key.map { [.authorization: "Bearer \($0)"] } ?? [:]
+            )
+        }
+        func announce(_ service: String, _ types: [String]?) async throws {
+            let record = types.map {
+                ServiceRecord(version: "1", types: $0, awaited: [], hasTimers: false, hasErasure: false)
+            }
+            try await rig.database.write { try ServiceRecords.store(record, of: service, in: $0) }
+        }
+        let posted = try await send(
+            rig,
+            "/events",
+            #"{"type":"export.requested","subject":"ann","data":{"to":"ann"}}"#,
+            key: "k"
+        )
+        let id = String(try #require(posted.headers[.location]).suffix(36))
+        func report(_ service: String, _ state: JobState, attempt: Int) async throws {
+            let outcome = Outcome(
+                eventID: id,
+                eventType: "export.requested",
+                subject: "ann",
+                state: state,
+                attempt: attempt,
+                at: .now,
+                detail: "to pat@shop.example"
+            )
+            _ = try await rig.record(OutcomeBatch(service: service, outcomes: [outcome]))
+        }
+        func expect(_ finished: Bool, _ services: String...) async throws {
+            let list = services.map { #"{"service":\#($0)}"# }.joined(separator: ",")
+            #expect(
+                try await state(id).body
+                    == #"{"id":"\#(id)","type":"export.requested","finished":\#(finished),"services":[\#(list)]}"#
+            )
+        }
+        try await expect(false)
+        try await announce("office", ["export.requested"])
+        try await announce("hooks", ["*"])
+        try await announce("other", ["order.created"])
+        try await report("office", .retrying, attempt: 1)
+        try await expect(false, #""hooks","state":"pending","attempt":0"#, #""office","state":"retrying","attempt":1"#)
+        try await announce("hooks", nil)
+        try await report("office", .done, attempt: 2)
+        try await report("python", .deadLettered, attempt: 1)
+        try await expect(
+            true,
+            #""office","state":"done","attempt":2,"detail":"to …@…""#,
+            #""python","state":"dead-lettered","attempt":1"#
+        )
+
+        #expect(try await state(id, key: nil).status == 401)
+        #expect(try await state(id, key: "orders:read").status == 403)
+        for other in [try await rig.place(1)[0].eventID, "\(UUIDv7.next())"] {
+            #expect(try await state(other).status == 404)
+        }
+        #expect(
+            try await rig.send(.get, "/events/\(id)", headers: [.authorization: "Bearer events:write"]).status == 403
+        )
     }
 
     @Test(

@@ -134,7 +134,7 @@ private struct RequestMiddleware: RouterMiddleware {
         switch route.map({ access(request.method, $0) }) ?? .scope(.admin) {
         case .everyone: return
         case .scope(let required): (scope, needsKey) = (required, !keys.isOpen)
-        case .strict: (scope, needsKey) = (.admin, true)
+        case .key(let required): (scope, needsKey) = (required, true)
         }
         if !needsKey, Self.isAfterRebinding(request, context), keys.key(of: request) == nil {
             unauthorized.increment()

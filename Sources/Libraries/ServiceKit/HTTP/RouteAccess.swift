@@ -8,8 +8,10 @@ package enum RouteAccess: Equatable, Sendable {
     case everyone
     /// A key with this scope, unless ``APIKeys/isOpen``.
     case scope(APIKeys.Scope)
-    /// A key with the scope `admin`, even if access is open.
-    case strict
+    /// A key with this scope, even if access is open.
+    case key(APIKeys.Scope)
+
+    package static let strict: RouteAccess = .key(.admin)
 
     package static func standard(_ method: HTTPRequest.Method, route: String) -> RouteAccess {
         if route == "/health/live" || route == "/health/ready" { return .everyone }

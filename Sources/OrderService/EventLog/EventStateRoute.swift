@@ -1,0 +1,63 @@
+import Hummingbird
+import OrderEvents
+import RabbitMQ
+import ServiceKit
+
+/// Lets the client that has posted an event wait for its results. Any key that may post events can read them, so the response
+/// has neither the event's data nor its subject.
+struct EventStateRoute: Sendable {
+    static let path: String = "/events/{id}/state"
+
+    private struct Result: Sendable {
+        let service: String
+        /// Nil while the service has reported nothing.
+        let last: JourneyEntry?
+
+        var isFinished: Bool { last.map { $0.state != .retrying } ?? false }
+    }
+
+    let log: EventLog
+    let types: EventTypes
+
+    func add(to router: Router<ServiceRequestContext>) {
+        router.get(RouterPath(Self.path)) { _, context in
+            let id: String = (try? context.pathParameter("id")) ?? ""
+            guard let event = try await log.event(id)?.event, types.external.contains(event.type) else {
+                throw HTTPProblem(.notFound, "There is no posted event with this id.")
+            }
+            let results: [Result] = try await log.database.read(timeout: .seconds(10)) {
+                try Self.results(of: event, in: $0)
+            }
+            return Response.json { json in
+                json.member("id", event.id)
+                json.member("type", event.type)
+                json.member("finished", !results.isEmpty && results.allSatisfy(\.isFinished))
+                json.member("services", objects: results) { json, result in
+                    json.member("service", result.service)
+                    json.member("state", result.last?.state.rawValue ?? "pending")
+                    json.member("attempt", result.last?.attempt ?? 0)
+                    // An error can quote anything.
+                    guard let last = result.last, last.state.isFinal else { return }
+                    json.member("detail", last.detail.map(PersonalData.withoutAddresses))
+                }
+            }
+        }
+    }
+
+    /// A service in another language announces no types, so it is listed once it has reported a result.
+    private static func results(of event: StoredEvent, in tx: Transaction) throws -> [Result] {
+        let entries: [JourneyEntry] = try JobOutcomes.entries(of: event.id, orders: "\(event.subject)", in: tx)
+        let last: [String: JourneyEntry] = Dictionary(entries.map { ($0.service, $0) }) { $1 }
+        var services: Set<String> = Set(last.keys).subtracting([Topology.orderServiceName])
+        for (service, text) in try ServiceRecords.all(in: tx) {
+            guard let text else {
+                // A retired service reports nothing more.
+                if last[service]?.state == .retrying { services.remove(service) }
+                continue
+            }
+            let types: [String] = ServiceRecord(try? JSONValue(Array(text.utf8)))?.types ?? []
+            if types.contains(event.type) || types.contains("*") { services.insert(service) }
+        }
+        return services.sorted().map { Result(service: $0, last: last[$0]) }
+    }
+}
