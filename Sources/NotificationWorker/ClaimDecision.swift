@@ -56,6 +56,8 @@ struct ClaimDecision {
         if let created = records.receipts.settledResult(of: request.claimID),
             records.skippedTriggers[request.claimID] != ConfirmationChoice.Trigger.created.rawValue
         {
+            // An operator has canceled the confirmation. This event needs a receipt, too, or it would count as missing.
+            if case .rejected = created { return .superseded(created) }
             guard case .done = created else { return .handled(created) }
             return superseded("order.created has already caused the confirmation")
         }

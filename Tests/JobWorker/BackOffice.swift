@@ -7,7 +7,7 @@ enum BackOffice {
     struct Export: EventPayload, Codable {
         static let eventType = "export.requested"
 
-        /// `sleep`, `fail`, `remind`, or anything else to succeed at once.
+        /// `sleep`, `call`, `fail`, `remind`, or anything else to succeed at once.
         var action: String
         var name: String?
         var email: String?
@@ -15,6 +15,14 @@ enum BackOffice {
 
     struct Audit: EventPayload, Codable {
         static let eventType = "audit.requested"
+    }
+
+    struct Ping: EventPayload, Codable {
+        static let eventType = "ping.requested"
+    }
+
+    struct Entry: EventPayload, Codable {
+        static let eventType = "entry.requested"
     }
 
     struct Reminder: EventPayload, Codable {
@@ -33,6 +41,9 @@ enum BackOffice {
             context.store { try $0.execute(sql: "INSERT INTO jobs VALUES (\(id))") }
             switch export.action {
             case "sleep": try await Task.sleep(for: .seconds(300))
+            case "call":
+                FileHandle.standardError.write(Data("job calls \(id)\n".utf8))
+                try await Task.sleep(for: .milliseconds(500))
             case "fail" where isBroken():
                 return .retry("no archive for \(export.name ?? "the shop") at \(export.email ?? "home")")
             case "remind": context.store { try $0.schedule(Reminder(), at: .now + .seconds(86_400), key: id) }
@@ -46,6 +57,14 @@ enum BackOffice {
             .done
         }
         worker.on(Reminder.self) { _, _ in isBroken() ? .retry("no calendar") : .done("Reminded") }
+        if ProcessInfo.processInfo.environment["JOBS_MORE_TYPES"] != nil {
+            worker.onExternalWithoutReceipt(Ping.self) { _, _ in .done }
+            worker.on(Entry.self) { _, tx, context in
+                Thread.sleep(forTimeInterval: 0.02)
+                try tx.execute(sql: "INSERT INTO jobs VALUES (\(context.eventID))")
+                return .done
+            }
+        }
         worker.on(Report.self) { _, _ in .done("Report sent") }
         worker.schedule(Report(), every: .seconds(3_000 * 86_400))
     }

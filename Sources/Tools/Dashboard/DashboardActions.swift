@@ -72,7 +72,7 @@ struct DashboardActions: Sendable {
         return .redirect(from: request, to: String(form.back.drop { $0 == "/" }))
     }
 
-    /// Runs a job now or gives it up, and shows the result on the page that had the form.
+    /// Runs a job now, gives it up or cancels it, and shows the result on the page that had the form.
     func changeJob(_ request: Request, by user: String) async throws -> Response {
         struct Form: Decodable {
             var action: String
@@ -86,6 +86,7 @@ struct DashboardActions: Sendable {
             switch (form.action, form.id) {
             case ("run", let id?): try await actions.run(id)
             case ("fail", let id?): try await actions.fail(id)
+            case ("cancel", let id?): try await actions.cancel(id)
             case ("run-all", _): try await actions.runAll()
             default: throw HTTPProblem(.badRequest, "Unknown action.")
             }

@@ -201,6 +201,28 @@ struct JobsPageTests {
         }
     }
 
+    @Test("a job's page shows its data without personal data, cancels it, and links to its dead letter")
+    func cancel() async throws {
+        try await BackOffice.run { office in
+            let ids = [try await office.post("fail", #","email":"pat@shop.example""#), try await office.post("fail")]
+            try await office.jobs("retrying", count: 2)
+            try await office.perform("fail", ids[1])
+            try await Browser.run { browser in
+                try await open("jobs?service=jobs&id=\(ids[0])", of: office.system, in: browser)
+                try await browser.shows(#"{"action":"fail","email":"…"}"#)
+                _ = try await browser.script(Bool.self, "return document.querySelector('#job details').open = true")
+                try await browser.shows("This cannot be undone")
+                try await look(at: "cancel-job", in: browser)
+                try await browser.click("Cancel")
+                try await browser.shows("Job \(ids[0]) of jobs is canceled")
+                try await browser.shows("Canceled by an operator")
+                try await open("jobs?service=jobs&id=\(ids[1])", of: office.system, in: browser)
+                try await browser.click("its dead letter")
+                try await browser.shows("given up by an operator")
+            }
+        }
+    }
+
     @Test("the timer of an order has a page before and after it has run")
     func timerOfOrder() async throws {
         try await BackOffice.run { office in

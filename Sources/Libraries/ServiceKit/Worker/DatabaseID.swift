@@ -39,7 +39,7 @@ extension WorkerSetup {
 
 extension DatabaseLocation {
     /// With the absolute path and the host, because the default path is the same in every folder and on every machine.
-    var fullDescription: String {
+    package var fullDescription: String {
         guard case .sqlite(let path) = self else { return description }
         return "sqlite:\(URL(filePath: path).absoluteURL.standardized.path) on \(ProcessInfo.processInfo.hostName)"
     }

@@ -415,6 +415,9 @@ public final class WorkerSetup {
             ErasedCustomer.addRoute(to: routes, database: database, erasers: customerErasers)
         }
         TimerErasureRoute(database: database).add(to: routes)
+        if !routes.routes.contains(where: { $0.path.description.hasPrefix(JobCancellation.path) }) {
+            JobCancellation.addRoutes(to: routes, database: database, withoutReceipts: typesWithoutReceipts)
+        }
         if !taken.contains("/queued-timers") { QueuedTimers.addRoutes(to: routes, database: database) }
     }
 

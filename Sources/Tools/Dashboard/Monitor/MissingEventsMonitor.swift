@@ -56,7 +56,7 @@ actor MissingEventsMonitor {
                 level: finding.isProblem ? .error : .warning,
                 "A service has missed events",
                 metadata: [
-                    "service": "\(finding.service)", "detail": "\(finding.text)", "remedy": "\(finding.command)",
+                    "service": "\(finding.service)", "detail": "\(finding.text)", "remedy": "\(finding.remedy)",
                 ]
             )
         }

@@ -10,7 +10,14 @@ extension DashboardPages {
         guard service.isServiceName else { throw HTTPProblem(.notFound, "Unknown service.") }
         let client = ServiceClient(try await location(), http: monitor.http)
         let details = await JobDetails(of: id, at: service, order: address.query["order"], client)
-        let summary = JobSummary(id, details, notice: try await notice(at: address), address, at: .now)
+        let summary = JobSummary(
+            id,
+            details,
+            notice: try await notice(at: address),
+            client.location.personalData,
+            address,
+            at: .now
+        )
         return Page(
             title: "Job \(details.type ?? id) at \(service)",
             section: "jobs",
@@ -81,6 +88,10 @@ struct JobSummary {
     let subjectLink: String?
     let state: String
     let isDeadLettered: Bool
+    let deadLetterLink: String
+    /// The event's body, without personal data.
+    let maskedBody: String?
+    let mayCancel: Bool
     let cells: [JobCell]
     let notes: [String]
     /// The page with the results of all services; nil for a timer, which belongs to one.
@@ -94,7 +105,14 @@ struct JobSummary {
     let mayStop: Bool
     let cannotStop: Bool
 
-    init(_ id: String, _ details: JobDetails, notice: String?, _ address: PageAddress, at now: Timestamp) {
+    init(
+        _ id: String,
+        _ details: JobDetails,
+        notice: String?,
+        _ personalData: PersonalData,
+        _ address: PageAddress,
+        at now: Timestamp
+    ) {
         let job: Job? = details.job
         self.id = id
         self.notice = notice
@@ -113,8 +131,16 @@ struct JobSummary {
                 JobCell(label: "Attempts", text: attempts)
             ]
         notes = details.notes
+        deadLetterLink = "failures/\(service)/message/\(id.percentEncoded)"
+        maskedBody = details.data.map { personalData.masked(String(decoding: $0.bytes, as: UTF8.self)) }
+        // The state of a queued job is unknown.
+        let hasNotBegun: Bool =
+            [.retrying, .scheduled].contains(details.state) || details.state == .unknown && details.type != nil
+        mayCancel =
+            address.mayChange && hasNotBegun && job?.isRepeating != true
+            && JobCancellation.refusal(of: details.type, at: service) == nil
         link = PageAddress.job(id, at: service, subject: details.subject)
-        eventLink = details.isLogged ? "jobs" + PageAddress.query(["id": id]) : nil
+        eventLink = details.data != nil ? "jobs" + PageAddress.query(["id": id]) : nil
         hasActions = address.mayChange && job != nil
         isRetrying = job?.state == .retrying
         earlyRun = job?.state == .scheduled ? job?.effectOfEarlyRun(at: now) : nil

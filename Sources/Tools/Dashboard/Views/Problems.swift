@@ -56,7 +56,7 @@ struct Problems {
             problems.append(Problem("\(state.outbox) events in the outbox are waiting for RabbitMQ", isError: false))
         }
         for missing in state.missingEvents.findings {
-            let text: String = "\(missing.text). To send them again, run: \(missing.command)"
+            let text: String = "\(missing.text). To send them again, run: \(missing.remedy)"
             problems.append(Problem(text, isError: missing.isProblem))
         }
         if state.isManagementSilent {

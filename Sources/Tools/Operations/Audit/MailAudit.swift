@@ -1,5 +1,6 @@
 import FoundationEssentials
 import OrderEvents
+import ServiceKit
 
 /// Compares the receipts of notification with the emails that were sent, by the event id in their `Message-ID`.
 package struct MailAudit {
@@ -48,7 +49,10 @@ package struct MailAudit {
             let page = try await client.receipts(of: Self.service, after: next)
             for receipt in page.receipts {
                 let isSent = !["No message", "Not sent"].contains(where: (receipt.detail ?? "").hasPrefix)
-                if isSent, let id = UUIDv7(receipt.eventId) { events.append(id) }
+                // The receipt of a canceled job is `rejected`.
+                if isSent, receipt.state == JobState.done.rawValue, let id = UUIDv7(receipt.eventId) {
+                    events.append(id)
+                }
             }
             next = page.next
         } while next != nil

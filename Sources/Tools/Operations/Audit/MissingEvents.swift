@@ -1,5 +1,6 @@
 import BrokerNode
 import OrderEvents
+import ServiceKit
 
 /// The events that one service has missed.
 package struct MissingEvents: Sendable {
@@ -9,6 +10,11 @@ package struct MissingEvents: Sendable {
     package let text: String
     /// The replay that repairs it.
     package let command: String
+    /// The commands that cancel these jobs instead; nil if that is not permitted.
+    package let cancellation: String?
+
+    /// A line that can be pasted into a shell.
+    package var remedy: String { command + (cancellation.map { "  # or, if the loss was intended: \($0)" } ?? "") }
 
     /// Another service may have been retired for a while.
     package var isProblem: Bool { [.inventory, .notification].contains(StandardService(rawValue: service)) }
@@ -27,5 +33,11 @@ package struct MissingEvents: Sendable {
         let type: String =
             events.allSatisfy { $0.type == events[0].type } ? " --type \(events[0].type.shellQuoted)" : ""
         command = "orderctl events replay --to \(service.shellQuoted) --since \(first) --until \(last)\(type)"
+        let types: [String] = Set(events.map(\.type)).sorted()
+        let commands: [String] = types.map {
+            "orderctl jobs cancel \(service.shellQuoted) --type \($0.shellQuoted) --since \(first) --until \(last)"
+        }
+        let isPermitted: Bool = types.allSatisfy { JobCancellation.refusal(of: $0, at: service) == nil }
+        cancellation = isPermitted ? commands.joined(separator: "; ") : nil
     }
 }

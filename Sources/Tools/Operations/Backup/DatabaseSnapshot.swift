@@ -160,3 +160,9 @@ struct DatabaseSnapshot: Sendable {
         return output.all.joined(separator: "\n")
     }
 }
+
+extension SystemData {
+    func snapshot(of service: String) throws -> DatabaseSnapshot {
+        DatabaseSnapshot(service: service, location: try database(of: service), timeout: location.backupTimeout)
+    }
+}

@@ -3,7 +3,7 @@ extension MissingEventsReport {
     var doctorFindings: [Finding] {
         let check: String = "events"
         let losses: [Finding] = findings.map {
-            Finding(check: check, state: $0.isProblem ? .problem : .warning, detail: $0.text, remedy: $0.command)
+            Finding(check: check, state: $0.isProblem ? .problem : .warning, detail: $0.text, remedy: $0.remedy)
         }
         let details: [String] = [coverage].compactMap(\.self) + notChecked.map { "not checked: \($0)" }
         return losses + details.map { .ok(check, $0) }

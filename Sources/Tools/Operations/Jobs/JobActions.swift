@@ -146,6 +146,21 @@ package struct JobActions: Sendable {
         }
     }
 
+    // MARK: - Cancel
+
+    /// See ``JobCanceler``.
+    package func cancel(_ id: String) async throws -> Result {
+        var canceler = try await JobCanceler(JobCancellation.Selection(id: id), at: service, client)
+        try await canceler.cancel()
+        guard canceler.report.count == 1 else {
+            throw CommandError.negativeResult("Job \(id) of \(service) has finished first.")
+        }
+        return result(
+            id,
+            (["Job \(id) of \(service) is canceled."] + canceler.report.lines.dropFirst()).joined(separator: " ")
+        )
+    }
+
     // MARK: - Retries
 
     /// Throws an error that names the job's state and the rule, unless the job is in a retry queue.

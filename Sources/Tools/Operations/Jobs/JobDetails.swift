@@ -1,4 +1,4 @@
-import OrderEvents
+package import OrderEvents
 package import ServiceKit
 
 /// Everything that is known about one job, in any state.
@@ -9,8 +9,8 @@ package struct JobDetails: Sendable {
     package private(set) var job: Job?
     package private(set) var type: String?
     package private(set) var subject: String?
-    /// Whether the event log has its event, so that other services may have received it, too.
-    package private(set) var isLogged: Bool = false
+    /// The body of its event, with personal data. Nil unless the event log has it.
+    package private(set) var data: JSONValue?
     /// The outcomes of its attempts, oldest first.
     package private(set) var results: [Journey.Entry] = []
     /// What could not be found out, and why.
@@ -72,7 +72,7 @@ package struct JobDetails: Sendable {
     {
         if let (event, journey) = try await client.eventWithJourney(id) {
             results = journey.entries.filter { $0.service == service }
-            isLogged = event != nil
+            data = event?.data
             subject = event?.subject ?? subject
             type = event?.type ?? type
         } else if let order = order.flatMap({ UUIDv7($0) }), let json = try await client.json("/orders/\(order)") {

@@ -24,6 +24,8 @@ package struct SystemLocation: Sendable {
     package var publishers: [String]
     /// Whether `orderctl up` is running in the directory.
     package var isUp = false
+    /// The value of `--directory`.
+    private(set) var namedDirectory: String?
     /// The services that `orderctl scale` accepts.
     var scalableServices: [String] = []
     /// The variables that `up` gives to the workers of each of them.
@@ -196,6 +198,7 @@ extension SystemLocation {
         var reader = SettingsReader(sources)
         var location = SystemLocation(reading: &reader)
         try reader.finish()
+        location.namedDirectory = named
         location.instances = InstanceFolder(in: directory.string).instances
         if let up {
             (location.isUp, location.supervisedOrderService) = (true, up.orderService)

@@ -14,9 +14,10 @@ extension JobState: ExpressibleByArgument {
 struct JobsCommand: AsyncParsableCommand {
     static let configuration: CommandConfiguration = CommandConfiguration(
         commandName: "jobs",
-        abstract: "Lists the jobs that are running, retrying or scheduled, runs them now, or gives them up.",
+        abstract:
+            "Lists the jobs that are running, retrying or scheduled, runs them now, gives them up, or cancels them.",
         discussion: "A job is one event at one service.",
-        subcommands: [List.self, Run.self, Fail.self]
+        subcommands: [List.self, Run.self, Fail.self, JobsCancelCommand.self]
     )
 
     struct List: AsyncParsableCommand {
@@ -108,7 +109,7 @@ struct JobsCommand: AsyncParsableCommand {
         }
     }
 
-    @Sendable private static func serviceName(_ text: String) throws -> String {
+    @Sendable static func serviceName(_ text: String) throws -> String {
         guard text.isServiceName else { throw ValidationError("is not the name of a service") }
         return text
     }

@@ -62,10 +62,6 @@ package struct SystemData: Sendable {
         }
     }
 
-    func snapshot(of service: String) throws -> DatabaseSnapshot {
-        DatabaseSnapshot(service: service, location: try database(of: service), timeout: location.backupTimeout)
-    }
-
     /// The known services, and others that may have a database, because a backup must not depend on a running order service.
     func possibleServices(_ known: KnownServices) throws -> Set<String> {
         var names = Set(ProgramFolder.own.builtServices() + known.names)

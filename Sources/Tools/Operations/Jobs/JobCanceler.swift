@@ -1,0 +1,314 @@
+import BrokerNode
+import OrderEvents
+import RabbitMQ
+package import ServiceKit
+
+/// Cancels the jobs of one service that have not ended, for `orderctl jobs cancel` and the dashboard.
+///
+///     select timers and logged events ▶ leave out finished, dead and running ones ▶ store receipts ▶ report outcomes
+///
+/// The messages stay in their queues. A worker acks each one when it finds its receipt.
+package struct JobCanceler {
+    private struct Candidate {
+        let id: String
+        let type: String
+        let subject: String
+        /// For a confirmation, the id of the order's `order.created`.
+        var confirmation: String?
+    }
+
+    private let service: String
+    private let client: ServiceClient
+    private let receipts: ServiceReceipts
+    package private(set) var report: CancellationReport
+    /// The jobs to cancel, oldest first.
+    private var open: [Candidate] = []
+    /// An interrupted run may not have reported their outcomes.
+    private var canceledEarlier: [Candidate] = []
+    /// By the id of `order.created`: the other event that can cause the same confirmation.
+    private var partners: [String: Candidate] = [:]
+
+    private var deadLetters: Set<String> = []
+    private var repairs: RepairHistory?
+    private var running: Set<String> = []
+
+    /// Finds the jobs, and changes nothing.
+    ///
+    /// - Throws: `CommandError` if the selection is refused, or if the job with its id cannot be canceled.
+    package init(_ selection: JobCancellation.Selection, at service: String, _ client: ServiceClient) async throws {
+        if let refusal = JobCancellation.refusal(of: selection.type, at: service) {
+            throw CommandError.negativeResult(refusal)
+        }
+        let known = await KnownServices(client, timeout: .seconds(5))
+        if let error = known.errors.records { throw error }
+        guard known.warning != nil || known.names.contains(service) else {
+            throw CommandError.negativeResult(
+                "There is no service \(service); see `orderctl services`."
+                    + serviceSuggestion(for: service, among: known.names)
+            )
+        }
+        self.service = service
+        self.client = client
+        receipts = ServiceReceipts(of: service, isRegistered: known.records[service] != nil, client)
+        report = CancellationReport(service: service)
+
+        let stored: JobCancellation.Candidates = try await receipts.candidates(selection)
+        if let timer = stored.timers.first(where: \.isRepeating) {
+            throw CommandError.negativeResult(
+                "\(timer.type) is a repeating timer, which cannot be canceled, because the code of \(service) sets it."
+            )
+        }
+        let timers: [Candidate] = stored.timers.map { Candidate(id: $0.id, type: $0.type, subject: $0.subject) }
+        if let id = selection.id {
+            try await select(id, timer: timers.first, stored)
+        } else {
+            try await select(selection, timers: timers, stored)
+        }
+        try await findPartners()
+        report.count = open.count
+        report.database = receipts.databaseLocation?.fullDescription
+        guard stored.typesWithoutReceipts == nil else { return }
+        report.notes.append(
+            "It could not check whether the handler is one of onExternalWithoutReceipt, which may ignore the cancellation."
+        )
+    }
+
+    // MARK: - Selection
+
+    private mutating func select(_ id: String, timer: Candidate?, _ stored: JobCancellation.Candidates) async throws {
+        func refusal(_ state: String) -> CommandError { .negativeResult("Job \(id) of \(service) \(state).") }
+        let job: Candidate? = if let timer { timer } else { try await client.event(id).map(candidate) }
+        if let job { try check(job.type, isTimer: timer != nil, stored) }
+        switch try await receipts.perform([job?.id ?? id], isDryRun: true).first {
+        case .done?: throw refusal("is done")
+        case .rejected?: throw refusal("is rejected")
+        case .canceled?:
+            // An interrupted run may have ended before this step.
+            if let job { _ = await reportOutcomes(of: [job], retries: [:]) }
+            throw refusal("is rejected, because it was canceled already")
+        case .expired?: throw refusal("is older than the receipts that data.retention has kept, so it no longer runs")
+        case .absent?, nil: break
+        }
+        try await readOtherStates()
+        if isDead(job?.id ?? id) { throw refusal("is dead-lettered, or was discarded") }
+        guard let job else {
+            throw refusal("is neither a timer nor in the event log; an edited copy cannot be canceled")
+        }
+        if isEdited(job.id) { throw refusal("has ended, because its dead letter was edited") }
+        if running.contains(job.id) {
+            throw refusal("is running. To stop it, use `orderctl jobs fail \(service) --id \(job.id.shellQuoted)`")
+        }
+        open = [job]
+        report.add(subject: job.subject)
+    }
+
+    private mutating func select(
+        _ selection: JobCancellation.Selection,
+        timers: [Candidate],
+        _ stored: JobCancellation.Candidates
+    ) async throws {
+        try check(selection.type ?? "", isTimer: !timers.isEmpty, stored)
+        guard timers.count <= JobCancellation.maxJobs else { throw Self.tooMany }
+        try await addUnfinished(timers)
+        let query = EventQuery(
+            type: selection.type,
+            subject: selection.subject,
+            since: selection.since?.text,
+            until: selection.until?.text
+        )
+        var next: String?
+        repeat {
+            let page = try await client.events(query, after: next, limit: LoggedEvent.pageSize)
+            try await addUnfinished(page.events.map(candidate))
+            next = page.next
+        } while next != nil
+        // Last, so that the list of running jobs is recent.
+        try await readOtherStates()
+        for job in exchange(&open, with: []) {
+            if isDead(job.id) {
+                report.dead += 1
+            } else if isEdited(job.id) {
+                report.finished += 1
+            } else if running.contains(job.id) {
+                report.running.append(job.id)
+            } else {
+                open.append(job)
+                report.add(subject: job.subject)
+            }
+        }
+    }
+
+    private static let tooMany: CommandError = .usage(
+        "More than 100,000 of these jobs have not finished. Nothing was canceled; select fewer with --since and --until."
+    )
+
+    private func check(_ type: String, isTimer: Bool, _ stored: JobCancellation.Candidates) throws(CommandError) {
+        if let refusal = JobCancellation.refusal(of: type, at: service) { throw .negativeResult(refusal) }
+        guard stored.typesWithoutReceipts?.contains(type) != true else {
+            throw .negativeResult(
+                "These jobs cannot be canceled: \(service) handles \(type) with onExternalWithoutReceipt, so it may not read receipts."
+            )
+        }
+        guard isTimer || stored.handledTypes.map({ $0.contains(type) || $0.contains(HandledTypes.wildcard) }) ?? true
+        else {
+            throw .negativeResult("\(service) does not handle \(type); see `orderctl services`.")
+        }
+    }
+
+    private func candidate(_ event: LoggedEvent) -> Candidate {
+        var job = Candidate(id: event.id, type: event.type, subject: event.subject)
+        guard service == StandardService.notification.name else { return job }
+        if event.type == Order.Created.eventType { job.confirmation = event.id }
+        if event.type == Order.Reserved.eventType { job.confirmation = event.data.object?["created_event_id"]?.string }
+        return job
+    }
+
+    private mutating func addUnfinished(_ jobs: [Candidate]) async throws {
+        for batch in Self.batches(of: jobs) {
+            for (job, receipt) in zip(batch, try await receipts.perform(batch.map(\.id), isDryRun: true)) {
+                switch receipt {
+                case .absent: open.append(job)
+                case .canceled, .done, .rejected: report.finished += 1
+                case .expired: break
+                }
+                if receipt == .canceled, canceledEarlier.count < JobCancellation.maxJobs { canceledEarlier.append(job) }
+            }
+            guard open.count <= JobCancellation.maxJobs else { throw Self.tooMany }
+        }
+    }
+
+    /// Reads the dead letters, their repairs, and the running jobs.
+    private mutating func readOtherStates() async throws {
+        let location: SystemLocation = client.location
+        let (ids, consumers): ([String], Int) = try await DeadLetterQueue.withLock(of: service, at: location) {
+            [service] queue, reader in
+            let letters: [DeadLetter] =
+                try await queue.count() ?? 0 == 0 ? [] : queue.read(limit: .max, with: location.broker)
+            return (letters.compactMap(\.id), try await reader.counts(of: service)?.workers ?? 0)
+        }
+        deadLetters = Set(ids)
+        repairs = try await location.withExistingRepairs { try await RepairHistory($0) }
+        let jobs: RunningJobs = await client.runningJobs(of: service)
+        running = Set(jobs.jobs.map(\.id))
+        guard consumers > 0 else { return }
+        report.notes.append(
+            "Workers of \(service) are consuming, so calls that begin during this command may still happen."
+        )
+        if consumers > jobs.workers.count {
+            report.notes.append(
+                "The running jobs of \(counted(consumers - jobs.workers.count, "worker")) are unknown, so they are not left alone."
+            )
+        }
+    }
+
+    private func isDead(_ id: String) -> Bool {
+        deadLetters.contains(repairs?.lastCopy(of: id, for: service) ?? id)
+            || repairs?.isSetAside(id, for: service) == true
+    }
+
+    private func isEdited(_ id: String) -> Bool { repairs?.lastCopy(of: id, for: service) ?? id != id }
+
+    /// `notification.confirm` decides whether `order.created` or `order.reserved` causes the confirmation, so both are
+    /// canceled. An `order.reserved` that does not exist yet gets its receipt from the worker.
+    private mutating func findPartners() async throws {
+        let confirmations: [Candidate] = open.filter { $0.confirmation != nil }
+        guard let first = confirmations.first else { return }
+        if first.type == Order.Reserved.eventType {
+            for job in confirmations {
+                guard let id = job.confirmation else { continue }
+                partners[id] = Candidate(id: id, type: Order.Created.eventType, subject: job.subject)
+            }
+        } else {
+            let query = EventQuery(
+                type: Order.Reserved.eventType,
+                subject: confirmations.count == 1 ? first.subject : nil
+            )
+            let wanted: Set<String> = Set(confirmations.map(\.id))
+            // The id of `order.reserved` has the time of `order.created`.
+            var next: String? = UUIDv7(first.id).map { UUIDv7(firstAt: $0.timestamp).description }
+            repeat {
+                let page = try await client.events(query, after: next, limit: LoggedEvent.pageSize)
+                for job in page.events.map(candidate) {
+                    if let id = job.confirmation, wanted.contains(id) { partners[id] = job }
+                }
+                next = page.next
+            } while next != nil
+        }
+        partners = partners.filter { !isDead($1.id) && !running.contains($1.id) }
+    }
+
+    // MARK: - Cancellation
+
+    /// Cancels the newest jobs first. Workers take the oldest, so the two meet only once, and only the jobs that are running
+    /// at that moment can be canceled after they have begun.
+    package mutating func cancel() async throws {
+        // Without them, only the numbers of the attempts are wrong.
+        let failures: [Journey.Entry] =
+            (try? await client.retries(of: service, limit: JobCancellation.maxJobs).outcomes) ?? []
+        let retries: [String: Journey.Entry] = Dictionary(failures.map { ($0.eventId ?? "", $0) }) { $1 }
+        report.dryRun = false
+        report.count = 0
+        var canceled: [Candidate] = []
+        // Each job can have a partner.
+        for batch in Self.batches(of: open, size: JobCancellation.batchSize / (partners.isEmpty ? 1 : 2)).reversed() {
+            let all: [Candidate] = batch + batch.compactMap { $0.confirmation.flatMap { partners[$0] } }
+            let results: [JobCancellation.Receipt]
+            do {
+                results = try await receipts.perform(all.map(\.id), isDryRun: false)
+            } catch let error as CommandError {
+                throw error.adding("Jobs canceled before that: at least \(report.count). Repeat the command.")
+            }
+            let count: Int = results.prefix(batch.count).count { $0 == .canceled }
+            report.count += count
+            report.finished += batch.count - count
+            canceled += zip(all, results).filter { $1 == .canceled }.map(\.0)
+        }
+        report.database = receipts.databaseLocation?.fullDescription
+        if let note = await reportOutcomes(of: canceledEarlier + canceled, retries: retries) {
+            report.notes.append(note)
+        }
+    }
+
+    /// Returns a note if the journeys do not show the outcomes yet.
+    private func reportOutcomes(of jobs: [Candidate], retries: [String: Journey.Entry]) async -> String? {
+        guard let last = jobs.last else { return nil }
+        let now: Timestamp = .now
+        let outcomes: [Outcome] = jobs.map { job in
+            let failure: Journey.Entry? = retries[job.id]
+            return Outcome(
+                eventID: job.id,
+                eventType: job.type,
+                subject: job.subject,
+                state: .rejected,
+                attempt: (failure?.attempt ?? 0) + 1,
+                // The worker's clock may be ahead, and this outcome must be the last one.
+                at: max(now, failure.map { $0.at + .milliseconds(1) } ?? now),
+                detail: JobCancellation.detail
+            )
+        }
+        guard await JobOutcomeReporter(service: service, location: client.location).report(outcomes) else {
+            return
+                "The broker did not confirm the outcomes, so journeys and lists may not show them; repeat the command."
+        }
+        let deadline: ContinuousClock.Instant = .now + .seconds(3)
+        while .now < deadline, !Task.isCancelled {
+            if await isInJourney(last) { return nil }
+            try? await Task.sleep(for: .milliseconds(50))
+        }
+        return "The order service is still storing the outcomes, so journeys and lists show some of them later."
+    }
+
+    /// The outcome of an order's timer is only in that order's journey.
+    private func isInJourney(_ job: Candidate) async -> Bool {
+        for path in ["/events/\(job.id.percentEncoded)"] + (UUIDv7(job.subject).map { ["/orders/\($0)"] } ?? []) {
+            guard let json = try? await client.json(path) else { continue }
+            return Journey(json).entries
+                .contains { $0.service == service && $0.eventId == job.id && $0.state == .rejected }
+        }
+        return false
+    }
+
+    private static func batches(of jobs: [Candidate], size: Int = JobCancellation.batchSize) -> [[Candidate]] {
+        stride(from: 0, to: jobs.count, by: size).map { Array(jobs[$0...].prefix(size)) }
+    }
+}

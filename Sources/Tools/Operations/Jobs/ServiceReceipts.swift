@@ -1,0 +1,109 @@
+import Curl
+import FoundationEssentials
+import ServiceKit
+
+/// Runs a `JobCancellation` through a worker of the service. If none can do that, it opens the service's database itself,
+/// because an operator first stops the workers, and a job can also be crashing them.
+final class ServiceReceipts {
+    private let service: String
+    private let client: ServiceClient
+    /// Whether a worker in Swift has announced the service.
+    private let isRegistered: Bool
+    private var direct: (database: Database, cancellation: JobCancellation)?
+
+    /// Nil while a worker is used.
+    var databaseLocation: DatabaseLocation? { direct?.database.location }
+
+    init(of service: String, isRegistered: Bool, _ client: ServiceClient) {
+        self.service = service
+        self.isRegistered = isRegistered
+        self.client = client
+    }
+
+    deinit { direct?.database.close() }
+
+    func candidates(_ selection: JobCancellation.Selection) async throws -> JobCancellation.Candidates {
+        // A frozen worker must not delay the command for as long as a write may take.
+        if (try? await client.send("GET", "/health/live", to: service, timeout: .seconds(3))) == nil {
+            try await open()
+        }
+        return try await send(selection, to: JobCancellation.candidatesPath) { try await $0.candidates(selection) }
+    }
+
+    /// Returns one element per id. It is safe to repeat a request whose outcome is unknown.
+    func perform(_ ids: [String], isDryRun: Bool) async throws -> [JobCancellation.Receipt] {
+        let request = JobCancellation.Request(ids: ids, isDryRun: isDryRun)
+        return try await send(request, to: JobCancellation.path) { try await $0.perform(request) }
+    }
+
+    private func send<Value: Decodable>(
+        _ request: some Encodable,
+        to path: String,
+        otherwise run: (JobCancellation) async throws -> Value
+    ) async throws -> Value {
+        var failure: CommandError?
+        if direct == nil {
+            let body: [UInt8] = Array(try request.snakeCaseJSON().utf8)
+            do throws(CommandError) {
+                let timeout: Duration = JobCancellation.timeout + .seconds(5)
+                let response: HTTPResponse = try await client.send(
+                    "POST",
+                    path,
+                    to: service,
+                    body: body,
+                    timeout: timeout
+                )
+                return try ServiceClient.decode(Value.self, response, to: path, from: service)
+            } catch {
+                failure = error
+            }
+        }
+        let cancellation: JobCancellation = try await open(after: failure)
+        do {
+            return try await run(cancellation)
+        } catch let error as DatabaseError {
+            throw CommandError.unavailable("Cannot use the database of \(service): \(error)")
+        }
+    }
+
+    /// It creates and migrates nothing.
+    ///
+    /// - Parameter failure: That of the request to a worker.
+    @discardableResult
+    private func open(after failure: CommandError? = nil) async throws -> JobCancellation {
+        if let direct { return direct.cancellation }
+        let location: DatabaseLocation = try SystemData(directory: client.location.namedDirectory).database(of: service)
+        var problem: String = "\(location) does not have today's table of receipts"
+        do {
+            if try hasMigrations(location) {
+                let database: Database = try .open(location, migrations: [], lockTimeout: JobCancellation.timeout)
+                if let cancellation = try await JobCancellation(database) {
+                    direct = (database, cancellation)
+                    return cancellation
+                }
+                database.close()
+            }
+        } catch let error as DatabaseError {
+            problem = "\(location) cannot be opened (\(error))"
+        }
+        let remedy: String = "If its database is elsewhere, name it in \(SystemData.variable(of: service))."
+        guard isRegistered else {
+            throw CommandError.negativeResult(
+                "Jobs of \(service) cannot be canceled, because it keeps no receipts that are known, like a service in "
+                    + "Python: no worker has registered it, and \(problem). \(remedy)"
+            )
+        }
+        let reason: String = failure.map { "\nThe request to a worker failed: \($0)" } ?? ""
+        throw CommandError.unavailable("No worker of \(service) can cancel jobs, and \(problem). \(remedy)\(reason)")
+    }
+
+    /// Opening another database would create it, or its table of migrations.
+    private func hasMigrations(_ location: DatabaseLocation) throws -> Bool {
+        switch location {
+        case .sqlite(let path):
+            FileManager.default.fileExists(atPath: path)
+                && (try? SQLiteFile(path).text(selectedBy: "SELECT MIN(name) FROM schema_migrations")) != nil
+        case .postgres(let url, let schema): try PostgreSQLCatalog(url: url).workerSchemas().contains(schema)
+        }
+    }
+}
