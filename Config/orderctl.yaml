@@ -41,8 +41,7 @@ dashboard:
   # keys: none          # API keys in the format of http.keys; they are secrets, so set DASHBOARD_KEYS instead
   # database: sqlite:.run/dashboard.db   # replays, discarded events, and a log of actions
   # management: http://127.0.0.1:15672   # the management UI in its links; default: management.url
-  check:
-    # interval: 5m      # between two checks for missing events; at most 1m while there is a finding
+  # check.interval: 5m  # between two checks for missing events; at most 1m while there is a finding
 
 backup:
   # timeout: 24h        # for the backup or restore of one PostgreSQL database; 1s to 30d

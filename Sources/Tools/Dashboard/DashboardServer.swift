@@ -17,8 +17,9 @@ package enum DashboardServer {
         let flags = port.map { ["--dashboard-port=\($0)"] } ?? []
         var reader = SettingsReader(of: "orderctl", flags: flags, environment: environment)
         let settings = SystemLocation(reading: &reader)
-        let log = LogSettings(reading: &reader)
         try reader.finish()
+        // An invalid value has its default, because variables such as LOG_FORMAT may be meant for another program.
+        let log = LogSettings(reading: &reader)
         let configuration = try ProgramFolder.own.configuration(environment: environment)
         // If a system is running, its address is in up.json. If it is starting, the pages say so.
         let isStartedByUp = environment[OrphanedProcesses.variable] != nil

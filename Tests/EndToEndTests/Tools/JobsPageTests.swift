@@ -185,6 +185,7 @@ struct JobsPageTests {
                     try await open("jobs?subject=\(subject)", of: system, in: browser)
                     #expect(try await browser.texts(of: ".job-id") == ids)
                 }
+                try await open("jobs", of: system, in: browser)
                 let overflow =
                     "const list = document.getElementById('jobs'); return list.scrollWidth - list.clientWidth"
                 for width in [390, 1_000, 1_280] {

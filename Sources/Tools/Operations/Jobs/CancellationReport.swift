@@ -30,6 +30,11 @@ package struct CancellationReport: Encodable, Sendable {
         if !subjects.contains(masked) { subjects.append(masked) }
     }
 
+    static func advice(forRunningJob id: String, at service: String) -> String {
+        "If the handler is one of onExternal, use `orderctl jobs fail \(service) --id \(id)`. Otherwise, as with an email "
+            + "that waits for its server, stop the workers and repeat this command."
+    }
+
     package var lines: [String] {
         var lines: [String] = [
             "\(dryRun ? "Would cancel" : "Canceled") \(counted(count, "job")) of \(service). "
@@ -37,9 +42,7 @@ package struct CancellationReport: Encodable, Sendable {
         ]
         if dryRun, !subjects.isEmpty { lines.append("Some subjects: \(subjects.joined(separator: ", "))") }
         if !running.isEmpty {
-            lines.append(
-                "To stop a running job, use `orderctl jobs fail \(service) --id <id>`, or stop the workers and repeat this command:"
-            )
+            lines.append("These jobs are running. \(Self.advice(forRunningJob: "<id>", at: service))")
             lines += running.map { "  \($0)" }
         }
         if let database { lines.append("No worker could do this, so the command has used the database \(database).") }

@@ -96,7 +96,8 @@ package struct JobCanceler {
         }
         if isEdited(job.id) { throw refusal("has ended, because its dead letter was edited") }
         if running.contains(job.id) {
-            throw refusal("is running. To stop it, use `orderctl jobs fail \(service) --id \(job.id.shellQuoted)`")
+            throw refusal("is running")
+                .adding(CancellationReport.advice(forRunningJob: job.id.shellQuoted, at: service))
         }
         open = [job]
         report.add(subject: job.subject)
@@ -109,6 +110,11 @@ package struct JobCanceler {
     ) async throws {
         try check(selection.type ?? "", isTimer: !timers.isEmpty, stored)
         guard timers.count <= JobCancellation.maxJobs else { throw Self.tooMany }
+        if !timers.isEmpty, selection.since != nil, selection.until == nil {
+            report.notes.append(
+                "The time of a timer is the one at which it is due, so --since selects all that are not due yet."
+            )
+        }
         try await addUnfinished(timers)
         let query = EventQuery(
             type: selection.type,

@@ -176,7 +176,7 @@ package struct JobList: Sendable {
         if selection.subject == nil, let queued = service.retrying, queued != retries.count {
             notes.append(
                 "\(name): the retry queues have \(counted(queued, "event")), but the stored outcomes show \(retries.count). "
-                    + "Outcomes arrive a little later, a crash can lose some, and a retry that is overdue is not listed."
+                    + "Outcomes arrive a little later, a crash can lose some, and a retry that is overdue or canceled is not listed."
             )
         }
         return retries.count
