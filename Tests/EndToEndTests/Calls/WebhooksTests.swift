@@ -58,8 +58,9 @@ struct WebhooksTests {
                     try await hasReceipt(id, in: system)
                 }
                 let deliveries = try endpoint.deliveries()
-                #expect(deliveries.allSatisfy { $0.verified && $0.path == "/hooks/token-in-path" })
+                let wrong = deliveries.filter { !$0.verified || $0.path != "/hooks/token-in-path" }
                 let slow = deliveries.filter { $0.id == "event-4" }
+                #expect(wrong.isEmpty)
                 #expect(Set(slow.map(\.timestamp)).count > 1 && Set(slow.map(\.body)).count == 1)
             }
             #expect(try decode([DeadLetter].self, await deadLetters(in: system)).isEmpty)

@@ -120,10 +120,11 @@ struct FalseAlarmTests {
         try await OrderSystem.run(OrderSystem.onlyJobs, environment: settings, in: directory) { system in
             try await eventually(within: .seconds(90), "all events are old enough") {
                 let findings = try DoctorFinding.aboutEvents(in: await system.orderctl("doctor", "--json"))
-                #expect(findings.allSatisfy { $0.state == "ok" }, "\(findings)")
-                let covered = findings.first { $0.detail.contains("jobs (5 may still be in its queues): 5 events") }
-                #expect(covered == nil || Timestamp.now > start + .seconds(30), "since \(start.text): \(findings)")
-                return covered != nil
+                let alarms = findings.filter { $0.state != "ok" }
+                let isCovered = findings.contains { $0.detail.contains("(5 may still be in its queues): 5 events") }
+                #expect(alarms.isEmpty)
+                #expect(!isCovered || Timestamp.now > start + .seconds(30), "since \(start.text): \(findings)")
+                return isCovered
             }
         }
     }
