@@ -14,6 +14,10 @@ struct OutcomeConsumer: Sendable {
     let outbox: Outbox
     let journeys: JourneyStore
 
+    /// The number of outcomes after which a transaction ends, because a new order can wait for one; see `Config/bench drain`.
+    /// On PostgreSQL, each transaction costs several round trips, so with small ones, the journeys would fall behind.
+    private var batchSize: Int { if case .sqlite = database.location { 64 } else { 512 } }
+
     func worker(_ settings: OrderServiceSettings, _ context: ProgramContext) -> Worker {
         Worker(
             service: Topology.orderServiceName,
@@ -38,15 +42,17 @@ struct OutcomeConsumer: Sendable {
 
     func handlers(_ types: EventTypes, _ databaseGuard: DatabaseGuard) -> [EventHandler] {
         let external = ExternalEvents(database, outbox: outbox, journeys: journeys)
-        // A batch ends with the message that reaches 512 outcomes, because a new order can wait for one batch.
         let outcomes = BatchedWrite<OutcomeBatch, HandlerResult>(
             inBackgroundOf: database,
-            size: { $0.outcomes.count * 2_048 }
+            // A batch ends after 1 MiB.
+            size: { $0.outcomes.count * (1 << 20) / batchSize }
         ) {
             try record($0, types, in: $1)
         }
         let builtIn: [EventHandler] = [
-            EventHandler(OutcomeBatch.self) { batch, _ in await databaseGuard.run { try await outcomes.write(batch) } },
+            EventHandler(OutcomeBatch.self) { batch, _ in
+                await databaseGuard.run { try await write(batch, to: outcomes) }
+            },
             EventHandler(Order.Rejected.self) { event, context in
                 await databaseGuard.run { try await record(event, context.envelope) }
             },
@@ -55,6 +61,23 @@ struct OutcomeConsumer: Sendable {
             + EventHandler.untyped(types.external) { context in
                 await databaseGuard.run { try await external.keep(context.envelope) }
             }
+    }
+
+    /// Writes a large message in parts. If one fails, the message is handled again, and the others then change nothing.
+    private func write(
+        _ message: OutcomeBatch,
+        to writer: BatchedWrite<OutcomeBatch, HandlerResult>
+    ) async throws -> HandlerResult {
+        guard message.outcomes.count > batchSize else { return try await writer.write(message) }
+        try await withThrowingDiscardingTaskGroup { group in
+            for start in stride(from: 0, to: message.outcomes.count, by: batchSize) {
+                let outcomes: [Outcome] = Array(message.outcomes[start...].prefix(batchSize))
+                let part = OutcomeBatch(service: message.service, outcomes: outcomes)
+                // Immediately, so that the journeys get the outcomes in the order of the message.
+                group.addImmediateTask { _ = try await writer.write(part) }
+            }
+        }
+        return .done
     }
 
     private func record(_ batches: [OutcomeBatch], _ types: EventTypes, in tx: Transaction) throws -> [HandlerResult] {

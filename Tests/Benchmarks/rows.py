@@ -45,7 +45,7 @@ ROWS = [
         for program in ("order-service", "inventory", "notification", "analytics", "up")
     ),
     Row("drain.none", "p99 of POST /orders at 150/s", "ms", NONE, None),
-    Row("drain.backlog", "the same while 50,000 orders drain", "ms", NONE, 250, more_is_better=False),
+    Row("drain.backlog", "the same while 50,000 orders drain", "ms", NONE, 130, more_is_better=False),
     Row("drain.slowest", "response during that time", "ms", NONE, None),
     Row("drain.time", "until the backlog is gone", "s", NONE, None),
     *(

@@ -38,6 +38,8 @@ package final class Outbox: Service {
         var oldest: Timestamp?
         /// The numbers of reservations that have begun and ended since the start.
         var reservations: (begun: Int, ended: Int) = (0, 0)
+        /// The number of confirmed events that were deleted since the start.
+        var removed: Int = 0
     }
 
     private let database: Database
@@ -168,20 +170,9 @@ package final class Outbox: Service {
         }
         // Separately, because two instances that each hold their own row and delete that of the other would deadlock.
         try await database.write(lock: .none) { [owner] in try owner.register(in: $0) }
-        let endedBefore: Int = state.withLock { $0.reservations.ended }
-        let (count, oldest, takenOver) = try await database.write(lock: .none) { [owner] transaction in
-            let owners = try transaction.query(
-                sql: "SELECT owner, COUNT(*) AS count, MIN(at_ms) AS oldest FROM outbox GROUP BY owner"
-            )
-            let takenOver = try owner.takeOverEvents(of: owners.map { try $0.text("owner") }, in: transaction)
-            let oldest = try owners.map { try $0.integer("oldest") }.min()
-            return (try owners.reduce(0) { try $0 + Int($1.integer("count")) }, oldest, takenOver)
-        }
-        state.withLock { state in
-            // The count may or may not include the events of reservations that overlapped it, so it gives only a range.
-            let overlapping: Int = state.reservations.begun - endedBefore
-            state.used = min(max(state.used, count), count + overlapping)
-            state.oldest = oldest.map { Timestamp(milliseconds: $0) }
+        let owners: [String] = try await countEvents()
+        let takenOver: Int = try await database.write(lock: .none) { [owner] in
+            try owner.takeOverEvents(of: owners, in: $0)
         }
         if takenOver > 0 {
             logger.info(
@@ -190,7 +181,28 @@ package final class Outbox: Service {
             )
         }
         // Also publishes events whose commit took effect although the connection to the database was lost.
-        if count > 0 { relay.wake() }
+        if !owners.isEmpty { relay.wake() }
+    }
+
+    /// Updates the backlog, and returns the owners of its events. It only reads, because new orders would wait for a write
+    /// that counts a large backlog; see `Config/bench drain`.
+    private func countEvents() async throws -> [String] {
+        let before: State = state.withLock { $0 }
+        let owners: [(name: String, count: Int, oldest: Timestamp)] = try await database.read {
+            try $0.query(
+                sql: "SELECT owner, COUNT(*) AS count, MIN(at_ms) AS oldest FROM outbox GROUP BY owner",
+                as: (String, Int, Timestamp).self
+            )
+        }
+        let count: Int = owners.reduce(0) { $0 + $1.count }
+        state.withLock { state in
+            // The count may or may not include the events that were added or deleted meanwhile, so it gives only a range.
+            let added: Int = state.reservations.begun - before.reservations.ended
+            let removed: Int = state.removed - before.removed
+            state.used = min(max(state.used, count - removed), count + added)
+            state.oldest = owners.map(\.oldest).min()
+        }
+        return owners.map(\.name)
     }
 
     // MARK: - Publishing
@@ -219,7 +231,7 @@ package final class Outbox: Service {
                     await relay.run(
                         isHeld: isHeld,
                         onPublished: onPublished,
-                        onRemoved: { count in state.withLock { $0.used = max(0, $0.used - count) } },
+                        onRemoved: { release($0) },
                         onDatabaseError: onDatabaseResult
                     )
                 } onGracefulShutdown: {
@@ -231,6 +243,13 @@ package final class Outbox: Service {
             try await connection.waitForAll()
         }
         try? await database.write(lock: .none) { [owner] in try owner.unregister(in: $0) }
+    }
+
+    private func release(_ count: Int) {
+        state.withLock { state in
+            state.used = max(0, state.used - count)
+            state.removed += count
+        }
     }
 
     private func refreshRegularly() async {
