@@ -98,6 +98,27 @@ struct FalseAlarmTests {
         }
     }
 
+    @Test("a service that is added while orders arrive has not missed those from before its queue was bound")
+    func addedService() async throws {
+        try await Terminals.run { shop in
+            try await shop.startReady("order-service")
+            let worker = try await shop.launch("loyalty-worker")
+            try await eventually(every: .milliseconds(10), "the worker has connected") {
+                try await shop.order()
+                return worker.count("Broker connection established") >= 2
+            }
+            try await shop.order()
+            try await shop.waitUntilIdle(["order-service"], ignoring: ["inventory", "notification"])
+
+            try await eventually(within: .seconds(90), "all events are old enough") {
+                let count = try await shop.count("events", of: "order-service")
+                return try await check(shop).first?.hasPrefix("no loss found at loyalty: \(count) events") == true
+            }
+            let since = try await shop.number("SELECT since_ms AS x FROM event_subscriptions", of: "loyalty")
+            #expect(try await shop.number("SELECT MAX(at_ms) AS x FROM events", of: "order-service") >= since)
+        }
+    }
+
     @Test("the events that a restore sends again are not missing")
     func restored() async throws {
         let directory = try TemporaryDirectory("order-system")

@@ -50,7 +50,10 @@ final class HandlerLeases: Service {
     }
 
     /// Stores this worker's types if one is new, and waits until the caches of the other workers have expired.
-    func acquire() async throws {
+    ///
+    /// - Returns: When it has stored them, if the service had no lease before.
+    @discardableResult
+    func acquire() async throws -> ClosedRange<Timestamp>? {
         let select: SQLStatement = """
             SELECT type FROM service_leases JOIN handler_leases USING (type) JOIN event_subscriptions USING (type)
             WHERE service = \(service)
@@ -58,7 +61,8 @@ final class HandlerLeases: Service {
         let stored: [String] = try await database.read(timeout: .seconds(10)) {
             try $0.query(sql: select, as: String.self)
         }
-        guard !Set(stored).isSuperset(of: subscriptions.handled) else { return }
+        guard !Set(stored).isSuperset(of: subscriptions.handled) else { return nil }
+        let start: Timestamp = .now
         let hasOthers: Bool = try await database.write(timeout: .seconds(30)) { tx in
             let hasOthers: Bool = try !self.types(in: tx).isEmpty
             try self.renew(in: tx)
@@ -66,6 +70,7 @@ final class HandlerLeases: Service {
         }
         if hasOthers { try await Task.sleep(for: Self.cacheTime) }
         try await storeSubscriptions()
+        return stored.isEmpty ? start...max(start, .now) : nil
     }
 
     /// Whether a worker handles the type; nil if the database does not respond.

@@ -3,7 +3,7 @@ import OrderEvents
 /// A SQL statement whose interpolated values are bound as arguments, so that they never become part of its text.
 ///
 /// ```swift
-/// try tx.execute(sql: "INSERT INTO points VALUES (\(order.id), \(order.units))")
+/// try tx.execute(sql: "INSERT INTO points (order_id, points) VALUES (\(order.id), \(order.units))")
 /// let rows = try tx.query(sql: "SELECT sku, stock FROM stock WHERE sku \(in: skus)", as: (String, Int).self)
 /// ```
 public struct SQLStatement: ExpressibleByStringInterpolation, Sendable {

@@ -11,7 +11,7 @@ internal import Synchronization
 /// ```swift
 /// await WorkerProgram(service: "loyalty", summary: "awards points", migrations: [points]) { worker in
 ///     worker.on(Order.Created.self) { order, tx in
-///         try tx.execute(sql: "INSERT INTO points VALUES (\(order.id), \(order.units))")
+///         try tx.execute(sql: "INSERT INTO points (order_id, points) VALUES (\(order.id), \(order.units))")
 ///         return .done("Points: +\(order.units)")
 ///     }
 /// }.main()
@@ -189,7 +189,9 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
             try await runSetUp(settings, database: database, outbox: outbox, keys: keys, context: context)
         }
         let leases = HandlerLeases(setup.subscriptions, database: database, logger: logger)
-        try await database.runAtStart(storing: "a new handler") { try await leases.acquire() }
+        let firstStart: ClosedRange<Timestamp>? = try await database.runAtStart(storing: "a new handler") {
+            try await leases.acquire()
+        }
         broker.clientProperties[BrokerSettings.awaitedTypesProperty] =
             .string(setup.subscriptions.awaited.joined(separator: ","))
         setup.shareHandlers(settings.worker(for: setup).concurrency)
@@ -247,10 +249,16 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
             database: database,
             logger: logger
         )
+        let subscriptionStart = SubscriptionStart(
+            types: setup.subscriptions.handled,
+            stored: firstStart,
+            consumer: worker.consumer,
+            database: database
+        )
         // They stop in the reverse order.
         return [
-            DatabaseService(database: database), retention, recovery, sharedFile, leases, admin, outbox, deadline,
-            worker,
+            DatabaseService(database: database), retention, recovery, sharedFile, leases, subscriptionStart, admin,
+            outbox, deadline, worker,
         ]
     }
 
