@@ -29,7 +29,7 @@ struct RestoreTests {
         let blocks = try DocumentationPage("Sources/Manual/Guides/Backup.md").blocks
         let steps = try #require(blocks.first { $0.heading.contains("Restore inventory alone") }).text
 
-        try await shell(String(try #require(steps.split(separator: "\n").last)))
+        try await shell(steps.split(separator: "\n").filter { !$0.contains("DROP TABLE") }.joined(separator: "\n"))
         let refused = try await system.start("inventory-worker")
         #expect(try await refused.exit() == .code(70))
         #expect(refused.count("first drop all tables of the schema") == 1, "\(refused.transcript)")
