@@ -16,7 +16,7 @@ struct MailerTests {
         try await PythonServer.run("smtp_server") { server in
             let settings = [
                 "EXAMPLE": "alert", "SMTP_URL": "smtp://127.0.0.1:\(server.port)", "SMTP_TLS": "none",
-                "SMTP_FROM": "Shop <shop@x.example>", "RETRY_DELAYS": "none",
+                "SMTP_FROM": "Shop <shop@x.example>", "RETRY_DELAYS": "none", "ALERTS_TO": "stock@x.example",
             ]
             try await ProgramUnderTest.with("Examples", environment: system.environment(of: "alerts", settings)) {
                 worker in
@@ -37,6 +37,7 @@ struct MailerTests {
             let ids = mails.map { $0.headers["Message-ID"] }
             #expect(ids.count == 3 && ids[0] == ids[1] && ids[1] != ids[2])
             #expect(mails.allSatisfy { $0.defects == 0 && $0.headers["From"] == "Shop <shop@x.example>" })
+            #expect(mails.last?.headers["To"] == "stock@x.example")
             #expect(mails.last?.parts.first?.last?.hasPrefix("1: 1 left") == true)
         }
     }
