@@ -17,8 +17,6 @@ extension Duration {
 
 /// Waits until a condition is true.
 ///
-/// Tests use this function and never sleep for a fixed time.
-///
 /// A condition that throws counts as false. `message` is the condition in words.
 package func eventually(
     within timeout: Duration = .seconds(30),
@@ -57,6 +55,11 @@ package func eventualValue<Value>(
     }
     let reason = lastError.map { "; last error: \($0)" } ?? ""
     throw TestFailure(description: "did not happen within \(timeout): \(message())\(reason)")
+}
+
+/// Sleeps. Use it only if the time is the input of the test, or if there is no event to wait for; `reason` says which.
+package func letPass(_ duration: Duration, because reason: StaticString) async throws {
+    try await Task.sleep(for: duration)
 }
 
 /// Suspends tasks until the test opens it, or until they are cancelled.

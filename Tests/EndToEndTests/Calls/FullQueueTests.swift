@@ -43,11 +43,10 @@ struct FullQueueTests {
             }
             let broker = try TestBroker.current()
             try await broker.freeze()
-            let frozen = ContinuousClock.now
-            try await eventually("the broker has paused for 3 s") { .now > frozen + .seconds(3) }
+            try await letPass(.seconds(3), because: "the pause is the fault")
             await broker.node.resume()
             // Workers return their events after 15 s if they take the queue for empty.
-            try await eventually("the outage has lasted longer than that") { .now > frozen + .seconds(20) }
+            try await letPass(.seconds(17), because: "a correct worker does nothing when those 15 s end")
         }
     }
 

@@ -12,9 +12,7 @@ struct DeletedExchangeTests {
         try await Terminals.run { shop in
             let orderService = try await shop.startReady("order-service")
             try await shop.startReady("inventory-worker")
-            // Each worker checks its bindings every 10 s, counted from its start.
-            let start = ContinuousClock.now
-            try await eventually("the checks of the workers are apart") { .now > start + .seconds(4) }
+            try await letPass(.seconds(4), because: "the workers must check their bindings at different times")
             try await shop.startReady("notification-worker")
             try await shop.order("8")
             try await shop.waitUntilIdle(["order-service"])

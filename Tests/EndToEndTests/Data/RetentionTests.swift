@@ -84,8 +84,7 @@ struct RetentionTests {
             for subject in ["data", "events"] {
                 _ = try await service.line(containing: "The clock has jumped ahead; deleting old \(subject) pauses")
             }
-            let noticed = ContinuousClock.now
-            try await eventually("both loops have run again") { .now > noticed + .seconds(12) }
+            try await letPass(.seconds(12), because: "the loops run every 10 s, and report nothing while they pause")
             #expect(try await rows() == [1, 1])
         }
         try await system.run("order-service", settings) { _, _ in

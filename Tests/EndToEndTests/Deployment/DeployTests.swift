@@ -2,6 +2,7 @@ import BrokerNode
 import Curl
 import FoundationEssentials
 import Glibc
+import OrderEvents
 import Synchronization
 import TestSupport
 import Testing
@@ -145,8 +146,7 @@ struct DeployTests {
         try await withHeldJobs(handler: "database") { system in
             try await system.scale("jobs=2")
             try await holdWriteLock(system)
-            let locked = ContinuousClock.now
-            try await eventually("a renewal has timed out") { .now > locked + .seconds(17) }
+            try await letPass(.seconds(17), because: "a renewal that times out must leave no trace")
             for admin in try system.admins(of: "jobs") {
                 #expect(
                     try await !system.send(to: "\(admin)/metrics").text.contains("database_last_error_age_seconds{")
@@ -225,6 +225,15 @@ struct DeployTests {
         }
     }
 
+    /// The milliseconds from the order to the receipt, for all jobs but the first.
+    private func waitsOfShortJobs(_ system: OrderSystem) async throws -> [Int64] {
+        let select = "SELECT event_id || handled_at AS x FROM event_receipts ORDER BY event_id"
+        return try await system.rows(select, of: "jobs").dropFirst()
+            .map {
+                try #require(Int64($0.dropFirst(36))) - #require(UUIDv7(String($0.prefix(36)))).timestamp.milliseconds
+            }
+    }
+
     @Test("a restart lets a long job finish and delays no short one, also if the new worker fails", .sqliteOnly)
     func restart() async throws {
         let directory = try TemporaryDirectory("order-system")
@@ -279,6 +288,9 @@ struct DeployTests {
             try await system.waitUntilIdle()
             #expect([system.up.count("job begins \(long)"), system.up.count("job ends \(long)")] == [1, 1])
             #expect(system.up.count("job ends") == short.count + 1)
+            let waits: [Int64] = try await waitsOfShortJobs(system)
+            #expect(waits.count == short.count)
+            #expect(try #require(waits.max()) < 10_000)
 
             try await system.killAndAwaitRestart("jobs-worker-1")
             let file = URL(filePath: directory.text(of: "up.json"))

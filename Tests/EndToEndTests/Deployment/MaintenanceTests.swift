@@ -64,8 +64,10 @@ struct MaintenanceTests {
                 try await shop.get("/health/ready", of: inventory).status == 200
             }
             try await shop.order()
-            let reconnected = ContinuousClock.now
-            try await eventually("the relay has had time to publish") { .now > reconnected + .seconds(6) }
+            try await eventually(within: .seconds(60), "the hold has outlasted its minimum of 20 s") {
+                try await (1..<39).contains(shop.metric("outbox_hold_remaining_seconds", at: service.address()))
+            }
+            #expect(try await shop.count("outbox", of: "order-service") == 6)
             #expect(try await shop.management("GET", "queues/{vhost}/notification").status == 404)
             notification.process.send(SIGCONT)
 

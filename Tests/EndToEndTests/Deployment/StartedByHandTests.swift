@@ -90,10 +90,17 @@ struct StartedByHandTests {
                 try await shop.host.manage("DELETE", "queues/{vhost}/\(queue)")
             }
 
-            try await shop.startReady("order-service", settings)
+            let second = try await shop.startReady("order-service", settings)
+            let held = try await shop.orderctl("events", "publish", "export.requested", "--data", #"{"held":true}"#)
+            try #require(held.exit == .code(0), "\(held)")
             let doctor = try await shop.orderctl("doctor")
             #expect(doctor.output.contains(/holds its outbox.* ends in [0-9]+ s/), "\(doctor)")
-            #expect(try await shop.management("GET", "queues/{vhost}/inventory").status == 200)
+            #expect(try await shop.count("outbox", of: "order-service") == 1)
+            #expect(try await shop.waiting(in: "inventory") == 0)
+
+            try await shop.startReady("notification-worker")
+            try await eventually(within: .seconds(70), "the hold ends") { second.count("events that were held") == 1 }
+            try await eventually("the event is published") { try await shop.waiting(in: "inventory") == 1 }
         }
     }
 

@@ -130,6 +130,29 @@ struct JourneyTests {
         }
     }
 
+    @Test("all outcomes of a large message are stored in their order, and once if the message is repeated")
+    func largeMessage() async throws {
+        try await Terminals.run { shop in
+            let address = try await shop.startReady("order-service").address()
+            let order = try await shop.order()
+            let ids = (0..<250).map { "event-\($0)" }
+            let outcomes = ids.map {
+                Outcome(eventID: $0, eventType: "a.b", subject: order, state: .done, attempt: 1, at: .now)
+            }
+            let body = String(decoding: OutcomeBatch(service: "courier", outcomes: outcomes).json(), as: UTF8.self)
+            for result in ["kept", "known"] {
+                let properties = ["message_id": "large", "type": OutcomeBatch.eventType]
+                try await shop.host.publish(body, to: "orders.outcomes", properties: properties)
+                try await eventually("all are \(result)") {
+                    try await shop.metric(#"journey_outcomes_total{result="\#(result)"}"#, at: address) == 250
+                }
+            }
+            #expect(
+                try await shop.rows("SELECT event_id AS x FROM journey ORDER BY number", of: "order-service") == ids
+            )
+        }
+    }
+
     /// An invalid batch of outcomes becomes a dead letter of the order service. Later batches are still handled.
     private func badBatch(_ system: OrderSystem) async throws {
         let published = try await system.management(
