@@ -1,6 +1,5 @@
 # shellcheck shell=bash
-# The checks of `Config/test --ci`. They are the same for every change, and should take at most half of CI's
-# 90 minutes on a slow machine with two cores.
+# The checks of `Config/test --ci`. They are the same for every change.
 
 # All compilers run before the tests with servers, whose timeouts and rates need the cores.
 continuous_integration() {

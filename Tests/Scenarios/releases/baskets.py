@@ -1,4 +1,4 @@
-"""Uses what format 3 has added: baskets, statuses, cancellations and erasures. See behavior.py."""
+"""Uses baskets, statuses, cancellations and erasures. See behavior.py."""
 
 import json
 

@@ -1,4 +1,4 @@
-"""Uses what format 6 has added: database ids and pending erasures. The fixtures are in a release's folder `erasures`."""
+"""Uses database ids and pending erasures. The fixtures are in a release's folder `erasures`."""
 
 import json
 

@@ -1,4 +1,4 @@
-"""Uses what formats 7 and 8 have added: job results and leases. The fixtures are in a release's folder `jobs`."""
+"""Uses job results and leases. The fixtures are in a release's folder `jobs`."""
 
 import base64
 import contextlib

@@ -1,4 +1,4 @@
-"""Uses what format 5 has added: payments and service records. The fixtures are in a release's folder `payments`."""
+"""Uses payments and service records. The fixtures are in a release's folder `payments`."""
 
 from harness.basics import eventually
 from harness.system import NO_WORKERS

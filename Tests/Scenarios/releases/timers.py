@@ -1,4 +1,4 @@
-"""Uses what format 4 has added: timers and posted events. The fixtures are in the folder `timers` of a release."""
+"""Uses timers and posted events. The fixtures are in the folder `timers` of a release."""
 
 from harness.basics import eventually
 from harness.system import NO_WORKERS
