@@ -14,10 +14,6 @@ struct OutcomeConsumer: Sendable {
     let outbox: Outbox
     let journeys: JourneyStore
 
-    /// The number of outcomes after which a transaction ends, because a new order can wait for one; see `Config/bench drain`.
-    /// On PostgreSQL, each transaction costs several round trips, so with small ones, the journeys would fall behind.
-    private var batchSize: Int { if case .sqlite = database.location { 64 } else { 512 } }
-
     func worker(_ settings: OrderServiceSettings, _ context: ProgramContext) -> Worker {
         Worker(
             service: Topology.orderServiceName,
@@ -42,16 +38,17 @@ struct OutcomeConsumer: Sendable {
 
     func handlers(_ types: EventTypes, _ databaseGuard: DatabaseGuard) -> [EventHandler] {
         let external = ExternalEvents(database, outbox: outbox, journeys: journeys)
+        let limit = OutcomeBatchLimit(for: database.location)
         let outcomes = BatchedWrite<OutcomeBatch, HandlerResult>(
             inBackgroundOf: database,
-            // A batch ends after 1 MiB.
-            size: { $0.outcomes.count * (1 << 20) / batchSize }
+            size: { $0.outcomes.count },
+            sizeLimit: { limit.next(after: outbox.reservationCount) }
         ) {
             try record($0, types, in: $1)
         }
         let builtIn: [EventHandler] = [
             EventHandler(OutcomeBatch.self) { batch, _ in
-                await databaseGuard.run { try await write(batch, to: outcomes) }
+                await databaseGuard.run { try await write(batch, inPartsOf: limit.minimum, to: outcomes) }
             },
             EventHandler(Order.Rejected.self) { event, context in
                 await databaseGuard.run { try await record(event, context.envelope) }
@@ -66,12 +63,13 @@ struct OutcomeConsumer: Sendable {
     /// Writes a large message in parts. If one fails, the message is handled again, and the others then change nothing.
     private func write(
         _ message: OutcomeBatch,
+        inPartsOf size: Int,
         to writer: BatchedWrite<OutcomeBatch, HandlerResult>
     ) async throws -> HandlerResult {
-        guard message.outcomes.count > batchSize else { return try await writer.write(message) }
+        guard message.outcomes.count > size else { return try await writer.write(message) }
         try await withThrowingDiscardingTaskGroup { group in
-            for start in stride(from: 0, to: message.outcomes.count, by: batchSize) {
-                let outcomes: [Outcome] = Array(message.outcomes[start...].prefix(batchSize))
+            for start in stride(from: 0, to: message.outcomes.count, by: size) {
+                let outcomes: [Outcome] = Array(message.outcomes[start...].prefix(size))
                 let part = OutcomeBatch(service: message.service, outcomes: outcomes)
                 // Immediately, so that the journeys get the outcomes in the order of the message.
                 group.addImmediateTask { _ = try await writer.write(part) }

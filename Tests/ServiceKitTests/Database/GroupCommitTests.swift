@@ -36,7 +36,7 @@ struct GroupCommitTests {
         let database = rig.database
         let (runs, before) = (Journal(), database.commitCount)
         let (first, second) = (Latch(), Latch())
-        let batches = BatchedWrite<Int, Int>(inBackgroundOf: database, size: { _ in 0 }) { items, _ in
+        let batches = BatchedWrite<Int, Int>(inBackgroundOf: database, size: { _ in 0 }, sizeLimit: { 1 }) { items, _ in
             runs.note(0)
             return items.map { _ in database.commitCount - before }
         }

@@ -42,6 +42,7 @@ public final class BatchedWrite<Item: Sendable, Output: Sendable>: Sendable {
     private let database: Database
     private let isBackground: Bool
     private let size: @Sendable (Item) -> Int
+    private let sizeLimit: @Sendable () -> Int
     private let keys: (@Sendable (Item) -> [String])?
     private let body: @Sendable ([Item], Transaction) throws -> [Output]
     private let state: Mutex<State> = Mutex(State())
@@ -64,17 +65,22 @@ public final class BatchedWrite<Item: Sendable, Output: Sendable>: Sendable {
         self.size = size
         self.keys = keys
         self.body = body
+        sizeLimit = { Self.byteLimit }
         isBackground = false
     }
 
     /// Describes a write for which no client waits. Each batch lets the other waiting writes commit first.
+    ///
+    /// - Parameter sizeLimit: Is called once for each new batch, which ends with the item that reaches this size.
     package init(
         inBackgroundOf database: Database,
         size: @escaping @Sendable (Item) -> Int,
+        sizeLimit: @escaping @Sendable () -> Int,
         _ body: @escaping @Sendable ([Item], Transaction) throws -> [Output]
     ) {
         self.database = database
         self.size = size
+        self.sizeLimit = sizeLimit
         self.body = body
         keys = nil
         isBackground = true
@@ -141,16 +147,17 @@ public final class BatchedWrite<Item: Sendable, Output: Sendable>: Sendable {
     private func take(from waiting: inout [Entry]) -> [Entry] {
         var batch: [Entry] = []
         var rest: [Entry] = []
-        var bytes = 0
+        var size = 0
+        let limit: Int = sizeLimit()
         var taken: Set<String> = []
         for entry in waiting {
-            let isFull = batch.count == Self.itemLimit || bytes >= Self.byteLimit
+            let isFull = batch.count == Self.itemLimit || size >= limit
             guard !isFull, taken.isDisjoint(with: entry.keys) else {
                 rest.append(entry)
                 continue
             }
             batch.append(entry)
-            bytes += entry.size
+            size += entry.size
             taken.formUnion(entry.keys)
         }
         waiting = rest

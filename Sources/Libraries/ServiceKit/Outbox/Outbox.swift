@@ -99,6 +99,8 @@ package final class Outbox: Service {
     package var status: ConnectionStatus { publisher.status }
     /// The stored events that the broker has not confirmed. Reserved places count only toward the limit.
     package var backlog: Int { state.withLock { max(0, $0.used - ($0.reservations.begun - $0.reservations.ended)) } }
+    /// The number of places that were reserved since the start: about one for each request that publishes an event.
+    package var reservationCount: Int { state.withLock { $0.reservations.begun } }
     package var isFull: Bool { state.withLock { $0.used >= limit } }
     /// The age of the oldest event that the broker has not confirmed, accurate to 1 s.
     package var oldestAge: Duration {
