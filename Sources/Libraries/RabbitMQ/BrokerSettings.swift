@@ -28,6 +28,8 @@ public struct BrokerSettings: Hashable, Sendable {
     package var optionalTopologies: [Topology] = []
     /// Consulted before each connection declares its topology.
     package var topologyWatch: TopologyWatch?
+    /// Only for connections whose topology has that queue.
+    package var queueCreation: QueueCreation?
 
     /// Creates settings with at least one endpoint.
     public init(

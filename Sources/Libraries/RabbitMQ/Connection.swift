@@ -198,7 +198,12 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
         let declarations = handle.topology.declarations(renewingBindingsOf: deletedExchanges, renewalID: renewalID)
         let watch: TopologyWatch? = handle.settings.topologyWatch
         if let watch { try check(watch) }
+        let creation: QueueCreation? = handle.settings.queueCreation
+        if let creation, creation.result == nil, case (.notFound, let text)? = try refusal(of: creation.queue.probe) {
+            creation.notFound(text)
+        }
         for method in declarations { try declare(method) }
+        creation?.markDeclared()
         watch?.markDeclared(handle.topology)
         if !hasOpened { try declareOptionalTopologies() }
         if let value = handle.settings.sharedValue { try compare(value) }

@@ -18,7 +18,6 @@ final class ConnectionHandle<Channel: BrokerChannel>: Sendable {
     let mailbox: Mailbox<Command>
     private let threadName: String
     private let currentStatus = Mutex(ConnectionStatus.idle)
-    private let firstOpening: Mutex<ContinuousClock.Instant?> = Mutex(nil)
     private let hasStarted = Mutex(false)
     private let conflict: Mutex<Bool> = Mutex(false)
     private let lastCloseReason: Mutex<RabbitMQError?> = Mutex(nil)
@@ -41,13 +40,8 @@ final class ConnectionHandle<Channel: BrokerChannel>: Sendable {
 
     var status: ConnectionStatus {
         get { currentStatus.withLock { $0 } }
-        set {
-            if newValue.isOpen { firstOpening.withLock { $0 = $0 ?? .now } }
-            currentStatus.withLock { $0 = newValue }
-        }
+        set { currentStatus.withLock { $0 = newValue } }
     }
-
-    var firstOpenedAt: ContinuousClock.Instant? { firstOpening.withLock { $0 } }
 
     /// Whether other clients hold another ``SharedValue``.
     var hasConflict: Bool {

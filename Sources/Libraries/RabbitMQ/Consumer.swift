@@ -61,9 +61,6 @@ public final class Consumer: Service {
     /// The state of the connection.
     public var status: ConnectionStatus { connection.status }
 
-    /// When it had declared its topology and subscribed for the first time; nil until then.
-    package var firstOpenedAt: ContinuousClock.Instant? { connection.firstOpenedAt }
-
     /// Whether it never consumes, because the other consumers have another ``SharedValue``.
     package var hasConflict: Bool { connection.hasConflict }
 

@@ -25,7 +25,7 @@ package final class TopologyWatch: Sendable {
         }
 
         /// How the broker reports that it does not exist. It also returns 404 for a queue whose node is down.
-        fileprivate var absence: String {
+        var absence: String {
             switch self {
             case .queue(let name): "no queue '\(name)'"
             case .exchange(let name): "no exchange '\(name)'"

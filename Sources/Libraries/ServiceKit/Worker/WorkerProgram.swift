@@ -192,6 +192,15 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
         let firstStart: ClosedRange<Timestamp>? = try await database.runAtStart(storing: "a new handler") {
             try await leases.acquire()
         }
+        let subscriptionStart: SubscriptionStart? = firstStart.map {
+            SubscriptionStart(
+                types: setup.subscriptions.handled,
+                stored: $0,
+                creation: QueueCreation(of: service),
+                database: database
+            )
+        }
+        broker.queueCreation = subscriptionStart?.creation
         broker.clientProperties[BrokerSettings.awaitedTypesProperty] =
             .string(setup.subscriptions.awaited.joined(separator: ","))
         setup.shareHandlers(settings.worker(for: setup).concurrency)
@@ -249,17 +258,12 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
             database: database,
             logger: logger
         )
-        let subscriptionStart = SubscriptionStart(
-            types: setup.subscriptions.handled,
-            stored: firstStart,
-            consumer: worker.consumer,
-            database: database
-        )
         // They stop in the reverse order.
-        return [
+        let services: [(any Service)?] = [
             DatabaseService(database: database), retention, recovery, sharedFile, leases, subscriptionStart, admin,
             outbox, deadline, worker,
         ]
+        return services.compactMap(\.self)
     }
 
     /// Runs the setup on a temporary database, because only the setup registers the handlers, and it needs the tables.
