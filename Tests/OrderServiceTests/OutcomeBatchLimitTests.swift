@@ -1,3 +1,4 @@
+import ServiceKit
 import Testing
 
 @testable import OrderService
