@@ -35,7 +35,7 @@ extension DocumentationTests {
             #expect(quoted.contains(variable) || quoted.contains(key), "\(variable) is on no page")
         }
         // Of docker compose, systemctl and the services.
-        let others: Set = ["--build", "--scale", "--profile", "--now", "--http-port", "--check-settings"]
+        let others: Set = ["--build", "--scale", "--profile", "--rm", "--now", "--http-port", "--check-settings"]
         for flag in Set(quoted.flatMap(Self.flags)) {
             #expect(help.contains("\(flag) ") || others.contains(flag), "orderctl has no \(flag)")
         }
