@@ -28,7 +28,7 @@ public struct BrokerSettings: Hashable, Sendable {
     package var optionalTopologies: [Topology] = []
     /// Consulted before each connection declares its topology.
     package var topologyWatch: TopologyWatch?
-    /// Only for connections whose topology has that queue.
+    /// Records whether the connections have created a queue. Their topology must contain that queue.
     package var queueCreation: QueueCreation?
 
     /// Creates settings with at least one endpoint.

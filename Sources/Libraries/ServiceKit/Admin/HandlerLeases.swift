@@ -51,7 +51,7 @@ final class HandlerLeases: Service {
 
     /// Stores this worker's types if one is new, and waits until the caches of the other workers have expired.
     ///
-    /// - Returns: When it has stored them, if the service had no lease before.
+    /// - Returns: The period in which it has stored the types; nil if the service already had a lease.
     @discardableResult
     func acquire() async throws -> ClosedRange<Timestamp>? {
         let select: SQLStatement = """

@@ -26,7 +26,7 @@ struct Problems {
     let isHealthy: Bool
     let hasProblems: Bool
     let root: String
-    /// What the last check for missing events has left out. Only the first page shows it, because it is no problem.
+    /// What the last check for missing events has left out. Only the first page shows it, because it is not a problem.
     let notChecked: [String]
 
     init(_ state: SystemMonitor.State, on page: DashboardPages.Page, root: String) {

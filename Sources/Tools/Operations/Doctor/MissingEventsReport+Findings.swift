@@ -1,5 +1,5 @@
 extension MissingEventsReport {
-    /// A service that was not checked is no warning, because for some, such as those with a filter, that never changes.
+    /// An unchecked service causes no warning, because some services, such as those with a filter, are never checked.
     var doctorFindings: [Finding] {
         let check: String = "events"
         let losses: [Finding] = findings.map {
