@@ -33,7 +33,9 @@ struct ExternalEventTests {
     @Test("a key gives one event, also for concurrent requests and with a full outbox; other content gives 422")
     func keys() async throws {
         let rig = try await OrderRig(types: OrderRig.types)
-        let responses = try await concurrently(20) { _ in try await rig.pay("s", data: #"{"a":1.50,"b":2}"#, key: "k") }
+        let responses = try await concurrently(20, limit: .max) { _ in
+            try await rig.pay("s", data: #"{"a":1.50,"b":2}"#, key: "k")
+        }
         #expect(Set(responses.map(\.body)).count == 1 && responses.allSatisfy { $0.status == 201 })
         #expect(responses.count { $0.headers[.idempotentReplay] == nil } == 1)
         #expect(try await rig.post(OrderRig.good, headers: [.idempotencyKey: "k"]).status == 201)

@@ -144,10 +144,11 @@ package struct SeededGenerator: RandomNumberGenerator {
 
 /// Runs a function for each number below `count`, up to `limit` at a time, and returns the results in that order.
 ///
-/// Set `limit` to the number of connections of an HTTP client, because the timeout of a request includes its wait for one.
+/// The default `limit` is the number of HTTP connections of a test system. The timeout of a request includes its wait for a
+/// connection, so without a limit, all requests together would have to finish within one timeout.
 package func concurrently<Value: Sendable>(
     _ count: Int,
-    limit: Int = .max,
+    limit: Int = 16,
     _ body: @escaping @Sendable (Int) async throws -> Value
 ) async throws -> [Value] {
     try await withThrowingTaskGroup(of: (Int, Value).self) { group in

@@ -202,7 +202,7 @@ struct PostgreSQLProgramTests {
         let system = try LooseSystem(database: await server.createDatabase("OWNER \(role)").login(as: role).url)
         let sessions = "FROM pg_stat_activity WHERE usename = '\(role)'"
         try await system.run("order-service", ["DATABASE_CONNECTIONS": "2"]) { service, address in
-            let statuses = try await concurrently(200, limit: 16) { number in
+            let statuses = try await concurrently(200) { number in
                 number % 4 == 0
                     ? try await system.place(orderBody(), key: "order-\(number)", at: address).status
                     : try await system.get("/orders", of: service).status

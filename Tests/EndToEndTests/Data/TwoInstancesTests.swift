@@ -120,7 +120,7 @@ private struct Competition: Sendable {
 
     /// Sends each order four times at once, twice to each service.
     private func placeWithRepeatedKeys() async throws {
-        let responses = try await concurrently(4 * Self.orders, limit: 16) { request in
+        let responses = try await concurrently(4 * Self.orders) { request in
             let number = request / 4
             return try await system.send(to: "\(addresses[request % 2])/orders", order(number), key: "key-\(number)")
         }
@@ -139,7 +139,7 @@ private struct Competition: Sendable {
     /// Sends each delivery to both workers at once.
     private func restock() async throws {
         let admins = try system.admins(of: "inventory")
-        let statuses = try await concurrently(2 * Self.deliveries, limit: 16) { request in
+        let statuses = try await concurrently(2 * Self.deliveries) { request in
             try await system.send(to: "\(admins[request % 2])/stock/1", #"{"add":100}"#, key: "\(request / 2)").status
         }
         #expect(Set(statuses) == [200])

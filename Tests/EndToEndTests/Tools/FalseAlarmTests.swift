@@ -79,7 +79,7 @@ struct FalseAlarmTests {
                 try await expectNotChecked("inventory, because another client is using its dead letters", shop)
             }
             let host: VirtualHost = shop.host
-            _ = try await concurrently(1_001, limit: 16) { _ in
+            _ = try await concurrently(1_001) { _ in
                 try await host.publish("text", to: "inventory.failures", key: "dead")
             }
             try await expectNotChecked("inventory, because it has more than 1,000 dead letters", shop)

@@ -18,7 +18,7 @@ struct RateLimitTests {
         }
         let limits = workers.map { RateLimit("carrier", perSecond: 20, scope: .service($0.database)) }
         let start = ContinuousClock.now
-        let times = try await concurrently(30) { number in
+        let times = try await concurrently(30, limit: .max) { number in
             #expect(await limits[number % 3].wait(until: start + .seconds(100)) == nil)
             return start.duration(to: .now)
         }
@@ -41,7 +41,9 @@ struct RateLimitTests {
     @Test("a limit of one process spaces the calls evenly, and postpones one whose turn is after its deadline")
     func process() async throws {
         let (limit, start) = (RateLimit("mail", perSecond: 200, scope: .process), ContinuousClock.now)
-        _ = try await concurrently(101) { _ in #expect(await limit.wait(until: start + .seconds(60)) == nil) }
+        _ = try await concurrently(101, limit: .max) { _ in
+            #expect(await limit.wait(until: start + .seconds(60)) == nil)
+        }
         #expect(start.duration(to: .now) >= .milliseconds(500))
         let slow = RateLimit("mail", perSecond: 0.01, scope: .process)
         #expect(await slow.wait(until: .now + .seconds(30)) == nil)
