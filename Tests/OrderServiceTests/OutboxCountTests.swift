@@ -1,5 +1,8 @@
+import Glibc
 import Hummingbird
 import OrderEvents
+import Synchronization
+import TestSupport
 import Testing
 
 @testable import OrderService
@@ -40,5 +43,22 @@ struct OutboxCountTests {
         try await rig.outbox.refresh()
         #expect(rig.outbox.isFull)
         #expect(rig.outbox.backlog == 1)
+    }
+
+    @Test("on PostgreSQL, the heartbeat does not wait for blocked reads", .postgreSQLOnly)
+    func blockedReads() async throws {
+        let rig = try await OrderRig()
+        let database = rig.database
+        let isRefreshed = Atomic(false)
+        let deadline = ContinuousClock.now + .seconds(20)
+        let block: @Sendable (Transaction) -> Void = { _ in
+            while !isRefreshed.load(ordering: .relaxed), .now < deadline { usleep(10_000) }
+        }
+        try await withThrowingDiscardingTaskGroup { group in
+            for _ in 1...16 { group.addImmediateTask { try? await database.read(block) } }
+            defer { isRefreshed.store(true, ordering: .relaxed) }
+            try await rig.outbox.refresh()
+        }
+        #expect(.now < deadline)
     }
 }

@@ -186,16 +186,23 @@ package final class Outbox: Service {
         if !owners.isEmpty { relay.wake() }
     }
 
-    /// Updates the backlog, and returns the owners of its events. It only reads, because new orders would wait for a write
-    /// that counts a large backlog; see `Config/bench drain`.
+    /// Updates the backlog, and returns the owners of its events.
     private func countEvents() async throws -> [String] {
         let before: State = state.withLock { $0 }
-        let owners: [(name: String, count: Int, oldest: Timestamp)] = try await database.read {
+        let select: @Sendable (Transaction) throws -> [(name: String, count: Int, oldest: Timestamp)] = {
             try $0.query(
                 sql: "SELECT owner, COUNT(*) AS count, MIN(at_ms) AS oldest FROM outbox GROUP BY owner",
                 as: (String, Int, Timestamp).self
             )
         }
+        // On SQLite, new orders would wait for a write that counts a large backlog; see `Config/bench drain`. On PostgreSQL,
+        // a locked table can block all connections for reads, which would stop the heartbeat.
+        let owners =
+            if case .sqlite = database.location {
+                try await database.read(select)
+            } else {
+                try await database.write(lock: .none, select)
+            }
         let count: Int = owners.reduce(0) { $0 + $1.count }
         state.withLock { state in
             // The count may or may not include the events that were added or deleted meanwhile, so it gives only a range.
