@@ -343,6 +343,7 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
         }
         // Another program may declare the object before the next connection looks for it.
         if error.kind == .refused(.notFound) { handle.settings.topologyWatch?.notFound(error.detail) }
+        handle.settings.queueCreation?.markFailed()
         if isOpen || handle.hasConflict {
             isOpen = false
             // The socket may still work, for example if the broker closed only the channel.

@@ -6,6 +6,8 @@ package final class QueueCreation: Sendable {
         case existed
         /// With the time at which its bindings were declared.
         case created(at: ContinuousClock.Instant)
+        /// A connection has failed before the queue was declared.
+        case interrupted
     }
 
     let queue: TopologyWatch.Object
@@ -15,7 +17,7 @@ package final class QueueCreation: Sendable {
         queue = .queue(name)
     }
 
-    /// Nil until a connection has declared its topology.
+    /// Nil until a connection has declared its topology, or has failed.
     package var result: Result? { state.withLock { $0.result } }
 
     /// - Parameter reason: The broker's reason for a 404.
@@ -25,6 +27,10 @@ package final class QueueCreation: Sendable {
 
     func markDeclared() {
         state.withLock { $0.result = $0.result ?? ($0.wasMissing ? .created(at: .now) : .existed) }
+    }
+
+    func markFailed() {
+        state.withLock { $0.result = $0.result ?? .interrupted }
     }
 }
 

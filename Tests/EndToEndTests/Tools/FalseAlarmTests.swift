@@ -119,20 +119,21 @@ struct FalseAlarmTests {
         }
     }
 
-    @Test("a new service whose queue existed must handle the events from before its worker has connected")
-    func declaredQueue() async throws {
+    @Test("a new service must handle the events from the time in which it could not connect", arguments: [true, false])
+    func lateConnection(hasQueue: Bool) async throws {
         try await Terminals.run { shop in
             try await shop.startReady("order-service")
-            try #require(try await shop.orderctl("topology", "apply", "loyalty").exit == .code(0))
+            if hasQueue { try #require(try await shop.orderctl("topology", "apply", "loyalty").exit == .code(0)) }
             try await shop.host.manage("PUT", "vhost-limits/{vhost}/max-connections", #"{"value":0}"#)
             let worker = try await shop.start("loyalty-worker")
+            _ = try await worker.line(containing: "Broker", "retrying")
             for _ in 1...3 { try await shop.order() }
             try await shop.waitUntilIdle(["order-service"], ignoring: ["inventory", "notification", "loyalty"])
-            try await shop.host.manage("DELETE", "queues/{vhost}/loyalty/contents")
+            if hasQueue { try await shop.host.manage("DELETE", "queues/{vhost}/loyalty/contents") }
             try await shop.host.manage("DELETE", "vhost-limits/{vhost}/max-connections")
             _ = try await worker.line(containing: "established", "loyalty-worker consume")
 
-            try await eventually(within: .seconds(120), "the purge is reported") {
+            try await eventually(within: .seconds(120), "the loss is reported") {
                 let findings = try DoctorFinding.aboutEvents(in: await shop.orderctl("doctor", "--json"))
                 return findings.contains { $0.detail.hasPrefix("loyalty: 3 events are missing") }
             }

@@ -6,6 +6,7 @@ import ServiceLifecycle
 ///
 /// That worker stores its types first, and then needs about a second for the queues. The service never receives the events of
 /// that second, so `orderctl` must not report them as missing. If the queue existed, it has those events, and the start stays.
+/// It also stays if a connection fails first, because the gap can then have any length, and is a loss that must be reported.
 struct SubscriptionStart: Service {
     let types: [String]
     /// When this worker has stored the types.
