@@ -98,6 +98,7 @@ def use_events(order: str) -> None:
     for body in [models.NewEvent(**payment), models.CloudEvent(**payment, specversion="1.0", source="/pay", id="1")]:
         event = call("post_event", body=body, idempotency_key=type(body).__name__, expecting=201).event
         assert call("show_event", event.id).subject == order
+        assert call("show_event_state", event.id).type_ == "payment.completed"
     state = call("show_order_state", order, event=event.id)
     assert state.has_event and state.payment.status == "refund_due", state
     assert "payment.completed" in call("list_event_types").listed
