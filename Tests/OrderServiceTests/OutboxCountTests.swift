@@ -1,7 +1,6 @@
-import Glibc
+import Dispatch
 import Hummingbird
 import OrderEvents
-import Synchronization
 import TestSupport
 import Testing
 
@@ -49,16 +48,15 @@ struct OutboxCountTests {
     func blockedReads() async throws {
         let rig = try await OrderRig()
         let database = rig.database
-        let isRefreshed = Atomic(false)
-        let deadline = ContinuousClock.now + .seconds(20)
-        let block: @Sendable (Transaction) -> Void = { _ in
-            while !isRefreshed.load(ordering: .relaxed), .now < deadline { usleep(10_000) }
-        }
+        let refresh = DispatchGroup()
+        refresh.enter()
+        let deadline = DispatchTime.now() + .seconds(20)
+        let block: @Sendable (Transaction) -> Void = { _ in _ = refresh.wait(timeout: deadline) }
         try await withThrowingDiscardingTaskGroup { group in
             for _ in 1...16 { group.addImmediateTask { try? await database.read(block) } }
-            defer { isRefreshed.store(true, ordering: .relaxed) }
+            defer { refresh.leave() }
             try await rig.outbox.refresh()
         }
-        #expect(.now < deadline)
+        #expect(DispatchTime.now() < deadline)
     }
 }
