@@ -108,7 +108,8 @@ debian_package() {
   PROGRAMS=$release_programs Config/package "$root" && dpkg-deb --extract "$root"/*.deb "$root" || return 1
   size=$(dpkg-deb --field "$root"/*.deb Installed-Size)
   echo "Installed size: $size KiB"
-  [ "$size" -le $((200 * 1000 * 1000 / 1024)) ] || { echo 'The package is larger than 200 MB.' >&2 && return 1; }
+  # A second copy of the Swift runtime would exceed this limit.
+  [ "$size" -le $((220 * 1000 * 1000 / 1024)) ] || { echo 'The package is larger than 220 MB.' >&2 && return 1; }
   for program in "$root"/usr/bin/*; do
     "$program" --version || return 1
     if ldd "$(realpath "$program")" | grep -E 'swift|Foundation|dispatch|Blocks' | grep -vF "=> $root/"; then
