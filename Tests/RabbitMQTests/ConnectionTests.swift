@@ -39,10 +39,12 @@ struct ConnectionTests {
     )
     func timeouts(request: ScriptedBroker.Request, usesTLS: Bool, step: String) async throws {
         try await ScriptedBroker.run([(request, [])]) { broker in
-            let settings = broker.settings(connectTimeout: .milliseconds(300), usesTLS: usesTLS)
+            // With TLS, each attempt first loads the system's certificates, which can take over 0.3 s on a busy machine.
+            let timeout: Duration = usesTLS ? .seconds(2) : .milliseconds(300)
+            let settings = broker.settings(connectTimeout: timeout, usesTLS: usesTLS)
             try await run(settings) { publisher in
                 try await eventually("\(step) times out; the status is \(publisher.status)") {
-                    "\(publisher.status)".contains("\(step) timed out after 0.3 seconds")
+                    "\(publisher.status)".contains("\(step) timed out after \(timeout)")
                 }
             }
         }
