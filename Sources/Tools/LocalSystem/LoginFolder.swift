@@ -6,6 +6,9 @@ package import SystemPackage
 /// The logins for a system that `orderctl up` does not start, such as the one in `compose.yaml`. Each user has a
 /// folder, so that each container gets its own login only.
 package struct LoginFolder {
+    /// Precedes the folder's id in the comment of a PostgreSQL role.
+    private static let commentPrefix: String = "order-events logins "
+
     let path: FilePath
     /// Host and port at which programs reach the broker; for a cluster, several, separated by commas.
     let address: String
@@ -47,6 +50,8 @@ package struct LoginFolder {
     }
 
     private func writeDatabaseLogins(_ logins: BrokerLogins, of users: [String], at database: String) throws {
+        let server = path.appending("postgresql")
+        let id: String = try loadOrCreateID(in: server)
         var passwords: String = ""
         var checks: String = ""
         var changes: String = ""
@@ -56,10 +61,16 @@ package struct LoginFolder {
             try put("postgres://\(role):\(password)@\(database)\n", "database", in: path.appending(user))
             let schema = user == BrokerLogins.operatorName ? "dashboard" : user
             passwords += "SET LOCAL order_events.password_\(index) = '\(password)';\n"
-            checks += Self.check(role: role, schema: schema)
+            checks += Self.check(role: role, schema: schema, id: id)
             changes += """
                 \(Database.ownershipScript(for: schema, owner: "'\(role)'", keepsAccess: false));
-                EXECUTE format('ALTER ROLE "\(role)" LOGIN PASSWORD %L', current_setting('order_events.password_\(index)'));
+                BEGIN
+                    EXECUTE format('ALTER ROLE "\(role)" LOGIN PASSWORD %L', current_setting('order_events.password_\(index)'));
+                EXCEPTION WHEN OTHERS OR query_canceled THEN
+                    -- The context of the original error contains the password, and the server would log it.
+                    RAISE EXCEPTION 'Cannot set the password of the role \(role): %', SQLERRM USING ERRCODE = SQLSTATE;
+                END;
+                \(Self.mark(role: role, id: id))
 
                 """
         }
@@ -69,13 +80,17 @@ package struct LoginFolder {
             SET client_min_messages = warning;
             BEGIN;
             \(passwords)DO $all$
+            DECLARE
+                take_over BOOLEAN := coalesce(nullif(current_setting('order_events.take_over', true), ''), 'off');
+                role_id OID;
+                role_comment TEXT;
+                other_database TEXT;
             BEGIN
             \(checks)\(changes)END
             $all$;
             COMMIT;
 
             """
-        let server = path.appending("postgresql")
         try put(script, "logins.sql", in: server)
         // The superuser's password. The server reads it only when it creates the database.
         if !FileManager.default.fileExists(atPath: server.appending("password").string) {
@@ -83,22 +98,48 @@ package struct LoginFolder {
         }
     }
 
-    /// A statement that fails if the role belongs to another system. Roles are shared by all databases of a server, so a
-    /// new password would lock that system out, and would give this one its tables.
-    private static func check(role: String, schema: String) -> String {
-        """
-        DO $do$
-        DECLARE
-            owner OID := (SELECT oid FROM pg_roles WHERE rolname = '\(role)');
-            other TEXT := (SELECT min(datname) FROM pg_shdepend JOIN pg_database ON pg_database.oid = dbid
-                WHERE refobjid = owner AND deptype = 'o' AND datname <> current_database());
-        BEGIN
-            IF other IS NOT NULL AND NOT EXISTS (SELECT FROM pg_namespace WHERE nspname = '\(schema)' AND nspowner = owner) THEN
-                RAISE EXCEPTION 'The role \(role) owns objects in the database %, so it belongs to another system. Nothing was changed. Run orderctl broker logins again with a --role-suffix of its own, such as --role-suffix staging.', other;
-            END IF;
-        END
-        $do$;
+    private func loadOrCreateID(in folder: FilePath) throws -> String {
+        let file: String = folder.appending("id").string
+        if !FileManager.default.fileExists(atPath: file) { try put(BrokerLogins.secret(), "id", in: folder) }
+        return try String(contentsOfFile: file, encoding: .utf8).filter { !$0.isWhitespace }
+    }
 
+    /// Statements that fail if the role belongs to another system. Roles are shared by all databases of a server, so a
+    /// new password would lock that system out, and would give this one its tables.
+    ///
+    /// A copy of a database has the same owners, so the owner of the schema counts only if the role has no folder's id.
+    private static func check(role: String, schema: String, id: String) -> String {
+        """
+        \(lookUp(role: role))
+        IF other_database IS NOT NULL AND NOT take_over AND role_comment <> '\(commentPrefix)\(id)' AND (
+            role_comment LIKE '\(commentPrefix)%'
+            OR NOT EXISTS (SELECT FROM pg_namespace WHERE nspname = '\(schema)' AND nspowner = role_id)
+        ) THEN
+            RAISE EXCEPTION 'The role \(role) owns objects in the database %, so it may belong to another system. Nothing was changed. Run orderctl broker logins again with a --role-suffix of its own, such as --role-suffix staging.', other_database
+                USING HINT = 'To take over the roles, run psql with -c "SET order_events.take_over = on" before -f. This locks out programs that use the passwords of another folder.';
+        END IF;
+
+        """
+    }
+
+    /// Statements that store the folder's id in the role's comment, unless the role may belong to another system, or an
+    /// administrator has written the comment.
+    private static func mark(role: String, id: String) -> String {
+        """
+        \(lookUp(role: role))
+        IF take_over OR (other_database IS NULL AND (role_comment = '' OR role_comment LIKE '\(commentPrefix)%')) THEN
+            COMMENT ON ROLE "\(role)" IS '\(commentPrefix)\(id)';
+        END IF;
+        """
+    }
+
+    /// Statements that set the script's variables for a role, which need not exist.
+    private static func lookUp(role: String) -> String {
+        """
+        role_id := (SELECT oid FROM pg_roles WHERE rolname = '\(role)');
+        role_comment := coalesce(shobj_description(role_id, 'pg_authid'::name), '');
+        other_database := (SELECT min(datname) FROM pg_shdepend JOIN pg_database ON pg_database.oid = dbid
+            WHERE refobjid = role_id AND deptype = 'o' AND datname <> current_database());
         """
     }
 

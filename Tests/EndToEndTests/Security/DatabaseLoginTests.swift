@@ -100,14 +100,7 @@ struct DatabaseLoginTests {
         try await TestPostgreSQL.withServer { server in
             let folder = try TemporaryDirectory("two-systems")
             func prepare(_ database: TestPostgreSQL, _ flags: String...) async throws -> FinishedProgram {
-                let into = folder.text(of: database.name)
-                let address = "127.0.0.1:\(database.port)/\(database.name)"
-                let arguments = ["broker", "logins", "--into", into, "--database", address] + flags
-                try #require(try await ProgramUnderTest.run("orderctl", arguments).exit == .code(0))
-                return try await ProgramUnderTest.run(
-                    "/usr/bin/psql",
-                    ["-f", "\(into)/postgresql/logins.sql", database.url]
-                )
+                try await runScript(from: folder.text(of: database.name), on: database, flags: flags)
             }
             let shop = try await server.createDatabase(named: "shop")
             let staging = try await server.createDatabase(named: "staging")
@@ -132,6 +125,96 @@ struct DatabaseLoginTests {
         }
     }
 
+    @Test("the script of the same folder prepares a second, empty database")
+    func sameFolder() async throws {
+        try await withShop { shop, folder in
+            let second = try await shop.createDatabase()
+            let result = try await runScript(from: folder.text(of: "shop"), on: second)
+            #expect(result.error == "")
+            try await second.login(as: "inventory").query("CREATE TABLE inventory.stock (sku TEXT)")
+        }
+    }
+
+    @Test("the script of another folder changes no password for a copy of the database, unless it is overridden")
+    func copiedDatabase() async throws {
+        try await withShop { shop, folder in
+            let copy = try await shop.createDatabase(named: "copy", "TEMPLATE shop")
+            let passwords = "SELECT rolname, rolpassword FROM pg_authid ORDER BY 1"
+            let before = try await shop.query(passwords)
+            let refused = try await runScript(from: folder.text(of: "other"), on: copy)
+            let after = try await shop.query(passwords)
+            let takeOver = "SET order_events.take_over = on"
+            #expect(refused.error.contains(takeOver), "\(refused)")
+            #expect(after == before)
+
+            let forced = try await runScript(from: folder.text(of: "other"), on: copy, options: ["-c", takeOver])
+            #expect(forced.error == "")
+            let repeated = try await runScript(from: folder.text(of: "other"), on: copy)
+            #expect(repeated.error == "")
+        }
+    }
+
+    @Test("a new folder replaces a lost one if the roles own nothing in another database")
+    func lostFolder() async throws {
+        try await withShop { shop, folder in
+            let second = try await shop.createDatabase()
+            for database in [shop, second] {
+                let result = try await runScript(from: folder.text(of: "new"), on: database)
+                #expect(result.error == "")
+            }
+        }
+    }
+
+    @Test("a role without an id must own its schema, and gets the id only while it owns nothing in another database")
+    func roleWithoutID() async throws {
+        try await withShop { shop, folder in
+            let logins = folder.text(of: "shop")
+            try await shop.query("COMMENT ON ROLE inventory IS NULL")
+            _ = try await shop.createDatabase(named: "copy", "TEMPLATE shop")
+            let empty = try await shop.createDatabase()
+            let accepted = try await runScript(from: logins, on: shop)
+            #expect(accepted.error == "")
+            let refused = try await runScript(from: logins, on: empty)
+            #expect(refused.error.contains("The role inventory owns objects"), "\(refused)")
+
+            try await shop.query("DROP DATABASE copy")
+            for database in [shop, empty] {
+                let result = try await runScript(from: logins, on: database)
+                #expect(result.error == "")
+            }
+        }
+    }
+
+    @Test("the script keeps an administrator's comment on a role")
+    func administratorsComment() async throws {
+        try await withShop { shop, folder in
+            try await shop.query("COMMENT ON ROLE inventory IS 'Warehouse team'")
+            let result = try await runScript(from: folder.text(of: "shop"), on: shop)
+            let comment = try await shop.query("SELECT shobj_description('inventory'::regrole, 'pg_authid')")
+            #expect(result.error == "")
+            #expect(comment == "Warehouse team")
+        }
+    }
+
+    @Test("a failed ALTER ROLE does not put the password into the server's log")
+    func failedPasswordChange() async throws {
+        try await TestPostgreSQL.withServer { server in
+            let folder = try TemporaryDirectory("failed-password")
+            let administrator = try await server.createRole("CREATEROLE")
+            let shop = try await server.createDatabase(named: "shop", "OWNER \(administrator)")
+            // Only a superuser can alter it.
+            try await server.query("CREATE ROLE inventory SUPERUSER")
+            _ = try await runScript(from: folder.text, on: shop.login(as: administrator))
+
+            let logins = try BrokerLogins.read(folder.path.appending("operator/logins.json"))
+            let password: String = try #require(logins?.password(of: "inventory"))
+            let data = FilePath(try await server.query("SHOW data_directory"))
+            let log = try String(contentsOfFile: data.removingLastComponent().appending("log").string, encoding: .utf8)
+            #expect(log.contains("ERROR:  Cannot set the password of the role inventory"))
+            #expect(!log.contains(password))
+        }
+    }
+
     @Test("the script names the administrator's role, because CURRENT_USER as a grantee crashes some servers")
     func grantee() async throws {
         try await TestPostgreSQL.withServer { server in
@@ -151,6 +234,32 @@ struct DatabaseLoginTests {
             #expect(result.error == "", "\(result)")
             #expect(try await shop.query("SELECT pg_has_role('\(administrator)', 'inventory', 'MEMBER')") == "t")
         }
+    }
+
+    /// Runs a server whose database `shop` has the logins of the subfolder `shop`.
+    private func withShop(_ body: (TestPostgreSQL, TemporaryDirectory) async throws -> Void) async throws {
+        try await TestPostgreSQL.withServer { server in
+            let folder = try TemporaryDirectory("login-folders")
+            let shop = try await server.createDatabase(named: "shop")
+            let result = try await runScript(from: folder.text(of: "shop"), on: shop)
+            try #require(result.error == "")
+            try await body(shop, folder)
+        }
+    }
+
+    /// Writes the logins with the `flags` of orderctl, and runs their script with the `options` of psql.
+    private func runScript(
+        from folder: String,
+        on database: TestPostgreSQL,
+        flags: [String] = [],
+        options: [String] = []
+    ) async throws -> FinishedProgram {
+        let address = "127.0.0.1:\(database.port)/\(database.name)"
+        let arguments: [String] = ["broker", "logins", "--into", folder, "--database", address] + flags
+        let written = try await ProgramUnderTest.run("orderctl", arguments)
+        try #require(written.exit == .code(0), "\(written.error)")
+        let script = "\(folder)/postgresql/logins.sql"
+        return try await ProgramUnderTest.run("/usr/bin/psql", options + ["-f", script, database.url])
     }
 
     /// Like `orderctl database copy` with the administrator's login.
