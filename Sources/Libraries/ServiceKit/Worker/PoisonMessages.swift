@@ -30,9 +30,10 @@ package final class PoisonMessages: Sendable {
             """
     )
 
-    /// The number of returns. Versions of RabbitMQ differ in whether a first delivery has the header.
+    /// The number of returns. A first delivery can have the count of another queue, because a shovel copies the header.
     package static func returns(of delivery: Delivery) -> Int {
-        Int(clamping: max(0, delivery.headers["x-delivery-count"]?.integer ?? 0))
+        guard delivery.wasRedelivered else { return 0 }
+        return Int(clamping: max(0, delivery.headers["x-delivery-count"]?.integer ?? 0))
     }
 
     static func isSuspect(_ delivery: Delivery) -> Bool {
