@@ -66,7 +66,8 @@ groups:
         labels: { severity: critical }
         annotations: { summary: 'RabbitMQ nodes that do not respond: {{ $value }}' }
       - alert: DeadLetters
-        expr: rabbitmq_detailed_queue_messages_ready{queue=~".+[.]dead"} > 0
+        # Messages are not ready while the dashboard or a command reads them.
+        expr: rabbitmq_detailed_queue_messages{queue=~".+[.]dead"} > 0
         for: 15m
         labels: { severity: warning }
         annotations: { summary: 'Dead letters in {{ $labels.queue }}: {{ $value }}' }

@@ -82,7 +82,9 @@ tests:
     input_series:
       - { series: 'rabbitmq_detailed_queue_messages_ready{vhost="/",queue="inventory"}', values: '0x5 9x20 0x10' }
       - { series: 'rabbitmq_detailed_queue_consumers{vhost="/",queue="inventory"}', values: '1x5 0x20 1x10' }
-      - { series: 'rabbitmq_detailed_queue_messages_ready{vhost="/",queue="inventory.dead"}', values: '0x5 3x20 0x10' }
+      - { series: 'rabbitmq_detailed_queue_messages{vhost="/",queue="inventory.dead"}', values: '0x5 3x20 0x10' }
+      # In minute 22, a reader holds the dead letters.
+      - { series: 'rabbitmq_detailed_queue_messages_ready{vhost="/",queue="inventory.dead"}', values: '0x5 3x15 0 3x3 0x10' }
       - { series: 'rabbitmq_detailed_queue_consumers{vhost="/",queue="inventory.dead"}', values: '0x35' }
     alert_rule_test:
       - { eval_time: 5m, alertname: NoConsumers, exp_alerts: [] }
