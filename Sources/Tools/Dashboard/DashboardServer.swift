@@ -45,6 +45,7 @@ package enum DashboardServer {
             // Only a dashboard that `up` has started has the environment of the workers.
             hasExamples: isStartedByUp && ExampleOrders.areHarmless(environment: environment)
         )
+        let listening = AsyncStream.makeStream(of: Void.self)
         let server = HTTPServer(
             router: DashboardRoutes(
                 pages: pages,
@@ -59,9 +60,12 @@ package enum DashboardServer {
         ) { port in
             // `orderctl up` prints the address itself.
             if !isStartedByUp { announce("http://127.0.0.1:\(port)/?token=\(token)") }
+            listening.continuation.finish()
         }
         let background = ClosureService {
             await cancelWhenGracefulShutdown {
+                // Scripts read the address from the first line, so no log line may precede it.
+                for await _ in listening.stream {}
                 await withTaskGroup(of: Void.self) { group in
                     group.addTask { await engine.run() }
                     group.addTask { try? await monitor.run() }

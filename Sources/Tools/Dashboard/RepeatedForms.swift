@@ -20,8 +20,8 @@ actor RepeatedForms {
         to request: Request,
         with action: @escaping @Sendable (Request) async throws -> Response
     ) async throws -> Response {
-        // A script has neither header of a browser, and repeats a request on purpose.
-        guard DashboardAccess.isSameOrigin(request) else { return try await action(request) }
+        // A script sends a key instead of a cookie, and repeats a request on purpose.
+        guard request.bearerToken == nil else { return try await action(request) }
         try request.checkLength(limit: Self.maxSize)
         var request: Request = request
         let body: ByteBuffer = try await request.collectBody(upTo: Self.maxSize)

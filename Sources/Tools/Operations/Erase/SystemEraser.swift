@@ -199,16 +199,26 @@ package struct SystemEraser {
         let addresses: [String] = Set(texts.filter(Contact.isEmail).map { $0.lowercased() })
             .filter { $0 != erasure.email }.sorted()
         for start in stride(from: 0, to: addresses.count, by: 1_000) {
-            let owner = Erasure(
-                customerID: erasure.customerID,
-                email: addresses[start],
-                otherAddresses: Array(addresses[start...].prefix(1_000).dropFirst()),
-                personalData: erasure.personalData
-            )
-            // This table is the last one of a search.
-            let jobs: [String] = try await search(for: owner, after: "job_outcomes:").mentions
-            try await apply(owner, to: Set(jobs).sorted(), keeping: .email)
+            let batch: [String] = Array(addresses[start...].prefix(1_000))
+            do {
+                try await eraseJobResults(with: batch)
+            } catch let error as CommandError where error.message.contains("other_addresses:") {
+                // An order service before 1.6.0 refuses this member.
+                for address in batch { try await eraseJobResults(with: [address]) }
+            }
         }
+    }
+
+    private mutating func eraseJobResults(with addresses: [String]) async throws {
+        let owner = Erasure(
+            customerID: erasure.customerID,
+            email: addresses[0],
+            otherAddresses: Array(addresses.dropFirst()),
+            personalData: erasure.personalData
+        )
+        // This table is the last one of a search.
+        let jobs: [String] = try await search(for: owner, after: "job_outcomes:").mentions
+        try await apply(owner, to: Set(jobs).sorted(), keeping: .email)
     }
 
     /// Changes the order service's rows about orders, other subjects, and the event ids of jobs.
