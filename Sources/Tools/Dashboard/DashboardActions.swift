@@ -59,17 +59,26 @@ struct DashboardActions: Sendable {
             var count: Int64
             /// Present if the box is checked.
             var unlimited: String?
+            /// Present in the form *Add the product*, which leaves an existing product unchanged.
+            var new: String?
             var back: String
         }
         let form = try await request.form(Form.self)
         let client = ServiceClient(try await pages.location())
         let (sku, name) = (form.product.withoutOuterSpaces, form.name.isEmpty ? nil : form.name)
         guard sku.isSKU else { throw HTTPProblem(.badRequest, "The SKU \(String.skuRule).") }
-        let (add, set): (Int64?, Int64?) = form.unlimited == nil ? (form.count, nil) : (nil, CatalogProduct.unlimited)
+        let back = String(form.back.drop { $0 == "/" })
+        let isNew: Bool = form.new != nil
+        if isNew, try await !client.stock(of: sku).isEmpty {
+            return .redirect(from: request, to: back + PageAddress.query(["exists": sku]))
+        }
+        // If two forms create the product at the same time, adding would double its stock.
+        let set: Int64? = form.unlimited != nil ? CatalogProduct.unlimited : isNew ? form.count : nil
+        let add: Int64? = set == nil ? form.count : nil
         guard try await client.changeStock(of: sku, add: add, set: set, name: name) != nil else {
             throw CommandError.negativeResult("Product \(form.product) does not exist. Enter a name to create it.")
         }
-        return .redirect(from: request, to: String(form.back.drop { $0 == "/" }))
+        return .redirect(from: request, to: back + PageAddress.query(["added": isNew ? sku : nil]))
     }
 
     /// Runs a job now, gives it up or cancels it, and shows the result on the page that had the form.

@@ -8,7 +8,12 @@ extension DashboardPages {
         let service = address.path[1]
         let group = try await group(address.path[2], of: service)
         let references = try await references(of: Array(group.letters.prefix(GroupDetails.shown)))
-        let details = GroupDetails(group, service, references, root: address.root, mayChange: address.mayChange)
+        var details = GroupDetails(group, service, references, root: address.root, mayChange: address.mayChange)
+        if address.mayChange, group.cause == FailureGroup.unknownProduct {
+            details.product = await missingProduct(in: group)
+            let nextStep: String = details.product == nil ? "Now replay." : "Another product is still missing."
+            details.notice = await resultOfForm(address).map { "\($0) \(nextStep)" }
+        }
         return Page(title: "Failures in \(service)", section: "failures", regions: [region("group", details)])
     }
 
@@ -18,6 +23,29 @@ extension DashboardPages {
             throw HTTPProblem(.notFound, "These messages are no longer in the dead-letter queue.")
         }
         return group
+    }
+
+    /// Each SKU costs a request, so only the most frequent ones are looked up. If inventory does not respond, the error in the
+    /// dead letter is the latest information.
+    private func missingProduct(in group: FailureGroup) async -> String? {
+        for (sku, _) in group.values.prefix(50) where await product(sku) == nil { return sku }
+        return nil
+    }
+
+    private func resultOfForm(_ address: PageAddress) async -> String? {
+        guard let sku = address.query["added"] ?? address.query["exists"], let product = await product(sku) else {
+            return nil
+        }
+        let text = "\(product.name) (\(product.sku)), stock \(product.stock?.description ?? "unlimited")."
+        return address.query["added"] == nil
+            ? "Nothing was changed, because this product exists: \(text)" : "Added \(text)"
+    }
+
+    private func product(_ sku: String) async -> StockedProduct? {
+        let products: [StockedProduct]? = await withTimeout(.seconds(2)) {
+            (try? await ServiceClient(location(), http: monitor.http).stock(of: sku)) ?? []
+        }
+        return products?.first
     }
 }
 
@@ -43,7 +71,9 @@ struct GroupDetails {
     let letters: [Letter]
     let hidden: String?
     /// The product to add, if the error is an unknown product.
-    let product: String?
+    var product: String?
+    /// The result of adding one.
+    var notice: String?
     let back: String
     let mayChange: Bool
 
@@ -66,7 +96,6 @@ struct GroupDetails {
                 )
             }
         hidden = group.letters.count > Self.shown ? "\(group.letters.count - Self.shown) more" : nil
-        product = group.cause == FailureGroup.unknownProduct ? group.values.first?.text : nil
         back = "failures/\(service)/\(group.id)"
     }
 }

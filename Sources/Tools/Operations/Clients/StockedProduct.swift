@@ -4,7 +4,7 @@ import ProductCatalog
 import ServiceKit
 
 /// A product as inventory returns it.
-package struct StockedProduct: Codable {
+package struct StockedProduct: Codable, Sendable {
     package var sku: String
     /// Only if the SKU is such a number.
     var productId: Int64?
