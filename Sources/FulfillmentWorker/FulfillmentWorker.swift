@@ -18,6 +18,11 @@ enum FulfillmentWorker {
         settings: Settings.init
     ) { settings, worker in
         worker.expireOrders(in: "fulfillments", id: "order_id")
+        worker.compareWithOtherWorkers("carrier.url", settings.carrierURL, isSecret: true)
+        worker.compareWithOtherWorkers("shipping.manual", "\(settings.isManual)")
+        worker.compareWithOtherWorkers("payment.require", settings.requirement.rawValue)
+        worker.compareWithOtherWorkers("payment.deadline", "\(settings.deadline)")
+        worker.compareWithOtherWorkers("payment.grace", "\(settings.grace)")
         followOrders(settings, worker)
         Steps(settings: settings, database: worker.database).add(to: worker)
     }

@@ -15,6 +15,8 @@ struct NotificationSettings: Sendable {
 
     var transport: EmailTransport
     var smsTransport: SMSTransport
+    let hasDefaultTransport: Bool
+    let hasDefaultSMSTransport: Bool
     var directory: String
     var sender: Mailbox?
     var shop: Shop
@@ -43,6 +45,8 @@ struct NotificationSettings: Sendable {
     init(reading reader: inout SettingsReader) {
         transport = reader.choice("notification.transport", default: .log, "transport for emails")
         smsTransport = reader.choice("notification.sms.transport", default: .log, "transport for text messages")
+        hasDefaultTransport = !reader.isSet("notification.transport")
+        hasDefaultSMSTransport = !reader.isSet("notification.sms.transport")
         directory = reader.text("notification.directory", default: ".run/mail", "maildir for the file transport")
         shop = Shop(reading: &reader)
         sender = Self.readSender(&reader, shopName: shop.values["name"])

@@ -20,6 +20,9 @@ enum WebhooksWorker {
             settings: EndpointSettings.init(reading:)
         ) { settings, worker in
             worker.permitRepeats()
+            worker.compareWithOtherWorkers("endpoint.url", settings.url, isSecret: true)
+            worker.compareWithOtherWorkers("endpoint.events", settings.events?.joined(separator: ","), isSecret: true)
+            worker.compareWithOtherWorkers("endpoint.personal", "\(settings.sendsPersonalData)")
             let policy = BreakerPolicy(pause: .seconds(1), maxPause: .seconds(30))
             let breaker = worker.circuitBreaker("endpoint", policy: policy)
             let endpoint = Endpoint(settings)

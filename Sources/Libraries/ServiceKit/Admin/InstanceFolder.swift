@@ -1,3 +1,4 @@
+import Curl
 import FoundationEssentials
 import Glibc
 package import Logging
@@ -92,6 +93,42 @@ package struct InstanceFolder: Sendable {
             withIntermediateDirectories: true
         )
         return try .open(path, .writeOnly, options: [.create, .noFollow, .closeOnExec], permissions: .ownerReadWrite)
+    }
+
+    // MARK: - Settings
+
+    private struct WorkerFile: Codable {
+        let database: String?
+        let settings: [String: String]
+    }
+
+    /// Makes this process a ``LocalWorker`` for those that start later. It uses a file, because they may have no key for its routes.
+    ///
+    /// ``register(_:host:port:logger:)`` reports a folder that cannot be written, and deletes the file after the process has ended.
+    func share(_ settings: [String: String], of service: String, database: DatabaseLocation) {
+        guard let file = try? create("instances/\(service).\(getpid()).json"),
+            flock(file.rawValue, LOCK_EX | LOCK_NB) == 0
+        else {
+            return
+        }
+        try? file.resize(to: 0)
+        _ = try? file.writeAll(JSONEncoder().encode(WorkerFile(database: database.identity, settings: settings)))
+    }
+
+    func workers(of service: String, database: DatabaseLocation) async -> [LocalWorker] {
+        var workers: [LocalWorker] = []
+        for instance in instances where instance.service == service {
+            let probe = HTTPClient.Request("GET", "\(instance.admin)/health/live", timeout: .seconds(2))
+            guard
+                let json = FileManager.default.contents(
+                    atPath: "\(directory)/instances/\(service).\(instance.pid).json"
+                ),
+                let file = try? JSONDecoder().decode(WorkerFile.self, from: json), file.database == database.identity,
+                (try? await HTTPClient(connections: 1).send(probe))?.status == 200
+            else { continue }
+            workers.append(LocalWorker(pid: instance.pid, settings: file.settings))
+        }
+        return workers
     }
 
     // MARK: - The key

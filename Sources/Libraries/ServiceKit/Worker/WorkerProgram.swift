@@ -188,6 +188,9 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
         let setup: WorkerSetup = try await database.runAtStart(storing: "a new product, database id or other data") {
             try await runSetUp(settings, database: database, outbox: outbox, keys: keys, context: context)
         }
+        for (key, value) in try await compareSettings(settings, setup, in: folder) {
+            broker.clientProperties[BrokerSettings.settingPropertyPrefix + key] = .string(value)
+        }
         let leases = HandlerLeases(setup.subscriptions, database: database, logger: logger)
         let firstStart: ClosedRange<Timestamp>? = try await database.runAtStart(storing: "a new handler") {
             try await leases.acquire()
@@ -264,6 +267,23 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
             outbox, deadline, worker,
         ]
         return services.compactMap(\.self)
+    }
+
+    /// Returns the values that all workers of the service should share.
+    private func compareSettings(
+        _ settings: AllSettings,
+        _ setup: WorkerSetup,
+        in folder: InstanceFolder?
+    ) async throws -> [String: String] {
+        setup.compareWithOtherWorkers("worker.filter", settings.worker.filter?.expression, isSecret: true)
+        let values: [String: String] = try await setup.comparedSettings.published(by: setup.database)
+        guard let folder, let check = setup.checkLocalWorker else { return values }
+        let process: ProcessInfo = .processInfo
+        for worker in await folder.workers(of: service, database: settings.database) {
+            try check(worker, settings.system != nil || process.isContainer || process.isDebianPackage)
+        }
+        if settings.admin.port != nil { folder.share(values, of: service, database: settings.database) }
+        return values
     }
 
     /// Runs the setup on a temporary database, because only the setup registers the handlers, and it needs the tables.

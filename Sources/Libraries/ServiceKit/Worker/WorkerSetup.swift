@@ -34,6 +34,10 @@ public final class WorkerSetup {
     var isOffline: Bool = false
     /// Set by ``requireSharedDatabase()``.
     var databaseID: SharedValue?
+    var comparedSettings: ComparedSettings = ComparedSettings()
+    /// Runs for each other worker before this one consumes. If it throws, the program does not start, so it must not throw if
+    /// `orderctl up`, the package's units or Docker Compose supervise the system.
+    package var checkLocalWorker: ((LocalWorker, _ isSupervised: Bool) throws -> Void)?
     let conflictCheck = DatabaseConflictMiddleware()
 
     var service: String { transactional.service }

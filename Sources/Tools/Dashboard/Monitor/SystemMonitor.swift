@@ -56,6 +56,7 @@ actor SystemMonitor {
         var services: [Service] = []
         var load: LoadHistory = LoadHistory()
         var missingEvents: MissingEventsReport = MissingEventsReport()
+        var settingDifferences: [SettingDifference] = []
 
         var outbox: Int { Int(orders.sum("outbox_pending")) }
     }
@@ -74,6 +75,7 @@ actor SystemMonitor {
     private var queues: Set<String> = []
     private var isCluster: Bool = false
     private var records: [String: ServiceRecord] = [:]
+    private var differences: (all: [SettingDifference], at: ContinuousClock.Instant) = ([], .now - .seconds(60))
     private var failures: [String: (groups: [FailureGroup], count: Int, at: ContinuousClock.Instant)] = [:]
     private var readingFailures: [String: Task<[FailureGroup], any Error>] = [:]
 
@@ -156,6 +158,7 @@ actor SystemMonitor {
             for await service in group { services.append(service) }
             return services.sorted { $0.name < $1.name }
         }
+        if new.services.contains(where: { $0.workers > 1 }) { new.settingDifferences = await settingDifferences(api) }
         for samples in await orders { new.orders.add(samples) }
         if await orders.isEmpty { new.orderServiceProblem = "no response at \(location.orderService)" }
         addRates(to: &new)
@@ -170,6 +173,11 @@ actor SystemMonitor {
             services = (known.names + [Topology.orderServiceName].filter { queues.contains("\($0).dead") }, .now)
         }
         return services.names
+    }
+
+    private func settingDifferences(_ api: ManagementAPI) async -> [SettingDifference] {
+        if differences.at.duration(to: .now) > .seconds(5) { differences = (await SettingDifference.read(api), .now) }
+        return differences.all
     }
 
     private func addRates(to new: inout State) {

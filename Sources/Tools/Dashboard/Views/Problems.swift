@@ -59,6 +59,9 @@ struct Problems {
             let text: String = "\(missing.text). To send them again, run: \(missing.remedy)"
             problems.append(Problem(text, isError: missing.isProblem))
         }
+        for difference in state.settingDifferences {
+            problems.append(Problem("\(difference.service): \(difference.text)", isError: false))
+        }
         if state.isManagementSilent {
             problems.append(Problem("RabbitMQ's management API does not respond; a node may be frozen"))
         }

@@ -79,6 +79,8 @@ package struct BrokerFacts: Sendable {
         var database: String?
         var databaseID: String?
         var awaitedTypes: [String] = []
+        /// Those that all workers of its service should share, by key.
+        var settings: [String: String] = [:]
     }
 
     /// Facts that the API reports only to a login with a certain tag (RabbitMQ guide *Management Plugin*).
@@ -111,18 +113,6 @@ package struct BrokerFacts: Sendable {
     static func read(_ location: SystemLocation) async throws(CommandError) -> BrokerFacts {
         struct Limits: Decodable {
             var value: Values
-        }
-        struct Entry: Decodable {
-            struct Queue: Decodable {
-                var name: String
-            }
-            var queue: Queue
-            var channelDetails: Values
-        }
-        struct Connection: Decodable {
-            var name: String
-            var user: String?
-            var clientProperties: Values?
         }
         let api = ManagementAPI(location)
         let host = api.virtualHost
@@ -161,19 +151,42 @@ package struct BrokerFacts: Sendable {
             .map { Permissions(user: $0.name) }
         // A login that may not list the nodes sees only its own connections.
         guard !skipped.contains(.nodes), facts.overview.disableStats != true else { return facts }
+        (facts.consumers, facts.connectionUsers) = try await readConnections(api)
+        return facts
+    }
+
+    static func readConnections(
+        _ api: ManagementAPI
+    ) async throws(CommandError) -> (consumers: [Consumer], users: [String]) {
+        struct Entry: Decodable {
+            struct Queue: Decodable {
+                var name: String
+            }
+            var queue: Queue
+            var channelDetails: Values
+        }
+        struct Connection: Decodable {
+            var name: String
+            var user: String?
+            var clientProperties: Values?
+        }
+        let host: String = api.virtualHost
         // Consumers before connections, so that the connection of each consumer is in the list unless it has ended.
-        let consumers: [Entry] = try await api.list("consumers/\(host)")
+        let entries: [Entry] = try await api.list("consumers/\(host)")
         let connections: [Connection] = try await api.list(
             "vhosts/\(host)/connections?columns=name,user,client_properties"
         )
-        facts.connectionUsers = connections.compactMap(\.user)
         let byName = Dictionary(connections.map { ($0.name, $0) }) { $1 }
-        facts.consumers = consumers.compactMap { consumer in
+        let consumers: [Consumer] = entries.compactMap { consumer in
             guard let connection = byName[consumer.channelDetails["connection_name"]?.text ?? ""] else {
                 return nil
             }
             let properties = connection.clientProperties ?? [:]
             let product = properties["product"]?.text
+            var settings: [String: String] = [:]
+            for (name, value) in properties.values where name.hasPrefix(BrokerSettings.settingPropertyPrefix) {
+                settings[String(name.trimmingPrefix(BrokerSettings.settingPropertyPrefix))] = value.text
+            }
             return Consumer(
                 queue: consumer.queue.name,
                 name: properties["connection_name"]?.text ?? product ?? "an unnamed client",
@@ -181,9 +194,10 @@ package struct BrokerFacts: Sendable {
                 product: product,
                 database: properties["database"]?.text,
                 databaseID: properties[BrokerSettings.databaseIDProperty]?.text,
-                awaitedTypes: (properties[BrokerSettings.awaitedTypesProperty]?.text ?? "").listElements
+                awaitedTypes: (properties[BrokerSettings.awaitedTypesProperty]?.text ?? "").listElements,
+                settings: settings
             )
         }
-        return facts
+        return (consumers, connections.compactMap(\.user))
     }
 }

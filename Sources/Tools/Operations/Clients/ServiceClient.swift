@@ -210,11 +210,3 @@ package struct ServiceClient: Sendable {
         }
     }
 }
-
-extension ProcessInfo {
-    /// Whether the command runs in a container of `compose.yaml`, whose entry point sets this variable.
-    package var isContainer: Bool { environment["ORDER_EVENTS_CONTAINER"] != nil }
-
-    /// Whether the command belongs to the system of the Debian package, whose units and `order-events-ctl` set this variable.
-    var isDebianPackage: Bool { environment["ORDER_EVENTS_DEBIAN"] != nil }
-}

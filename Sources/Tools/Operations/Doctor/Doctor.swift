@@ -47,6 +47,10 @@ package struct Doctor {
         }
         findings += await check.run(known).doctorFindings
         findings += ofBroker
+        findings += SettingDifference.all(among: consumers)
+            .map {
+                .warning($0.service, $0.text, "orderctl doctor  # after you have started them with the same settings")
+            }
         findings += await SharedFileChecks(client: client, records: known.records).findings(for: consumers)
         for index in findings.indices { findings[index].remedy = findings[index].remedy.map(adapted) }
         return findings
