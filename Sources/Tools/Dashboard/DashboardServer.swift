@@ -19,7 +19,7 @@ package enum DashboardServer {
         let settings = SystemLocation(reading: &reader)
         try reader.finish()
         // An invalid value has its default, because variables such as LOG_FORMAT may be meant for another program.
-        let log = LogSettings(reading: &reader)
+        let logger = LogSettings(reading: &reader).logger(label: "dashboard")
         let configuration = try ProgramFolder.own.configuration(environment: environment)
         // If a system is running, its address is in up.json. If it is starting, the pages say so.
         let isStartedByUp = environment[OrphanedProcesses.variable] != nil
@@ -32,9 +32,8 @@ package enum DashboardServer {
         let recorder = LoadRecorder(locate: locate)
         let missingEvents = MissingEventsMonitor(
             locate: locate,
-            store: store,
             interval: dashboard.checkInterval,
-            logger: log.logger(label: "dashboard")
+            logger: logger
         )
         let monitor = SystemMonitor(locate: locate, recorder: recorder, missingEvents: missingEvents)
         let engine = ReplayEngine(store: store, locate: locate)
@@ -66,6 +65,7 @@ package enum DashboardServer {
             await cancelWhenGracefulShutdown {
                 // Scripts read the address from the first line, so no log line may precede it.
                 for await _ in listening.stream {}
+                if let note = await running?.noteOnEarlierDiscards() { logger.configurationWarning(note) }
                 await withTaskGroup(of: Void.self) { group in
                     group.addTask { await engine.run() }
                     group.addTask { try? await monitor.run() }

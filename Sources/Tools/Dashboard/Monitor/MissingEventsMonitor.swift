@@ -7,7 +7,6 @@ actor MissingEventsMonitor {
     private static let shortInterval: Duration = .seconds(60)
 
     private let locate: @Sendable () async throws -> SystemLocation
-    private let store: RepairStore
     private let interval: Duration
     private let logger: Logger
     private(set) var report: MissingEventsReport = MissingEventsReport()
@@ -16,12 +15,10 @@ actor MissingEventsMonitor {
 
     init(
         locate: @escaping @Sendable () async throws -> SystemLocation,
-        store: RepairStore,
         interval: Duration,
         logger: Logger
     ) {
         self.locate = locate
-        self.store = store
         self.interval = interval
         self.logger = logger
     }
@@ -35,10 +32,7 @@ actor MissingEventsMonitor {
             }
             let start: ContinuousClock.Instant = .now
             let known: KnownServices = await KnownServices(ServiceClient(location), timeout: .seconds(5))
-            let new: MissingEventsReport = await MissingEventsCheck(location) { [store] in
-                try await RepairHistory(store)
-            }
-            .run(known)
+            let new: MissingEventsReport = await MissingEventsCheck(location).run(known)
             try Task.checkCancellation()
             if new.failure == nil { commands = commands.filter { known.names.contains($0.key) } }
             record(new)

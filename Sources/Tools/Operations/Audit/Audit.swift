@@ -411,7 +411,7 @@ package struct Audit {
         if !hasReadRepairs {
             hasReadRepairs = true
             do {
-                repairs = try await client.location.withExistingRepairs { try await RepairHistory($0) }
+                repairs = try await client.location.repairHistory()
             } catch {
                 report.notJudged.append("discarded events count as missing, because DASHBOARD_DATABASE cannot be read")
             }

@@ -7,9 +7,6 @@ import ServiceKit
 /// A purge, a deleted binding, a policy and another program's consumer all have one symptom: an event has no receipt, and is in no
 /// queue. ``MissingEventsSearch`` looks for it in one service. The check changes nothing, because a purge can be intended.
 package struct MissingEventsCheck: Sendable {
-    /// Reads the discarded and edited events; nil if the dashboard has no database yet.
-    package typealias Repairs = @Sendable () async throws -> RepairHistory?
-
     private static let maxEvents: Int = 10_000
     private static let maxAge: Duration = .seconds(7 * 86_400)
     /// Newer events are usually still being handled.
@@ -17,13 +14,11 @@ package struct MissingEventsCheck: Sendable {
     private static let timeoutPerService: Duration = .seconds(120)
 
     private let client: ServiceClient
-    private let repairs: Repairs
 
-    package init(_ location: SystemLocation, repairs: @escaping Repairs) {
+    package init(_ location: SystemLocation) {
         var client = ServiceClient(location, connections: 16)
         client.waitsForRateLimit = true
         self.client = client
-        self.repairs = repairs
     }
 
     @concurrent package func run(_ known: KnownServices) async -> MissingEventsReport {
@@ -37,7 +32,7 @@ package struct MissingEventsCheck: Sendable {
         var report = MissingEventsReport(events, limit: Self.maxEvents)
         await withTaskGroup(of: (String, MissingEventsSearch.Result?).self) { group in
             for service in known.names {
-                let search = MissingEventsSearch(service: service, client: client, repairs: repairs)
+                let search = MissingEventsSearch(service: service, client: client)
                 group.addTask { (service, await withTimeout(Self.timeoutPerService) { await search.run(events) }) }
             }
             for await (service, result) in group {

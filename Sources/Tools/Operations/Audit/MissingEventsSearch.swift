@@ -31,7 +31,6 @@ struct MissingEventsSearch: Sendable {
 
     let service: String
     let client: ServiceClient
-    let repairs: MissingEventsCheck.Repairs
 
     private var location: SystemLocation { client.location }
 
@@ -207,7 +206,12 @@ struct MissingEventsSearch: Sendable {
 
     /// Leaves out the discarded and the edited events, as a replay does.
     private func withoutRepaired(_ events: [LoggedEvent]) async throws -> [LoggedEvent] {
-        guard let history = try await reading("the discards in DASHBOARD_DATABASE", { try await repairs() }) else {
+        guard
+            let history = try await reading(
+                "the discards in DASHBOARD_DATABASE",
+                { try await location.repairHistory() }
+            )
+        else {
             return events
         }
         return events.filter {

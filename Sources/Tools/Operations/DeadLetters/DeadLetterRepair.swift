@@ -1,4 +1,3 @@
-import FoundationEssentials
 import OrderEvents
 import RabbitMQ
 import ServiceKit
@@ -84,21 +83,5 @@ package struct DeadLetterRepair: Sendable {
         guard outcome.isConfirmed else {
             throw CommandError.unavailable("RabbitMQ did not confirm the message (\(outcome)); try again.")
         }
-    }
-}
-
-extension SystemLocation {
-    /// Runs the body with the database of repairs.
-    package func withRepair<Result>(_ body: (DeadLetterRepair) async throws -> Result) async throws -> Result {
-        let store = try RepairStore(dashboard.database)
-        defer { store.close() }
-        let user = ProcessInfo.processInfo.userName
-        return try await body(DeadLetterRepair(location: self, store: store, user: user))
-    }
-
-    /// Runs the body with the database of repairs; nil if that is a file that does not exist.
-    func withExistingRepairs<Result>(_ body: (RepairStore) async throws -> Result) async throws -> Result? {
-        if case .sqlite(let path) = dashboard.database, !FileManager.default.fileExists(atPath: path) { return nil }
-        return try await withRepair { try await body($0.store) }
     }
 }

@@ -36,6 +36,13 @@ package struct RepairHistory: Sendable {
         try await self.init(store.database, at: .now)
     }
 
+    /// Adds the repairs of another database.
+    mutating func add(_ other: RepairHistory) {
+        setAside.formUnion(other.setAside)
+        discards.merge(other.discards, uniquingKeysWith: max)
+        copies.merge(other.copies) { own, _ in own }
+    }
+
     /// Nil unless the event, or an edited copy of it, was discarded and not restored.
     package func timeOfDiscard(of event: String, for service: String) -> Timestamp? {
         versions(of: event, for: service).compactMap { discards[Key(service: service, event: $0)] }.max()

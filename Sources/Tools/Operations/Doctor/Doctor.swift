@@ -42,10 +42,7 @@ package struct Doctor {
                 findings.problem(service, wait, remedy)
             }
         }
-        let check = MissingEventsCheck(location) { [location] in
-            try await location.withExistingRepairs { try await RepairHistory($0) }
-        }
-        findings += await check.run(known).doctorFindings
+        findings += await MissingEventsCheck(location).run(known).doctorFindings
         findings += ofBroker
         findings += SettingDifference.all(among: consumers)
             .map {

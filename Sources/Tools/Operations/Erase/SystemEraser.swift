@@ -137,7 +137,8 @@ package struct SystemEraser {
     /// Returns the orders with such events that no earlier run has recorded.
     private mutating func countWaitingEvents(of orders: [String]) async throws -> Set<String> {
         // `eraseRepairs` reports a database that cannot be read.
-        let earlier = (try? await client.location.withExistingRepairs { try await $0.waitingOrders() }) ?? []
+        let earlier =
+            (try? await client.location.dashboard.database.withExistingRepairs { try await $0.waitingOrders() }) ?? []
         let waiting = try await WaitingEvents(client: client).find(of: earlier.union(orders))
         report.waitingEvents = Set(waiting.map(\.event)).count
         report.waitingFor = Set(waiting.map(\.service)).sorted()
@@ -174,7 +175,17 @@ package struct SystemEraser {
     }
 
     private mutating func eraseRepairs(_ messages: MessageEraser, waiting: Set<String>) async throws {
-        let location = client.location.dashboard.database
+        let dashboard: DashboardSettings = client.location.dashboard
+        for location in [dashboard.database, dashboard.earlierDatabase].compactMap(\.self) {
+            try await eraseRepairs(messages, waiting: waiting, in: location)
+        }
+    }
+
+    private mutating func eraseRepairs(
+        _ messages: MessageEraser,
+        waiting: Set<String>,
+        in location: DatabaseLocation
+    ) async throws {
         if case .sqlite(let path) = location, !FileManager.default.fileExists(atPath: path) {
             return report.notReached.append(
                 "The dashboard's data, because \(path) does not exist. If the dashboard runs on another machine or in a "
@@ -183,7 +194,7 @@ package struct SystemEraser {
         }
         let store = try RepairStore(location)
         defer { store.close() }
-        report.discardedEvents = try await store.eraseDiscarded(messages, isDryRun: report.dryRun)
+        report.discardedEvents += try await store.eraseDiscarded(messages, isDryRun: report.dryRun)
         guard !report.dryRun else { return }
         try await store.eraseQuotedAddresses(erasure)
         let action = "started to erase the personal data of \(counted(report.orders.count, "order"))"

@@ -193,7 +193,7 @@ package struct JobCanceler {
             return (letters.compactMap(\.id), try await reader.counts(of: service)?.workers ?? 0)
         }
         deadLetters = Set(ids)
-        repairs = try await location.withExistingRepairs { try await RepairHistory($0) }
+        repairs = try await location.repairHistory()
         let jobs: RunningJobs = await client.runningJobs(of: service)
         running = Set(jobs.jobs.map(\.id))
         guard consumers > 0 else { return }

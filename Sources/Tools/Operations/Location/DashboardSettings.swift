@@ -10,6 +10,11 @@ package struct DashboardSettings: Sendable {
     package var keys: APIKeys?
     /// Replays, discarded messages, and who did what.
     package var database: DatabaseLocation
+    /// `.run/dashboard.db` in the current folder, if it exists although the system has another directory. Releases before 1.7.0
+    /// used it by default, so it can have discards of this system.
+    private(set) var earlierDatabase: DatabaseLocation?
+    /// Whether ``database`` is in the directory of the running system. If that file does not exist, nothing was discarded.
+    var isInSystemDirectory: Bool = false
     /// The base URL of the management UI for a browser, if `management.url` is an internal address.
     var management: String?
     /// The time between two checks for missing events.
@@ -39,6 +44,13 @@ package struct DashboardSettings: Sendable {
             isSecret: true,
             "the address of the management UI in the dashboard's links"
         ) { text throws(InvalidValue) in try WebAddress(text).url.replacing(/\/$/, with: "") }
+    }
+
+    /// Call this if `dashboard.database` is not set.
+    mutating func useDefaultDatabase(in directory: FilePath) {
+        let earlier: DatabaseLocation = database
+        database = .sqlite(path: directory.appending("dashboard.db").string)
+        if let identity = earlier.identity, identity != database.identity { earlierDatabase = earlier }
     }
 
     /// The value of `dashboard.database` for a system that `orderctl up` runs.

@@ -145,7 +145,7 @@ package struct EventReplay {
         guard !includes.discarded || !includes.edited else { return nil }
         let location = client.location
         do {
-            let repairs = try await location.withExistingRepairs { try await RepairHistory($0.database, at: .now) }
+            let repairs = try await location.repairHistory()
             if repairs == nil {
                 Progress.note(
                     "No discarded or edited events are known, because \(location.dashboard.database) does not exist. "

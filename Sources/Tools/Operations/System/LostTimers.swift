@@ -102,9 +102,7 @@ package struct LostTimers: Sendable {
     private func withoutDeadLetters(in queue: DeadLetterQueue) async throws -> Filter {
         let letters: [DeadLetter] = try await queue.count() == nil ? [] : queue.read(limit: .max, with: location.broker)
         let dead: Set<String> = Set(letters.compactMap(\.id))
-        let repairs: RepairHistory? = try await location.withExistingRepairs {
-            try await RepairHistory($0.database, at: .now)
-        }
+        let repairs: RepairHistory? = try await location.repairHistory()
         return { [service] timer in
             !dead.contains(timer.id) && repairs?.isSetAside(timer.id, for: service) != true
                 && repairs?.lastCopy(of: timer.id, for: service) ?? timer.id == timer.id

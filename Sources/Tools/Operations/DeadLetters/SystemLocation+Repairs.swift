@@ -1,0 +1,46 @@
+import FoundationEssentials
+import OrderEvents
+import ServiceKit
+
+extension SystemLocation {
+    /// Runs the body with the database of repairs.
+    package func withRepair<Result>(_ body: (DeadLetterRepair) async throws -> Result) async throws -> Result {
+        if let note = await noteOnEarlierDiscards() { Progress.note(note) }
+        let store = try RepairStore(dashboard.database)
+        defer { store.close() }
+        let user = ProcessInfo.processInfo.userName
+        return try await body(DeadLetterRepair(location: self, store: store, user: user))
+    }
+
+    /// The discarded and the edited events; nil if they are unknown, because no database of repairs was found.
+    func repairHistory() async throws -> RepairHistory? {
+        var history: RepairHistory? = try await dashboard.database.withExistingRepairs { try await RepairHistory($0) }
+        if history == nil, dashboard.isInSystemDirectory { history = try await RepairHistory(nil, at: .now) }
+        // If that file belongs to another system, none of its ids occurs in this one.
+        if let earlier = try await dashboard.earlierDatabase?.withExistingRepairs({ try await RepairHistory($0) }) {
+            history?.add(earlier)
+        }
+        return history
+    }
+
+    /// Nil unless ``DashboardSettings/earlierDatabase`` has messages that can be restored.
+    package func noteOnEarlierDiscards() async -> String? {
+        guard let earlier = dashboard.earlierDatabase,
+            let messages = try? await earlier.withExistingRepairs({ try await $0.discarded(limit: 1) }),
+            !messages.isEmpty
+        else { return nil }
+        return
+            "This system's discarded messages are in \(dashboard.database), but \(earlier) has some, too. If they belong "
+            + "to this system, set DASHBOARD_DATABASE=\(earlier) to list or restore them."
+    }
+}
+
+extension DatabaseLocation {
+    /// Runs the body with this database of repairs; nil if it is a file that does not exist.
+    func withExistingRepairs<Result>(_ body: (RepairStore) async throws -> Result) async throws -> Result? {
+        if case .sqlite(let path) = self, !FileManager.default.fileExists(atPath: path) { return nil }
+        let store = try RepairStore(self)
+        defer { store.close() }
+        return try await body(store)
+    }
+}
