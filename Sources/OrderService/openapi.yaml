@@ -356,6 +356,10 @@ paths:
           in: query
           description: With `desc`, the newest events come first, and `after` continues with older ones.
           schema: { enum: [asc, desc], default: asc }
+        - name: data
+          in: query
+          description: With `false`, the `data` of each event is an empty object.
+          schema: { type: boolean, default: true }
       responses:
         '200':
           description: A page of events.
@@ -469,6 +473,38 @@ paths:
               schema: { type: object, properties: { outcome: { $ref: '#/components/schemas/JourneyEntry' } } }
         '401': { $ref: '#/components/responses/Unauthorized' }
         '403': { $ref: '#/components/responses/Problem' }
+        '422': { $ref: '#/components/responses/Invalid' }
+        '429': { $ref: '#/components/responses/TryLater' }
+        '503': { $ref: '#/components/responses/TryLater' }
+    post:
+      operationId: listLastOutcomes
+      security: [{ key: [] }]
+      summary: Lists a service's last outcome for each of several logged events. Always requires a key with the scope `admin`.
+      parameters:
+        - { name: service, in: path, required: true, schema: { type: string } }
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                event_ids: { type: array, maxItems: 1000, items: { type: string, minLength: 1, maxLength: 255 } }
+      responses:
+        '200':
+          description: The outcomes that are stored, in any order.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [outcomes]
+                properties:
+                  outcomes: { type: array, items: { $ref: '#/components/schemas/JourneyEntry' } }
+        '400': { $ref: '#/components/responses/Problem' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Problem' }
+        '413': { $ref: '#/components/responses/Problem' }
+        '415': { $ref: '#/components/responses/Problem' }
         '422': { $ref: '#/components/responses/Invalid' }
         '429': { $ref: '#/components/responses/TryLater' }
         '503': { $ref: '#/components/responses/TryLater' }

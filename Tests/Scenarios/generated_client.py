@@ -114,6 +114,8 @@ def use_jobs(order: str) -> None:
     assert call("list_retrying_jobs", "inventory", limit=5).count == 0
     entry = next(entry for entry in call("show_order", order).journey if entry.service == "inventory")
     assert call("show_last_outcome", "inventory", event_id=entry.event_id).outcome.state == "done"
+    events = models.ListLastOutcomesBody(event_ids=[entry.event_id, "unknown"])
+    assert [outcome.state for outcome in call("list_last_outcomes", "inventory", body=events).outcomes] == ["done"]
 
 
 def use_administration(order: str) -> None:

@@ -13,6 +13,8 @@ struct EventLog: Sendable {
         var since: Timestamp?
         var until: Timestamp?
         var newestFirst = false
+        /// If false, each body is an empty object.
+        var withData: Bool = true
     }
 
     struct Entry: Hashable, Sendable {
@@ -35,7 +37,7 @@ struct EventLog: Sendable {
     }
 
     private static func rows(_ query: Query, after: String?, count: Int, in tx: Transaction) throws -> [Row] {
-        var sql: SQLStatement = "\(sql: select) WHERE true"
+        var sql: SQLStatement = "\(sql: select(withData: query.withData)) WHERE true"
         func add(_ condition: SQLStatement) { sql = "\(sql: sql) AND \(sql: condition)" }
         if let after { add(query.newestFirst ? "id < \(after)" : "id > \(after)") }
         if let type = query.type { add("type = \(type)") }
@@ -48,15 +50,19 @@ struct EventLog: Sendable {
 
     func event(_ id: String) async throws -> Entry? {
         try await database.read { tx in
-            try tx.queryOne(sql: "\(sql: Self.select) WHERE id IN (\(id), LOWER(\(id)))").map { try Entry(row: $0) }
+            try tx.queryOne(sql: "\(sql: Self.select(withData: true)) WHERE id IN (\(id), LOWER(\(id)))")
+                .map { try Entry(row: $0) }
         }
     }
 
-    private static let select: SQLStatement = """
-        SELECT id, events.at_ms AS at_ms, type, version, source, subject, traceparent, body, outbox.event_id AS unpublished,
-            (SELECT status FROM orders WHERE orders.id = events.subject) AS order_status
-        FROM events LEFT JOIN outbox ON outbox.event_id = events.id
-        """
+    private static func select(withData: Bool) -> SQLStatement {
+        let body: SQLStatement = withData ? "body" : "'{}' AS body"
+        return """
+            SELECT id, events.at_ms AS at_ms, type, version, source, subject, traceparent, \(sql: body),
+                outbox.event_id AS unpublished, (SELECT status FROM orders WHERE orders.id = events.subject) AS order_status
+            FROM events LEFT JOIN outbox ON outbox.event_id = events.id
+            """
+    }
 
     /// The types of the events that each order has had, including listed types whose events have expired.
     static func types(ofOrders ids: [String], in tx: Transaction) throws -> [String: Set<String>] {

@@ -41,7 +41,8 @@ struct EventRoutes: Sendable {
             subject: query.text("subject"),
             since: query.value("since", "must be an RFC 3339 time") { Timestamp($0) },
             until: query.value("until", "must be an RFC 3339 time") { Timestamp($0) },
-            newestFirst: query.value("sort", "must be asc or desc") { ["asc": false, "desc": true][$0] } ?? false
+            newestFirst: query.value("sort", "must be asc or desc") { ["asc": false, "desc": true][$0] } ?? false,
+            withData: query.value("data", "must be true or false") { Bool($0) } ?? true
         )
         try query.finish()
         let page = try await log.events(selection)

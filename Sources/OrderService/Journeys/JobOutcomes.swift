@@ -77,6 +77,20 @@ enum JobOutcomes {
         return try tx.query(sql: select).compactMap { try JourneyEntry(withSubject: $0) }
     }
 
+    /// The last entry of each of these logged events at one service.
+    static func lastEntries(of events: [String], at service: String, in tx: Transaction) throws -> [JourneyEntry] {
+        // `|| ''` hides the indexes that begin with the service.
+        let select: SQLStatement = """
+            SELECT \(sql: JourneyEntry.columns) FROM job_outcomes WHERE event_id \(in: events) AND service || '' = \(service)
+            UNION ALL SELECT \(sql: JourneyEntry.columns)
+            FROM (SELECT id, subject FROM events WHERE id \(in: events)) AS wanted CROSS JOIN journey
+            WHERE order_id = wanted.subject AND service = \(service) AND event_id = wanted.id
+            ORDER BY at_ms, number
+            """
+        let entries: [JourneyEntry] = try tx.query(sql: select).compactMap { try JourneyEntry($0) }
+        return Array(Dictionary(entries.map { ($0.eventID, $0) }) { $1 }.values)
+    }
+
     /// Deletes the entries that arrived before a time, oldest first; returns how many. An id need not contain a time.
     static func prune(before time: Timestamp, limit: Int, in database: Database) async throws -> Int {
         let key: SQLStatement = "event_id, service, attempt, state"

@@ -11,6 +11,9 @@ struct JobRoutes: Sendable {
     func add(to router: Router<ServiceRequestContext>) {
         router.get("/jobs/{service}/retrying") { try await retrying($0, of: $1.pathParameter("service")) }
         router.get("/jobs/{service}/last") { try await last($0, of: $1.pathParameter("service")) }
+        router.post("/jobs/{service}/last") { request, context in
+            try await request.withJSONBody { try await lastOfEach($0, of: context.pathParameter("service")) }
+        }
     }
 
     /// A job whose retry is due has left its retry queue, so a lost outcome cannot keep it in the list.
@@ -49,6 +52,18 @@ struct JobRoutes: Sendable {
         return Response.json { json in
             json.member("count", count)
             json.member("subject", wanted)
+            json.member("outcomes", array: { json in for entry in entries { json.value(json: entry.json) } })
+        }
+    }
+
+    private func lastOfEach(_ body: [UInt8], of service: String) async throws -> Response {
+        var reader = try FieldReader(requestBody: body)
+        let ids: [String] = reader.identifiers("event_ids", limit: 1_000)
+        try reader.finish()
+        let entries: [JourneyEntry] = try await database.read(timeout: Self.timeout) {
+            try JobOutcomes.lastEntries(of: ids, at: service, in: $0)
+        }
+        return Response.json { json in
             json.member("outcomes", array: { json in for entry in entries { json.value(json: entry.json) } })
         }
     }

@@ -134,6 +134,23 @@ public struct EventReceipts: Sendable {
         )
     }
 
+    /// JSON for `GET /receipts?only=ids`. The database writes it, because `doctor` reads 10,000 ids from each service.
+    static func pageOfIDs(after eventID: String, limit: Int, in database: Database) async throws -> [UInt8] {
+        try await database.read { tx in
+            let ids: SQLStatement = tx.isPostgreSQL ? "CAST(json_agg(event_id) AS TEXT)" : "json_group_array(event_id)"
+            let page: Row? = try tx.queryOne(
+                sql: """
+                    SELECT \(sql: ids) AS ids, CASE WHEN COUNT(*) = \(limit) THEN MAX(event_id) END AS last
+                    FROM (SELECT event_id FROM event_receipts WHERE event_id > \(eventID) ORDER BY event_id LIMIT \(limit)) AS page
+                    """
+            )
+            return try JSONWriter.object { json in
+                json.member("event_ids", json: Array((try page?.textIfPresent("ids") ?? "[]").utf8))
+                json.member(next: try page?.textIfPresent("last"))
+            }
+        }
+    }
+
     /// Receipts in the order of the event ids, for `GET /receipts`.
     package static func receipts(after eventID: String, limit: Int, in database: Database) async throws -> [Row] {
         try await database.read { transaction in

@@ -425,13 +425,18 @@ public final class WorkerSetup {
         if !taken.contains("/queued-timers") { QueuedTimers.addRoutes(to: routes, database: database) }
     }
 
-    /// `GET /receipts?after=<event id>&limit=N`: the events that the service has applied, for `orderctl audit`.
+    /// `GET /receipts?after=<event id>&limit=N`: the events that the service has applied, for `orderctl audit`. With `only=ids`, it
+    /// returns `event_ids` instead of `receipts`.
     func addReceiptsRoute() {
         routes.get("/receipts") { [database] request, _ in
             var query = QueryReader(request)
             let limit = query.integer("limit", in: 1...10_000, default: 1_000)
             let after = query.text("after") ?? ""
+            let isOnlyIDs: Bool = query.text("only") == "ids"
             try query.finish()
+            if isOnlyIDs {
+                return Response.json(try await EventReceipts.pageOfIDs(after: after, limit: limit, in: database))
+            }
             let receipts = try await EventReceipts.receipts(after: after, limit: limit, in: database)
             let page = try JSONWriter.object { json in
                 try json.member("receipts", array: { json in for row in receipts { try json.receipt(row) } })

@@ -9,6 +9,7 @@ actor MissingEventsMonitor {
     private let locate: @Sendable () async throws -> SystemLocation
     private let interval: Duration
     private let logger: Logger
+    private let deadLetters: DeadLetterCache = DeadLetterCache()
     private(set) var report: MissingEventsReport = MissingEventsReport()
     /// The command of each service's last finding. It stays while the service cannot be checked, so that it is logged only once.
     private var commands: [String: String] = [:]
@@ -32,7 +33,7 @@ actor MissingEventsMonitor {
             }
             let start: ContinuousClock.Instant = .now
             let known: KnownServices = await KnownServices(ServiceClient(location), timeout: .seconds(5))
-            let new: MissingEventsReport = await MissingEventsCheck(location).run(known)
+            let new: MissingEventsReport = await MissingEventsCheck(location, deadLetters: deadLetters).run(known)
             try Task.checkCancellation()
             if new.failure == nil { commands = commands.filter { known.names.contains($0.key) } }
             record(new)

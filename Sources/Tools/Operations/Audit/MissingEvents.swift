@@ -22,7 +22,7 @@ package struct MissingEvents: Sendable {
     /// Nil if the count is not positive.
     ///
     /// - Parameter events: Those without a receipt. Queues can be counted, but not searched, so it is unknown which of them are missing.
-    init?(_ count: Int, among events: [LoggedEvent], of service: String) {
+    init?(_ count: Int, among events: [EventSummary], of service: String) {
         let times: [String] = events.map(\.time)
         guard count > 0, let first = times.min(), let last = times.max() else { return nil }
         self.service = service

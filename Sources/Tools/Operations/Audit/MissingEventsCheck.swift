@@ -14,16 +14,18 @@ package struct MissingEventsCheck: Sendable {
     private static let timeoutPerService: Duration = .seconds(120)
 
     private let client: ServiceClient
+    private let deadLetters: DeadLetterCache
 
-    package init(_ location: SystemLocation) {
+    package init(_ location: SystemLocation, deadLetters: DeadLetterCache = DeadLetterCache()) {
         var client = ServiceClient(location, connections: 16)
         client.waitsForRateLimit = true
         self.client = client
+        self.deadLetters = deadLetters
     }
 
     @concurrent package func run(_ known: KnownServices) async -> MissingEventsReport {
         if let error = known.errors.records { return MissingEventsReport(failure: error.message) }
-        let events: [LoggedEvent]
+        let events: [EventSummary]
         do {
             events = try await newestEvents()
         } catch {
@@ -32,7 +34,7 @@ package struct MissingEventsCheck: Sendable {
         var report = MissingEventsReport(events, limit: Self.maxEvents)
         await withTaskGroup(of: (String, MissingEventsSearch.Result?).self) { group in
             for service in known.names {
-                let search = MissingEventsSearch(service: service, client: client)
+                let search = MissingEventsSearch(service: service, client: client, deadLetters: deadLetters)
                 group.addTask { (service, await withTimeout(Self.timeoutPerService) { await search.run(events) }) }
             }
             for await (service, result) in group {
@@ -43,21 +45,18 @@ package struct MissingEventsCheck: Sendable {
         return report
     }
 
-    /// In the order of their ids, and without their bodies. It selects them by id, because the time has no index.
-    private func newestEvents() async throws(CommandError) -> [LoggedEvent] {
+    /// In the order of their ids. It selects them by id, because the time has no index.
+    private func newestEvents() async throws(CommandError) -> [EventSummary] {
         let start: Timestamp = .now + (.zero - Self.maxAge)
         let end: Timestamp = .now + (.zero - Self.minAge)
         let firstID: String = UUIDv7(firstAt: start).description
-        var events: [LoggedEvent] = []
+        var events: [EventSummary] = []
         var next: String? = UUIDv7(firstAt: end).description
         while let after = next, after > firstID, events.count < Self.maxEvents {
             let limit: Int = min(LoggedEvent.pageSize, Self.maxEvents - events.count)
-            let page = try await client.events(EventQuery(), after: after, limit: limit, newestFirst: true)
+            let page: EventSummary.Page = try await client.eventSummaries(before: after, limit: limit)
             // An event that a handler has published has the time of its cause in its id.
-            for var event in page.events where event.id > firstID && event.time <= end.text {
-                event.data = .null
-                events.append(event)
-            }
+            events += page.events.filter { [last = end.text] in $0.id > firstID && $0.time <= last }
             next = page.next
         }
         return events.reversed()

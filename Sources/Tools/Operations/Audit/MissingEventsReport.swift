@@ -14,7 +14,7 @@ package struct MissingEventsReport: Sendable {
         self.failure = failure
     }
 
-    init(_ events: [LoggedEvent], limit: Int) {
+    init(_ events: [EventSummary], limit: Int) {
         let times: [String] = events.map(\.time)
         guard let first = times.min(), let last = times.max() else {
             scope = "the log has no event from the last 7 days that is older than 30 s"
@@ -27,6 +27,15 @@ package struct MissingEventsReport: Sendable {
     private var sorted: [(key: String, value: MissingEventsSearch.Result)] { results.sorted { $0.key < $1.key } }
 
     package var findings: [MissingEvents] { sorted.compactMap(\.value.missing) }
+
+    /// Describes the events that have left the dead letters for an unknown reason.
+    var unexplained: [String] {
+        sorted.filter { $0.value.unexplained > 0 }
+            .map {
+                "\($0.key): \(counted($0.value.unexplained, "dead-lettered event")) left \($0.key).dead, either discarded or edited "
+                    + "by an operator, or lost in a purge; which is unknown, because DASHBOARD_DATABASE names no existing database"
+            }
+    }
 
     /// The number of missing events of each service that was checked.
     package var counts: [(service: String, missing: Int)] {
@@ -41,7 +50,8 @@ package struct MissingEventsReport: Sendable {
 
     /// What was compared for the services without a finding; nil if there is no such service.
     package var coverage: String? {
-        let clean: [String] = sorted.filter { $0.value.isChecked && $0.value.missing == nil }
+        let clean: [String] =
+            sorted.filter { $0.value.isChecked && $0.value.missing == nil && $0.value.unexplained == 0 }
             .map { $0.value.waiting > 0 ? "\($0.key) (\($0.value.waiting) may still be in its queues)" : $0.key }
         return clean.isEmpty ? nil : "no loss found at \(clean.joined(separator: ", ")): \(scope)"
     }

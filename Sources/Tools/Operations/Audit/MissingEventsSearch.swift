@@ -13,6 +13,8 @@ struct MissingEventsSearch: Sendable {
         var missing: MissingEvents?
         /// The events without a receipt that the messages in the queues can explain.
         var waiting: Int = 0
+        /// Former dead letters that may have been discarded, because no database of repairs was found.
+        var unexplained: Int = 0
         /// Why the service, or one of its types, was not checked.
         var gap: String?
 
@@ -31,17 +33,18 @@ struct MissingEventsSearch: Sendable {
 
     let service: String
     let client: ServiceClient
+    let deadLetters: DeadLetterCache
 
     private var location: SystemLocation { client.location }
 
     /// - Parameter events: In the order of their ids.
-    func run(_ events: [LoggedEvent]) async -> Result {
+    func run(_ events: [EventSummary]) async -> Result {
         do {
             let (worker, types): (String, HandledTypes) = try await findWorker()
             let unknown: [String] = types.withoutReceipts
             let gap: String = "it may keep no receipts for \(unknown.joined(separator: ", "))"
             guard unknown.isEmpty || !types.since.keys.allSatisfy(unknown.contains) else { return .notChecked(gap) }
-            var result: Result = try await search(events.filter { Self.needsReceipt($0, types) }, at: worker)
+            var result: Result = try await search(Self.needingReceipt(events, types), at: worker)
             if !unknown.isEmpty { result.gap = "\(gap); its other types were checked" }
             return result
         } catch {
@@ -49,24 +52,32 @@ struct MissingEventsSearch: Sendable {
         }
     }
 
-    private static func needsReceipt(_ event: LoggedEvent, _ types: HandledTypes) -> Bool {
-        guard !event.isPending, !types.withoutReceipts.contains(event.type), let time = Timestamp(event.time) else {
-            return false
+    private static func needingReceipt(_ events: [EventSummary], _ types: HandledTypes) -> [EventSummary] {
+        var starts: [String: (time: String, id: String)] = [:]
+        for type in Set(events.map(\.type)).subtracting(types.withoutReceipts) {
+            starts[type] = types.start(of: type).map { ($0.text, UUIDv7(firstAt: $0).description) }
         }
-        // A restore creates a lost rejection again, with a new time, but only for the services that handled the type at the old one.
-        return types.includes(event.type, at: min(time, UUIDv7(event.id)?.timestamp ?? time))
+        return events.filter { event in
+            guard !event.isPending, let start = starts[event.type] else { return false }
+            // A restore creates a lost rejection again, with a new time, but only for the services that handled the type at the old one.
+            return event.time >= start.time && event.id >= start.id
+        }
     }
 
-    private func search(_ events: [LoggedEvent], at worker: String) async throws -> Result {
+    private func search(_ events: [EventSummary], at worker: String) async throws -> Result {
         let start: Timestamp = .now
-        var open: [LoggedEvent] = try await withoutReceipt(events, at: worker)
+        var open: [EventSummary] = try await withoutReceipt(events, at: worker)
         guard !open.isEmpty else { return Result() }
         var queued: Int = try await countQueues().atMost
         // The workers have continued in the meantime.
         open = try await withoutReceipt(open, at: worker)
         if open.count > queued { open = try await withoutRepaired(withoutUnconfirmed(open)) }
         guard open.count > queued else { return Result(waiting: open.count) }
-        let dead: [String?] = try await deadLetterIDs()
+        var outcomes: [String: Journey.Entry] = try await client.lastOutcomes(of: open.map(\.id), at: service)
+        open.removeAll { outcomes[$0.id]?.state == .skipped }
+        guard open.count > queued else { return Result(waiting: open.count) }
+        let questions = open.map { DeadLetterCache.Question(event: $0.id, lastOutcome: outcomes[$0.id]?.at) }
+        let dead: [String?] = try await deadLetterIDs(answering: Set(questions))
         let deadIDs: Set<String?> = Set(dead)
         open.removeAll { deadIDs.contains($0.id) }
         guard open.count > queued else { return Result(waiting: open.count) }
@@ -79,17 +90,21 @@ struct MissingEventsSearch: Sendable {
         queued = counts.reduce(queued, max) + newDeadLetters
         guard open.count > queued else { return Result(waiting: open.count) }
 
-        let outcomes: [String: Journey.Entry] = try await lastOutcomes(
-            of: open,
-            excess: open.count - queued,
-            since: start
-        )
+        outcomes = try await client.lastOutcomes(of: open.map(\.id), at: service)
         open.removeAll { outcomes[$0.id]?.state == .skipped }
         // An event that moves between the queues can be missing from every count, or be in it. The alarm assumes the first.
-        let resting: [LoggedEvent] = open.filter { outcomes[$0.id] == nil }
+        var resting: [EventSummary] = open.filter { outcomes[$0.id].map { $0.at < start } ?? true }
         guard resting.count > queued else { return Result(waiting: open.count) }
         let count: Int = min(resting.count, open.count - (counts.last ?? 0) - newDeadLetters)
-        return Result(missing: MissingEvents(count, among: resting, of: service))
+        var unexplained = 0
+        if try await location.repairHistory() == nil {
+            unexplained = resting.count { outcomes[$0.id]?.state == .deadLettered }
+            resting.removeAll { outcomes[$0.id]?.state == .deadLettered }
+        }
+        return Result(
+            missing: MissingEvents(count - unexplained, among: resting, of: service),
+            unexplained: unexplained
+        )
     }
 
     // MARK: - Workers
@@ -113,13 +128,24 @@ struct MissingEventsSearch: Sendable {
     }
 
     /// Also leaves out the events whose receipts retention has deleted.
-    private func withoutReceipt(_ events: [LoggedEvent], at worker: String) async throws -> [LoggedEvent] {
+    private func withoutReceipt(_ events: [EventSummary], at worker: String) async throws -> [EventSummary] {
         struct Retention: Decodable { var deletedBefore: String? }
-        var reader = ReceiptReader(after: nil, skipsGaps: true) {
-            try await get(ReceiptReader.Page.self, ReceiptReader.path(after: $0), at: worker)
+        struct Page: Decodable {
+            var eventIds: [String]?
+            /// From a worker before 1.7.0.
+            var receipts: [ReceiptReader.Receipt]?
+            var next: String?
         }
-        var open: [LoggedEvent] = []
-        for event in events where try await reader.receipt(for: event.id).state == nil { open.append(event) }
+        var handled: Set<String> = []
+        var next: String? = ""
+        while let last = next, let first = events.first(where: { $0.id > last }) {
+            // A prefix of an id sorts before it.
+            let path: String = ReceiptReader.path(after: max(last, String(first.id.dropLast()))) + "&only=ids"
+            let page: Page = try await get(Page.self, path, at: worker)
+            handled.formUnion(page.eventIds ?? page.receipts?.map(\.eventId) ?? [])
+            next = page.next
+        }
+        let open: [EventSummary] = events.filter { !handled.contains($0.id) }
         guard !open.isEmpty else { return [] }
         let deletedBefore: String? = try await get(Retention.self, "/retention", at: worker).deletedBefore
         let horizon = RetentionHorizon(deletedBefore.flatMap { Timestamp($0) })
@@ -128,7 +154,7 @@ struct MissingEventsSearch: Sendable {
 
     /// Leaves out the events of workers that cannot empty their outbox. If one full queue refuses such an event, the order service
     /// still receives it, and lists it as published.
-    private func withoutUnconfirmed(_ events: [LoggedEvent]) async -> [LoggedEvent] {
+    private func withoutUnconfirmed(_ events: [EventSummary]) async -> [EventSummary] {
         struct Health: Decodable { var checks: [String: String] }
         var blocked: Set<String> = []
         for source in Set(events.map(\.source)) {
@@ -176,7 +202,7 @@ struct MissingEventsSearch: Sendable {
         throw NotChecked(reason: "the broker does not report how many messages its workers hold")
     }
 
-    private func deadLetterIDs() async throws -> [String?] {
+    private func deadLetterIDs(answering questions: Set<DeadLetterCache.Question>) async throws -> [String?] {
         try await reading("its dead letters") {
             try await DeadLetterQueue.withLock(of: service, at: location, timeout: Self.lockTimeout) {
                 queue,
@@ -188,7 +214,9 @@ struct MissingEventsSearch: Sendable {
                 guard !queue.hasUnknownLimit else {
                     throw NotChecked(reason: "the delivery limit of its dead letters is unknown")
                 }
-                return try await queue.read(limit: Self.maxDeadLetters, with: location.broker).map(\.id)
+                return try await deadLetters.ids(of: service, count: count, answering: questions) {
+                    try await queue.read(limit: Self.maxDeadLetters, with: location.broker).map(\.id)
+                }
             }
         }
     }
@@ -205,7 +233,7 @@ struct MissingEventsSearch: Sendable {
     // MARK: - Other records
 
     /// Leaves out the discarded and the edited events, as a replay does.
-    private func withoutRepaired(_ events: [LoggedEvent]) async throws -> [LoggedEvent] {
+    private func withoutRepaired(_ events: [EventSummary]) async throws -> [EventSummary] {
         guard
             let history = try await reading(
                 "the discards in DASHBOARD_DATABASE",
@@ -217,29 +245,6 @@ struct MissingEventsSearch: Sendable {
         return events.filter {
             !history.isSetAside($0.id, for: service) && history.lastCopy(of: $0.id, for: service) == $0.id
         }
-    }
-
-    /// The outcomes that are newer than `start`, and those of events that an earlier filter has skipped, by the event's id.
-    ///
-    /// Each event costs a request. To explain the excess, that many events must have such an outcome, so if a sample that would
-    /// contain 100 of them has none, the others are not read.
-    private func lastOutcomes(
-        of events: [LoggedEvent],
-        excess: Int,
-        since start: Timestamp
-    ) async throws -> [String: Journey.Entry] {
-        func read(every step: Int) async throws -> [String: Journey.Entry] {
-            var outcomes: [String: Journey.Entry] = [:]
-            for id in stride(from: 0, to: events.count, by: step).map({ events[$0].id }) {
-                let last: Journey.Entry? = try await client.eventWithJourney(id)?.journey.entries
-                    .last { $0.service == service }
-                if let last, last.state == .skipped || last.at >= start { outcomes[id] = last }
-            }
-            return outcomes
-        }
-        let step: Int = max(1, excess / 100)
-        let sample: [String: Journey.Entry] = try await read(every: step)
-        return try await step == 1 || sample.isEmpty ? sample : read(every: 1)
     }
 
     private func reading<Value>(_ subject: String, _ read: () async throws -> Value) async throws -> Value {

@@ -14,7 +14,7 @@ package struct ServiceClient: Sendable {
 
     package let location: SystemLocation
     let http: HTTPClient
-    /// Whether ``json(_:from:)`` repeats a request that `http.rate` has refused, for up to 10 s.
+    /// Whether it repeats a request that `http.rate` has refused, for up to 10 s.
     var waitsForRateLimit: Bool = false
 
     package init(_ location: SystemLocation, connections: Int = 1, http: HTTPClient? = nil) {
@@ -62,11 +62,7 @@ package struct ServiceClient: Sendable {
         _ path: String,
         from service: String = Topology.orderServiceName
     ) async throws(CommandError) -> JSONValue? {
-        var response = try await send("GET", path, to: service)
-        for _ in 0..<10 where waitsForRateLimit && response.status == 429 {
-            try? await Task.sleep(for: .seconds(1))
-            response = try await send("GET", path, to: service)
-        }
+        let response = try await send("GET", path, to: service)
         guard response.status != 404 else { return nil }
         guard response.status == 200 else { throw Self.error(response, from: service) }
         do {
@@ -131,7 +127,11 @@ package struct ServiceClient: Sendable {
         for address in addresses {
             request.url = address + path
             do {
-                let response: HTTPResponse = try await http.send(request)
+                var response: HTTPResponse = try await http.send(request)
+                for _ in 0..<10 where waitsForRateLimit && response.status == 429 {
+                    try? await Task.sleep(for: .seconds(1))
+                    response = try await http.send(request)
+                }
                 guard response.status == 421 else { return response }
                 misdirected = response
             } catch {

@@ -1,0 +1,27 @@
+import Curl
+import RabbitMQ
+import ServiceKit
+
+extension ServiceClient {
+    /// The last outcome that a service has reported for each of these logged events, by the event's id.
+    func lastOutcomes(of ids: [String], at service: String) async throws -> [String: Journey.Entry] {
+        struct List: Decodable { var outcomes: [Journey.Entry] }
+        let path = "/jobs/\(service.percentEncoded)/last"
+        var outcomes: [String: Journey.Entry] = [:]
+        for start in stride(from: 0, to: ids.count, by: 1_000) {
+            let batch: [String] = Array(ids[start...].prefix(1_000))
+            let body: [UInt8] = Array(try ["event_ids": batch].snakeCaseJSON().utf8)
+            let response: HTTPResponse = try await send("POST", path, body: body)
+            if [404, 405].contains(response.status) {
+                // An order service before 1.7.0 needs one request per event.
+                for id in batch {
+                    outcomes[id] = try await eventWithJourney(id)?.journey.entries.last { $0.service == service }
+                }
+            } else {
+                let list: List = try Self.decode(List.self, response, to: path, from: Topology.orderServiceName)
+                for outcome in list.outcomes { outcomes[outcome.eventId ?? ""] = outcome }
+            }
+        }
+        return outcomes
+    }
+}
