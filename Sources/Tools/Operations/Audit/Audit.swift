@@ -216,8 +216,7 @@ package struct Audit {
         var hasBacklog = false
         for attempt in 0...1 where !receipts.isEmpty {
             if attempt > 0 {
-                // Longer than the interval at which the broker updates its statistics.
-                try await Task.sleep(for: .seconds(7))
+                try await Task.sleep(for: .seconds(BrokerStatistics.secondsForAudit))
                 if readsQueues { hasBacklog = try await ServiceQueues.orderServiceHasBacklog(client.location) }
             }
             let missing = try await missingEvents(among: Set(receipts.map(\.event)))
@@ -351,8 +350,7 @@ package struct Audit {
                 )
             }
         }
-        // Longer than the interval at which the broker updates its statistics.
-        for attempt in 0...7 {
+        for attempt in 0...BrokerStatistics.secondsForAudit {
             if attempt > 0 {
                 try await Task.sleep(for: .seconds(1))
                 let events = open.removeValue(forKey: service) ?? []
@@ -379,7 +377,7 @@ package struct Audit {
                 unmatchedReceipts.count { $0.service == service }
             )
             if unexplained > 0 {
-                guard attempt == 7 else { continue }
+                guard attempt == BrokerStatistics.secondsForAudit else { continue }
                 var rest: [OpenEvent] = []
                 for (event, place) in zip(events, places) {
                     let mayBeExplained = place.state != .dead && !event.event.isPending
@@ -416,12 +414,10 @@ package struct Audit {
                 report.notJudged.append("discarded events count as missing, because DASHBOARD_DATABASE cannot be read")
             }
         }
-        guard let history = repairs else { return events }
+        let facts = JobPlaceFacts(service: service, deadLetters: Set(dead.keys), repairs: repairs)
         var (rest, undecided): ([OpenEvent], [String]) = ([], [])
         for (event, previous) in events {
-            guard history.timeOfDiscard(of: event.id, for: service) != nil,
-                dead[history.lastCopy(of: event.id, for: service)] == nil
-            else {
+            guard facts.place(of: event.id) == .discarded else {
                 rest.append((event, previous))
                 continue
             }

@@ -27,10 +27,6 @@ struct ReceiptReader {
         next = id
     }
 
-    static func path(after id: String?) -> String {
-        "/receipts?limit=10000" + (id.map { "&after=\($0.percentEncoded)" } ?? "")
-    }
-
     /// Returns the state in an event's receipt, and the event ids of the receipts before it. Pass events in id order.
     mutating func receipt(for event: String) async throws -> (state: String?, before: [String]) {
         var before: [String] = []
@@ -50,6 +46,7 @@ struct ReceiptReader {
 
 extension ServiceClient {
     func receipts(of service: String, after id: String?) async throws(CommandError) -> ReceiptReader.Page {
-        try await get(ReceiptReader.Page.self, ReceiptReader.path(after: id), from: service)
+        let path: String = "/receipts?limit=10000" + (id.map { "&after=\($0.percentEncoded)" } ?? "")
+        return try await get(ReceiptReader.Page.self, path, from: service)
     }
 }

@@ -140,23 +140,22 @@ private struct Reconciliation {
         _ earlier: inout [String: Int],
         _ send: CatchUp.Send
     ) async throws -> [RestoredLog.Entry] {
-        let open = entries.filter { !repairs.isSetAside($0.id, for: service) }
-        let reports = try await log.lastReports(of: service, about: open)
+        let reports = try await log.lastReports(of: service, about: entries)
+        var facts = JobPlaceFacts(service: service, repairs: repairs)
+        // An event that left the dead letters before the dashboard's record begins was discarded or edited.
+        if !unread.contains(service) { facts.repairsUnknownBefore = repairs.start }
+        facts.inOutbox = Set(entries.filter(\.isInOutbox).map(\.id))
         var (missing, edited): ([RestoredLog.Entry], [RestoredLog.Entry]) = ([], [])
-        for entry in open {
-            let report = reports[entry.id]
-            if repairs.lastCopy(of: entry.id, for: service) != entry.id {
-                edited.append(entry)
-            } else if let report,
-                report.state == .skipped
-                    || (report.state == .deadLettered && report.at < repairs.start && !unread.contains(service))
-            {
-                // An event that left the dead letters before the dashboard's record begins was discarded or edited.
-                continue
-            } else if report == nil, !entry.isInOutbox, expected[service]?.includes(entry.type, at: entry.at) != true {
+        for entry in entries {
+            facts.lastOutcomes[entry.id] = reports[entry.id].map { ($0.state ?? .unknown, $0.at) }
+            switch facts.place(of: entry.id) {
+            case .edited: edited.append(entry)
+            case .inOutbox where service == Self.inventory && entry.isDecided: missing.append(entry)
+            case .queuedOrMissing
+            where reports[entry.id] == nil && expected[service]?.includes(entry.type, at: entry.at) != true:
                 earlier[service, default: 0] += 1
-            } else if !entry.isInOutbox || (service == Self.inventory && entry.isDecided) {
-                missing.append(entry)
+            case .queuedOrMissing: missing.append(entry)
+            default: break
             }
         }
         // An edited body existed only in the broker, and the original one must not be handled.

@@ -8,10 +8,6 @@ struct HandledTypes: Sendable {
     static let wildcard: String = "*"
 
     var since: [String: Timestamp]
-    /// Whether the worker has the setting `worker.filter`; nil if it does not report that.
-    var hasFilter: Bool?
-    /// The types with a handler of `onExternalWithoutReceipt`.
-    var withoutReceipts: [String] = []
 
     /// Nil if the service ignores the type.
     func start(of type: String) -> Timestamp? { since[type] ?? since[Self.wildcard] }
@@ -25,23 +21,19 @@ extension HandledTypes {
         since = Dictionary(types.map { ($0, time) }) { $1 }
     }
 
-    /// Reads a worker's response to `GET /event-types`; nil if it has no times.
-    init?(reported json: JSONValue) {
-        guard let response = json.object, let times = response["since"]?.object else { return nil }
-        since = [:]
-        for (type, time) in times.members { since[type] = time.string.flatMap { Timestamp($0) } }
-        if case .bool(let hasFilter) = response["has_filter"] { self.hasFilter = hasFilter }
-        withoutReceipts = response["without_receipts"]?.array?.compactMap(\.string) ?? []
+    /// Asks a running worker.
+    static func read(of service: String, _ client: ServiceClient) async throws(CommandError) -> HandledTypes {
+        HandledTypes(try await client.eventTypes(of: service), of: service)
     }
 
-    /// Asks a running worker. A standard service must handle every order, also those from before its first start.
-    static func read(of service: String, _ client: ServiceClient) async throws(CommandError) -> HandledTypes {
-        let required = OrderEvents.builtInTypes.filter { needsReceipt($0, from: service) }
+    /// A standard service must handle every order, also those from before its first start.
+    init(_ report: EventTypesReport, of service: String) {
+        since = report.since ?? [:]
         // Workers of release 1.0.0 do not have the route.
-        guard var types = try await client.json("/event-types", from: service).flatMap({ HandledTypes(reported: $0) })
-        else { return HandledTypes(required) }
-        for type in required where StandardService.names.contains(service) { types.since[type] = beginning }
-        return types
+        guard report.since == nil || StandardService.names.contains(service) else { return }
+        for type in OrderEvents.builtInTypes where Self.needsReceipt(type, from: service) {
+            since[type] = Self.beginning
+        }
     }
 }
 

@@ -3,6 +3,13 @@ import RabbitMQ
 import ServiceKit
 
 extension ServiceClient {
+    /// - Parameter name: `event_id` or `event_type`.
+    func lastOutcome(of service: String, _ name: String, _ value: String) async throws(CommandError) -> Journey.Entry? {
+        struct Last: Decodable { var outcome: Journey.Entry? }
+        let path: String = "/jobs/\(service.percentEncoded)/last?\(name)=\(value.percentEncoded)"
+        return try await get(Last.self, path, from: Topology.orderServiceName, timeout: .seconds(5)).outcome
+    }
+
     /// The last outcome that a service has reported for each of these logged events, by the event's id.
     func lastOutcomes(of ids: [String], at service: String) async throws -> [String: Journey.Entry] {
         struct List: Decodable { var outcomes: [Journey.Entry] }

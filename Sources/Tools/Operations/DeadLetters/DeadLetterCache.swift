@@ -11,7 +11,7 @@ package final class DeadLetterCache: Sendable {
         let lastOutcome: Timestamp?
     }
 
-    private let readings: Mutex<[String: (ids: [String?], questions: Set<Question>)]> = Mutex([:])
+    private let readings: Mutex<[String: (ids: Set<String>, count: Int, questions: Set<Question>)]> = Mutex([:])
 
     package init() {}
 
@@ -20,15 +20,15 @@ package final class DeadLetterCache: Sendable {
         of service: String,
         count: Int,
         answering questions: Set<Question>,
-        read: () async throws -> [String?]
-    ) async rethrows -> [String?] {
-        if let last = readings.withLock({ $0[service] }), last.ids.count == count,
+        read: () async throws -> Set<String>
+    ) async rethrows -> Set<String> {
+        if let last = readings.withLock({ $0[service] }), last.count == count,
             questions.isSubset(of: last.questions)
         {
             return last.ids
         }
-        let ids: [String?] = try await read()
-        readings.withLock { $0[service] = (ids, questions) }
+        let ids: Set<String> = try await read()
+        readings.withLock { $0[service] = (ids, count, questions) }
         return ids
     }
 }

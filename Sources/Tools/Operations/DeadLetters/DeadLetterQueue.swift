@@ -100,6 +100,12 @@ package struct DeadLetterQueue: Sendable {
         return letters
     }
 
+    /// Reads all messages, and returns the ids of their events.
+    func eventIDs(with settings: BrokerSettings) async throws -> Set<String> {
+        guard try await count() ?? 0 > 0 else { return [] }
+        return Set(try await read(limit: .max, with: settings).compactMap(\.id))
+    }
+
     /// Takes matching messages out of the queue, oldest first. The others return to it at once.
     ///
     /// The broker keeps the messages until they are acked, and returns them to the queue if the connection ends.

@@ -1,6 +1,6 @@
 import BrokerNode
-import Curl
 import OrderEvents
+import RabbitMQ
 import ServiceKit
 
 extension AwaitedTypes {
@@ -23,13 +23,16 @@ extension AwaitedTypes {
             }
         }
         awaited = awaited.mapValues { $0.filter(Self.isListable) }.filter { !$0.value.isEmpty }
-        // Another check reports an order service that does not respond.
-        guard !awaited.isEmpty, let response = await get(client.location.orderService) else { return [] }
-        guard [200, 404].contains(response.status) else {
-            let detail = "not compared with the workers' types: the order service returned \(response.status)"
+        guard !awaited.isEmpty else { return [] }
+        let listed: [String]
+        do {
+            listed = try await client.eventTypes(of: Topology.orderServiceName, timeout: .seconds(5)).listed ?? []
+        } catch {
+            // Another check reports an order service that does not respond.
+            guard error.code != ExitCode.unavailable.rawValue else { return [] }
+            let detail = "not compared with the workers' types: \(error)"
             return [.warning("event.types", detail, "export ORDER_SERVICE_KEY=…  # a key with the scope admin")]
         }
-        let listed = Self.member("listed", of: response)
         let all = awaited.values.reduce(Set(listed)) { $0.union($1) }.sorted().joined(separator: ",")
         let remedy =
             "export EVENT_TYPES=\(all.shellQuoted)  # or set event.types in order-service.yaml; then restart "

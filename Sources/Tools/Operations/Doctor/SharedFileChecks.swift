@@ -27,7 +27,7 @@ struct SharedFileChecks {
         let timers: Double? = await timerCount(in: services)
         var filters: [String: Bool] = [:]
         for service in services {
-            filters[service] = (try? await HandledTypes.read(of: service, client))?.hasFilter
+            filters[service] = (try? await client.eventTypes(of: service))?.hasFilter
         }
         var findings: [Finding] = []
         for (index, first) in services.enumerated() {

@@ -12,15 +12,12 @@ struct WaitingEvents {
         let service: String
     }
 
-    /// Longer than the interval at which the broker updates its statistics.
-    private static let timeout: Duration = .seconds(6)
-
     let client: ServiceClient
 
     /// Waits a few seconds for events that are being handled.
     func find(of orders: Set<String>) async throws -> [Entry] {
         var open = try await unfinished(orders)
-        let deadline = ContinuousClock.now + Self.timeout
+        let deadline = ContinuousClock.now + .seconds(BrokerStatistics.secondsForReport)
         while !open.isEmpty, .now < deadline {
             try await Task.sleep(for: .seconds(1))
             open = try await unfinished(Set(open.map(\.order)))

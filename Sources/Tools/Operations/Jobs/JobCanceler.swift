@@ -28,9 +28,7 @@ package struct JobCanceler {
     /// By the id of `order.created`: the other event that can cause the same confirmation.
     private var partners: [String: Candidate] = [:]
 
-    private var deadLetters: Set<String> = []
-    private var repairs: RepairHistory?
-    private var running: Set<String> = []
+    private var facts: JobPlaceFacts
 
     /// Finds the jobs, and changes nothing.
     ///
@@ -50,6 +48,7 @@ package struct JobCanceler {
         self.service = service
         self.client = client
         receipts = ServiceReceipts(of: service, isRegistered: known.records[service] != nil, client)
+        facts = JobPlaceFacts(service: service)
         report = CancellationReport(service: service)
 
         let stored: JobCancellation.Candidates = try await receipts.candidates(selection)
@@ -90,12 +89,13 @@ package struct JobCanceler {
         case .absent?, nil: break
         }
         try await readOtherStates()
-        if isDead(job?.id ?? id) { throw refusal("is dead-lettered, or was discarded") }
+        let place: JobPlace = facts.place(of: job?.id ?? id)
+        if place == .dead || place == .discarded { throw refusal("is dead-lettered, or was discarded") }
         guard let job else {
             throw refusal("is neither a timer nor in the event log; an edited copy cannot be canceled")
         }
-        if isEdited(job.id) { throw refusal("has ended, because its dead letter was edited") }
-        if running.contains(job.id) {
+        if place == .edited { throw refusal("has ended, because its dead letter was edited") }
+        if place == .running {
             throw refusal("is running")
                 .adding(CancellationReport.advice(forRunningJob: job.id.shellQuoted, at: service))
         }
@@ -131,13 +131,11 @@ package struct JobCanceler {
         // Last, so that the list of running jobs is recent.
         try await readOtherStates()
         for job in exchange(&open, with: []) {
-            if isDead(job.id) {
-                report.dead += 1
-            } else if isEdited(job.id) {
-                report.finished += 1
-            } else if running.contains(job.id) {
-                report.running.append(job.id)
-            } else {
+            switch facts.place(of: job.id) {
+            case .dead, .discarded: report.dead += 1
+            case .edited: report.finished += 1
+            case .running: report.running.append(job.id)
+            default:
                 open.append(job)
                 report.add(subject: job.subject)
             }
@@ -186,16 +184,14 @@ package struct JobCanceler {
     /// Reads the dead letters, their repairs, and the running jobs.
     private mutating func readOtherStates() async throws {
         let location: SystemLocation = client.location
-        let (ids, consumers): ([String], Int) = try await DeadLetterQueue.withLock(of: service, at: location) {
+        let (ids, consumers): (Set<String>, Int) = try await DeadLetterQueue.withLock(of: service, at: location) {
             [service] queue, reader in
-            let letters: [DeadLetter] =
-                try await queue.count() ?? 0 == 0 ? [] : queue.read(limit: .max, with: location.broker)
-            return (letters.compactMap(\.id), try await reader.counts(of: service)?.workers ?? 0)
+            (try await queue.eventIDs(with: location.broker), try await reader.counts(of: service)?.workers ?? 0)
         }
-        deadLetters = Set(ids)
-        repairs = try await location.repairHistory()
+        facts.deadLetters = ids
+        facts.repairs = try await location.repairHistory()
         let jobs: RunningJobs = await client.runningJobs(of: service)
-        running = Set(jobs.jobs.map(\.id))
+        facts.running = Set(jobs.jobs.map(\.id))
         guard consumers > 0 else { return }
         report.notes.append(
             "Workers of \(service) are consuming, so calls that begin during this command may still happen."
@@ -206,13 +202,6 @@ package struct JobCanceler {
             )
         }
     }
-
-    private func isDead(_ id: String) -> Bool {
-        deadLetters.contains(repairs?.lastCopy(of: id, for: service) ?? id)
-            || repairs?.isSetAside(id, for: service) == true
-    }
-
-    private func isEdited(_ id: String) -> Bool { repairs?.lastCopy(of: id, for: service) ?? id != id }
 
     /// `notification.confirm` decides whether `order.created` or `order.reserved` causes the confirmation, so both are
     /// canceled. An `order.reserved` that does not exist yet gets its receipt from the worker.
@@ -240,7 +229,7 @@ package struct JobCanceler {
                 next = page.next
             } while next != nil
         }
-        partners = partners.filter { !isDead($1.id) && !running.contains($1.id) }
+        partners = partners.filter { [.queuedOrMissing, .edited].contains(facts.place(of: $1.id)) }
     }
 
     // MARK: - Cancellation

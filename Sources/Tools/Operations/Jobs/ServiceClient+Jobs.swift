@@ -65,33 +65,6 @@ extension ServiceClient {
         }
     }
 
-    /// The host of an `http` URL stands for all its IP addresses, as with the replicas of Docker Compose. With `https`, the
-    /// certificate must match the name.
-    static func instances(behind url: String) async -> [WorkerAddress] {
-        guard let parts = url.wholeMatch(of: /http:\/\/([^:\/\[]+)(:[0-9]+)?(.*)/), parts.1 != "localhost" else {
-            return [WorkerAddress(url: url)]
-        }
-        let name = String(parts.1)
-        let port = String(parts.2 ?? "")
-        let path = String(parts.3)
-        let hosts: [String] = await withTimeout(listTimeout) { await HostAddresses.of(name) } ?? []
-        guard hosts.count > 1 else { return [WorkerAddress(url: url)] }
-        return hosts.map { WorkerAddress(url: "http://\($0)\(port)\(path)", host: name + port) }
-    }
-
-    /// Sends a POST request if there is a body, and otherwise a GET request.
-    func send(
-        _ path: String,
-        to address: WorkerAddress,
-        body: [UInt8]? = nil,
-        timeout: Duration
-    ) async throws(HTTPClientError) -> HTTPResponse {
-        var request = HTTPRequest(body == nil ? "GET" : "POST", address.url + path, body: body, timeout: timeout)
-        request.headers = authorization + (address.host.map { [("Host", $0)] } ?? [])
-        if body != nil { request.headers.append(("Content-Type", "application/json")) }
-        return try await http.send(request)
-    }
-
     /// The timers that are not due yet: the next ones of each type or of one subject.
     func scheduledJobs(of service: String, _ query: String) async throws(CommandError) -> StoredJobs {
         try await get(StoredJobs.self, "/live-jobs/scheduled?\(query)", from: service, timeout: Self.listTimeout)
@@ -140,13 +113,6 @@ extension ServiceClient {
         let query: String = "limit=\(limit)" + (subject.map { "&subject=\($0.percentEncoded)" } ?? "")
         let path = "/jobs/\(service.percentEncoded)/retrying?\(query)"
         return try await get(Retries.self, path, from: Topology.orderServiceName)
-    }
-
-    /// - Parameter name: `event_id` or `event_type`.
-    func lastOutcome(of service: String, _ name: String, _ value: String) async throws(CommandError) -> Journey.Entry? {
-        struct Last: Decodable { var outcome: Journey.Entry? }
-        let path: String = "/jobs/\(service.percentEncoded)/last?\(name)=\(value.percentEncoded)"
-        return try await get(Last.self, path, from: Topology.orderServiceName, timeout: Self.listTimeout).outcome
     }
 }
 

@@ -1,4 +1,3 @@
-import Curl
 import OrderEvents
 import RabbitMQ
 import ServiceKit
@@ -19,16 +18,10 @@ package struct AwaitedTypes: Sendable {
 
     /// The types of the worker with this admin address; nil if it does not respond. Earlier releases report none.
     package func ofWorker(at address: String) async -> [String]? {
-        guard let response = await get(address) else { return nil }
-        return Self.member("awaited", of: response).filter(Self.isListable)
-    }
-
-    func get(_ address: String) async -> HTTPResponse? {
-        await client.response(to: "/event-types", at: address, timeout: .seconds(5))
-    }
-
-    static func member(_ name: String, of response: HTTPResponse) -> [String] {
-        (try? JSONValue(response.body))?.object?[name]?.array?.compactMap(\.string) ?? []
+        guard let workers = try? await client.eventTypes(of: "a worker", behind: [address], timeout: .seconds(5)) else {
+            return []
+        }
+        return workers.isEmpty ? nil : workers.flatMap { $0.report.awaited ?? [] }.filter(Self.isListable)
     }
 
     /// Workers can exchange events with other names, but an order service with such a setting does not start.

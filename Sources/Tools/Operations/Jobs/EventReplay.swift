@@ -74,9 +74,7 @@ package struct EventReplay {
 
     /// Asks a worker whether its service permits `--again`.
     package func permitsRepeats(timeout: Duration = .seconds(15)) async throws(CommandError) -> Bool {
-        let response: HTTPResponse = try await client.send("GET", "/event-types", to: to, timeout: timeout)
-        guard [200, 404].contains(response.status) else { throw ServiceClient.error(response, from: to) }
-        return (try? JSONValue(response.body))?.object?["permits_repeats"] == .bool(true)
+        try await client.eventTypes(of: to, timeout: timeout).permitsRepeats == true
     }
 
     /// - Parameter filter: Returns the filter of a replay that starts at the given time.
@@ -163,11 +161,11 @@ package struct EventReplay {
 
     /// Returns the events to replay, and counts the others.
     private func select(_ events: [LoggedEvent], _ repairs: RepairHistory?, _ skipped: inout Skipped) -> [LoggedEvent] {
-        guard let repairs else { return events }
+        let facts = JobPlaceFacts(service: to, repairs: repairs)
         return events.filter { event in
-            if !includes.discarded, repairs.isSetAside(event.id, for: to) {
+            if !includes.discarded, facts.place(of: event.id) == .discarded {
                 skipped.discarded += 1
-            } else if !includes.edited, repairs.lastCopy(of: event.id, for: to) != event.id {
+            } else if !includes.edited, facts.isEdited(event.id) {
                 skipped.edited += 1
             } else {
                 return true

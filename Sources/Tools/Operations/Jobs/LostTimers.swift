@@ -15,9 +15,7 @@ package struct LostTimers: Sendable {
         var orderId: String?
     }
 
-    /// Only the broker's statistics count unacknowledged messages. A queue reports them every 5 s, and the management
-    /// plugin collects the reports every 5 s.
-    private static let observation: Duration = .seconds(12)
+    private static let observation: Duration = .seconds(BrokerStatistics.secondsUntilCurrent)
 
     private let service: String
     private let client: ServiceClient
@@ -100,12 +98,11 @@ package struct LostTimers: Sendable {
 
     /// A timer keeps its row if the broker dead-letters it, also after an operator has discarded or edited it.
     private func withoutDeadLetters(in queue: DeadLetterQueue) async throws -> Filter {
-        let letters: [DeadLetter] = try await queue.count() == nil ? [] : queue.read(limit: .max, with: location.broker)
-        let dead: Set<String> = Set(letters.compactMap(\.id))
-        let repairs: RepairHistory? = try await location.repairHistory()
-        return { [service] timer in
-            !dead.contains(timer.id) && repairs?.isSetAside(timer.id, for: service) != true
-                && repairs?.lastCopy(of: timer.id, for: service) ?? timer.id == timer.id
-        }
+        let facts = JobPlaceFacts(
+            service: service,
+            deadLetters: try await queue.eventIDs(with: location.broker),
+            repairs: try await location.repairHistory()
+        )
+        return { facts.place(of: $0.id) == .queuedOrMissing }
     }
 }

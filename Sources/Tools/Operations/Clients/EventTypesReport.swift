@@ -1,0 +1,52 @@
+import Curl
+import OrderEvents
+import ServiceKit
+
+/// A response to `GET /event-types`. A member is nil if the program does not report it, as in earlier releases.
+struct EventTypesReport: Decodable, Sendable {
+    /// The order service's setting `event.types`. Only workers have the other members.
+    var listed: [String]?
+    var awaited: [String]?
+    var since: [String: Timestamp]?
+    var permitsRepeats: Bool?
+    var hasFilter: Bool?
+    /// The types with a handler of `onExternalWithoutReceipt`.
+    var withoutReceipts: [String]?
+}
+
+extension EventTypesReport {
+    fileprivate static let path: String = "/event-types"
+
+    /// A service that was written for an earlier release may lack this path, or use it for something else.
+    fileprivate init(_ response: HTTPResponse, from service: String) throws(CommandError) {
+        guard [200, 404].contains(response.status) else { throw ServiceClient.error(response, from: service) }
+        self = (try? EventTypesReport(snakeCaseJSON: response.body)) ?? EventTypesReport()
+    }
+}
+
+extension ServiceClient {
+    /// The report of the first instance that responds.
+    func eventTypes(of service: String, timeout: Duration = Self.timeout) async throws(CommandError) -> EventTypesReport
+    {
+        try EventTypesReport(await send("GET", EventTypesReport.path, to: service, timeout: timeout), from: service)
+    }
+
+    /// The report of each replica that responds behind these URLs. They can differ during a deploy.
+    func eventTypes(
+        of service: String,
+        behind urls: [String],
+        timeout: Duration
+    ) async throws(CommandError) -> [(address: WorkerAddress, report: EventTypesReport)] {
+        var reports: [(address: WorkerAddress, report: EventTypesReport)] = []
+        for url in urls {
+            for address in await Self.instances(behind: url) {
+                // With 421, a worker reports that its database is not that of the service.
+                guard let response = try? await send(EventTypesReport.path, to: address, timeout: timeout),
+                    response.status != 421
+                else { continue }
+                reports.append((address, try EventTypesReport(response, from: service)))
+            }
+        }
+        return reports
+    }
+}

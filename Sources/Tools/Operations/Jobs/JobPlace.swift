@@ -1,0 +1,21 @@
+/// Where a job is. ``JobPlaceFacts/place(of:)`` decides that for all tools.
+enum JobPlace: String, Sendable {
+    /// It has a receipt, which can be that of a cancellation.
+    case finished
+    /// `data.retention` may have deleted its receipt.
+    case expired
+    /// It, or its edited copy, is in the dead-letter queue now.
+    case dead
+    case discarded
+    /// A copy with another id has replaced it.
+    case edited
+    /// A worker holds its message.
+    case running
+    /// A `worker.filter` did not select it.
+    case skipped
+    case inOutbox = "in_outbox"
+    /// Queues can be counted, but not searched, so only their counts can distinguish these two.
+    case queuedOrMissing = "queued_or_missing"
+    /// It has left the dead letters, and there is no record of whether an operator has discarded or edited it.
+    case unknown
+}

@@ -1,0 +1,171 @@
+import Curl
+import OrderEvents
+import RabbitMQ
+import ServiceKit
+
+/// Collects the ``JobPlaceFacts`` about a batch of logged events. Each method reads one source, and only about the events that no
+/// fact has explained yet.
+///
+/// Jobs move in the meantime, so read each place after those from which a job can move to it.
+struct JobPlaceReader {
+    /// A fact cannot be read. The reason continues a sentence about the service after "because".
+    struct Unreadable: Error {
+        let reason: String
+    }
+
+    /// Enough for a check in another process, so that `doctor` does not pass over a loss that the dashboard is looking at.
+    private static let lockTimeout: Duration = .seconds(3)
+
+    private let client: ServiceClient
+    private let worker: WorkerAddress
+    /// The events that are queued or missing, or whose place is unknown, in the order of their ids.
+    private(set) var open: [EventSummary]
+    private(set) var facts: JobPlaceFacts {
+        didSet {
+            open = open.filter { event in
+                let place: JobPlace = facts.place(of: event.id)
+                return place == .queuedOrMissing || place == .unknown
+            }
+        }
+    }
+
+    private var service: String { facts.service }
+    private var location: SystemLocation { client.location }
+
+    /// - Parameter events: In the order of their ids.
+    init(_ events: [EventSummary], of service: String, at worker: WorkerAddress, _ client: ServiceClient) {
+        self.client = client
+        self.worker = worker
+        open = events.filter { !$0.isPending }
+        facts = JobPlaceFacts(service: service, inOutbox: Set(events.filter(\.isPending).map(\.id)))
+    }
+
+    // MARK: - Workers
+
+    /// The workers of a service that respond; at least one.
+    static func workers(
+        of service: String,
+        _ client: ServiceClient
+    ) async throws -> [(address: WorkerAddress, report: EventTypesReport)] {
+        let workers = try await client.eventTypes(
+            of: service,
+            behind: client.addresses(of: service),
+            timeout: .seconds(3)
+        )
+        guard !workers.isEmpty else { throw Unreadable(reason: "none of its workers responds at a known address") }
+        return workers
+    }
+
+    mutating func readReceipts() async throws {
+        struct Page: Decodable {
+            struct Receipt: Decodable { var eventId: String }
+            var eventIds: [String]?
+            /// From a worker before 1.7.0.
+            var receipts: [Receipt]?
+            var next: String?
+        }
+        struct Retention: Decodable { var deletedBefore: Timestamp? }
+        let limit: Int = min(max(open.count * 2, 500), 10_000)
+        var next: String? = ""
+        while let last = next, let first = open.first(where: { $0.id > last }) {
+            // A prefix of an id sorts before it.
+            let after: String = max(last, String(first.id.dropLast()))
+            let page: Page = try await get("/receipts?only=ids&limit=\(limit)&after=\(after.percentEncoded)")
+            facts.receipts.formUnion(page.eventIds ?? page.receipts?.map(\.eventId) ?? [])
+            next = page.next
+        }
+        guard !open.isEmpty else { return }
+        let retention: Retention = try await get("/retention")
+        facts.horizon = RetentionHorizon(retention.deletedBefore)
+    }
+
+    /// Finds the events of workers that cannot empty their outbox. If one full queue refuses such an event, the order service
+    /// still receives it, and lists it as published.
+    mutating func readOutboxes() async {
+        struct Health: Decodable { var checks: [String: String] }
+        for (source, events) in Dictionary(grouping: open, by: \.source) {
+            guard let publisher = source.wholeMatch(of: /\/(.+)-worker/)?.1 else { continue }
+            for address in client.addresses(of: String(publisher)) {
+                let response: HTTPResponse? = await client.response(
+                    to: "/health/ready",
+                    at: address,
+                    timeout: .seconds(3)
+                )
+                let outbox: String? = response.flatMap { try? Health(snakeCaseJSON: $0.body) }?.checks["outbox"]
+                if let outbox, outbox != "ok" { facts.inOutbox.formUnion(events.map(\.id)) }
+            }
+        }
+    }
+
+    private func get<Value: Decodable>(_ path: String) async throws -> Value {
+        guard let response = try? await client.send(path, to: worker, timeout: ServiceClient.timeout) else {
+            throw Unreadable(reason: "its worker has stopped responding")
+        }
+        return try ServiceClient.decode(Value.self, response, to: path, from: service)
+    }
+
+    // MARK: - The order service and the dashboard
+
+    mutating func readOutcomes() async throws {
+        let outcomes: [String: Journey.Entry] = try await client.lastOutcomes(of: open.map(\.id), at: service)
+        facts.lastOutcomes.merge(outcomes.mapValues { (state: $0.state, at: $0.at) }) { $1 }
+    }
+
+    mutating func readRepairs() async throws {
+        facts.repairs = try await reading("the discards in DASHBOARD_DATABASE") { try await location.repairHistory() }
+        facts.repairsUnknownBefore = facts.repairs == nil ? Timestamp(milliseconds: .max) : nil
+    }
+
+    // MARK: - The broker
+
+    /// Returns the number of dead letters. It reads at most 1,000 of them, so that it can run unattended.
+    mutating func readDeadLetters(_ cache: DeadLetterCache) async throws -> Int {
+        let questions = Set(
+            open.map { DeadLetterCache.Question(event: $0.id, lastOutcome: facts.lastOutcomes[$0.id]?.at) }
+        )
+        let (ids, count): (Set<String>, Int) = try await reading("its dead letters") {
+            try await DeadLetterQueue.withLock(of: service, at: location, timeout: Self.lockTimeout) { queue, _ in
+                let count: Int = try await queue.count() ?? 0
+                guard count <= 1_000 else { throw Unreadable(reason: "it has more than 1,000 dead letters") }
+                guard !queue.hasUnknownLimit else {
+                    throw Unreadable(reason: "the delivery limit of its dead letters is unknown")
+                }
+                let ids: Set<String> = try await cache.ids(of: service, count: count, answering: questions) {
+                    try await queue.eventIDs(with: location.broker)
+                }
+                return (ids, count)
+            }
+        }
+        facts.deadLetters = ids
+        return count
+    }
+
+    func countDeadLetters() async throws -> Int {
+        try await reading("its dead letters") {
+            try await QueueReader.with(location, withStatistics: true) { reader in
+                let counts: QueueReader.Counts? = try await reader.counts(of: ServiceTopology(service).deadLetters)
+                return max(counts?.ready ?? 0, counts?.total ?? 0)
+            }
+        }
+    }
+
+    func countQueues() async throws -> ServiceQueues {
+        let queues: ServiceQueues = try await reading("its queues") {
+            try await ServiceQueues.count(of: service, location)
+        }
+        if let skipped = queues.skipped.first { throw Unreadable(reason: "the broker login cannot read \(skipped)") }
+        return queues
+    }
+
+    private func reading<Value>(_ subject: String, _ read: () async throws -> Value) async throws -> Value {
+        do {
+            return try await read()
+        } catch let error as Unreadable {
+            throw error
+        } catch is DeadLettersInUse {
+            throw Unreadable(reason: "another client is using \(subject)")
+        } catch {
+            throw Unreadable(reason: "\(subject) cannot be read: \(error)")
+        }
+    }
+}
