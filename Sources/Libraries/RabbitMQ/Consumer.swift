@@ -64,6 +64,9 @@ public final class Consumer: Service {
     /// Whether it never consumes, because the other consumers have another ``SharedValue``.
     package var hasConflict: Bool { connection.hasConflict }
 
+    /// The deliveries that ``next()`` has not returned yet.
+    package var prefetched: [Delivery] { configuration.buffer.deliveries }
+
     /// Connects, and reconnects after a loss, until ``stop()`` or cancellation.
     ///
     /// Graceful shutdown only calls ``cancel()``, so that handlers can finish and settle. Call ``stop()`` afterwards. A

@@ -12,6 +12,9 @@ final class DeliveryBuffer: Sendable {
 
     private let contents = Mutex(Contents())
 
+    /// Those that no task has taken yet.
+    var deliveries: [Delivery] { contents.withLock { Array($0.deliveries) } }
+
     /// Adds the deliveries and wakes one waiting task; `new` is empty afterwards.
     func append(_ new: inout Deque<Delivery>) {
         contents.withLock { contents in

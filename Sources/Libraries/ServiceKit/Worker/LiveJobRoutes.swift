@@ -48,7 +48,11 @@ struct LiveJobRoutes: Sendable {
     private func running(_ request: Request) throws -> Response {
         var query = QueryReader(request)
         let subject: String? = query.text("subject")
+        let withPrefetched: Bool = query.text("prefetched") == "true"
         try query.finish()
+        // First, because an event moves from here to a handler.
+        let prefetched: [String]? =
+            withPrefetched ? worker.consumer.prefetched.compactMap { try? EventEnvelope($0).id } : nil
         // A message that cannot be decoded never reaches a handler; the worker makes it a dead letter.
         let jobs: [(event: EventEnvelope, start: ContinuousClock.Instant, tag: DeliveryTag)] = worker.inProgress
             .withLock { Array($0.values) }
@@ -62,6 +66,8 @@ struct LiveJobRoutes: Sendable {
         return Response.json { json in
             json.member("worker", name)
             json.member("refused_dead_letters", refused.count)
+            json.member("is_connected", worker.consumer.status.isOpen)
+            json.member("prefetched", prefetched.map { JSONValue.array($0.map { .string($0) }) })
             json.member("subject", subject)
             json.member("jobs", objects: jobs) { json, job in
                 json.member("service", service)

@@ -4,6 +4,12 @@ struct LossVerdict: Equatable {
     struct Reading {
         /// All messages. It includes the statistics, which are up to 10 s old.
         var atMost: Int
+        /// The messages that no consumer holds.
+        var queued: Int = 0
+        /// The event id of each message that a worker holds; nil unless every consumer has listed them.
+        var held: [String]?
+        /// How many messages the consumers hold according to the statistics.
+        var unacknowledged: Int = 0
     }
 
     private(set) var count: Int = 0
@@ -16,11 +22,23 @@ struct LossVerdict: Equatable {
     ///   - readings: One per second.
     ///   - newDeadLetters: How many have arrived since their ids were read.
     init(open: Set<String>, moved: Set<String> = [], readings: [Reading], newDeadLetters: Int = 0) {
-        let queued: [Int] = readings.map(\.atMost)
+        // Without the ids, the messages of new events that are in progress can hide the loss of an old one.
+        let held: Set<String>? = Self.heldEvents(in: readings)
+        let queued: [Int] = readings.map { held == nil ? $0.atMost : $0.queued }
         // An event that moves between the queues can be missing from every count, or be in it. The alarm assumes the first.
-        let resting: Set<String> = open.subtracting(moved)
+        let resting: Set<String> = open.subtracting(moved).subtracting(held ?? [])
         guard let most = queued.max(), let last = queued.last, resting.count > most + newDeadLetters else { return }
-        count = min(resting.count, open.count - last - newDeadLetters)
+        let running: [String] = held == nil ? [] : readings.last?.held ?? []
+        count = min(resting.count, open.subtracting(running).count - last - newDeadLetters)
         suspects = resting
+    }
+
+    /// Nil unless the lists of the workers are complete.
+    private static func heldEvents(in readings: [Reading]) -> Set<String>? {
+        let lists: [[String]] = readings.compactMap(\.held)
+        guard lists.count == readings.count else { return nil }
+        // A stopping worker is no longer a consumer. If its address is unknown, only the statistics show that it holds messages.
+        let reported: Int = readings.dropFirst(BrokerStatistics.secondsForReport).map(\.unacknowledged).min() ?? 0
+        return lists.contains { $0.count >= reported } ? Set(lists.joined()) : nil
     }
 }

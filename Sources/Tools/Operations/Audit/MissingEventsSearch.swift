@@ -67,7 +67,7 @@ struct MissingEventsSearch: Sendable {
         let start: Timestamp = .now
         try await reader.readReceipts()
         guard !reader.open.isEmpty else { return Result() }
-        let first = LossVerdict.Reading(atMost: try await reader.countQueues().atMost)
+        let first: LossVerdict.Reading = await reading(of: try reader.countQueues(), asksWorkers: true)
         func mayHaveLoss(_ reader: JobPlaceReader) -> Bool {
             LossVerdict(open: Set(reader.open.map(\.id)), readings: [first]).count > 0
         }
@@ -81,7 +81,7 @@ struct MissingEventsSearch: Sendable {
         let dead: Int = mayHaveLoss(reader) ? try await reader.readDeadLetters(deadLetters) : 0
         guard mayHaveLoss(reader) else { return Result(waiting: reader.open.count) }
 
-        let readings: [LossVerdict.Reading] = try await [first] + observeQueues(reader)
+        let readings: [LossVerdict.Reading] = try await [first] + observeQueues(reader, asksWorkers: first.held != nil)
         try await reader.readReceipts()
         let newDeadLetters: Int = max(0, try await reader.countDeadLetters() - dead)
         try await reader.readRepairs()
@@ -105,15 +105,29 @@ struct MissingEventsSearch: Sendable {
     }
 
     /// It counts readings instead of seconds, because the statistics are not renewed while the broker is frozen.
-    private func observeQueues(_ reader: JobPlaceReader) async throws -> [LossVerdict.Reading] {
+    private func observeQueues(_ reader: JobPlaceReader, asksWorkers: Bool) async throws -> [LossVerdict.Reading] {
         var readings: [LossVerdict.Reading] = []
         // A new queue has no statistics for some seconds.
         for _ in 0..<BrokerStatistics.secondsUntilCurrent * 2 {
             try await Task.sleep(for: .seconds(1))
             let queues: ServiceQueues = try await reader.countQueues()
-            readings = queues.hasStatistics ? readings + [LossVerdict.Reading(atMost: queues.atMost)] : []
+            readings = queues.hasStatistics ? await readings + [reading(of: queues, asksWorkers: asksWorkers)] : []
             if readings.count == BrokerStatistics.secondsUntilCurrent { return readings }
         }
         throw JobPlaceReader.Unreadable(reason: "the broker does not report how many messages its workers hold")
+    }
+
+    /// - Parameter asksWorkers: False if one of them is known not to respond.
+    private func reading(of queues: ServiceQueues, asksWorkers: Bool) async -> LossVerdict.Reading {
+        var reading = LossVerdict.Reading(atMost: queues.atMost)
+        guard asksWorkers else { return reading }
+        for counts in queues.counts.values {
+            reading.queued += counts.ready + counts.leaving
+            reading.unacknowledged += counts.held
+        }
+        let running: RunningJobs = await client.runningJobs(of: service, withPrefetched: true, within: .seconds(2))
+        let consumers: Int = queues.counts[service]?.consumers ?? 0
+        if running.listsPrefetched, running.covers(consumers: consumers) { reading.held = running.held }
+        return reading
     }
 }

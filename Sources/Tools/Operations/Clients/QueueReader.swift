@@ -16,6 +16,10 @@ package struct QueueReader: Sendable {
         /// From the broker's statistics; nil if they were not read.
         package let unacknowledged: Int?
         let total: Int?
+        /// Also from the statistics: unlike ``unacknowledged``, it includes the messages of a worker that is stopping.
+        var held: Int = 0
+        /// Also from the statistics: the messages that the queue has dead-lettered, and that their target has not accepted yet.
+        var leaving: Int = 0
     }
 
     package struct Unavailable: ExplainedError, CustomStringConvertible {
@@ -37,7 +41,10 @@ package struct QueueReader: Sendable {
         var leader: String?
         var consumers: Int?
         var messages: Int?
+        var messagesReady: Int?
         var messagesUnacknowledged: Int?
+
+        var messagesLeaving: Int { max(0, (messages ?? 0) - (messagesReady ?? 0) - (messagesUnacknowledged ?? 0)) }
 
         var offline: [String] { online.map { online in (members ?? []).filter { !online.contains($0) } } ?? [] }
 
@@ -82,7 +89,7 @@ package struct QueueReader: Sendable {
                 entries = try await list("disable_stats=true&columns=name,type,state,members,online,leader")
             }
             guard withStatistics || !offlineNodes.isEmpty else { return }
-            statistics = try await list("columns=name,consumers,messages,messages_unacknowledged")
+            statistics = try await list("columns=name,consumers,messages,messages_ready,messages_unacknowledged")
         } catch {
             self.error = error
         }
@@ -116,7 +123,9 @@ package struct QueueReader: Sendable {
                 consumers: status.consumers,
                 workers: min(status.consumers, entry?.offline.isEmpty == false ? reported?.consumers ?? .max : .max),
                 unacknowledged: status.consumers == 0 ? 0 : reported?.messagesUnacknowledged,
-                total: reported?.messages
+                total: reported?.messages,
+                held: reported?.messagesUnacknowledged ?? 0,
+                leaving: reported?.messagesLeaving ?? 0
             )
         } catch {
             if case .refused = error.kind { throw error }

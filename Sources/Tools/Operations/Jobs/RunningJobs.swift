@@ -8,6 +8,9 @@ package struct RunningJobs: Sendable {
         var address: WorkerAddress?
         /// Includes messages that are no jobs, because they cannot be decoded. Nil if the worker is from an earlier release.
         var refusedDeadLetters: Int?
+        /// The ids of the events that wait for a handler, if they were requested. A worker before 1.7.0 reports neither member.
+        var prefetched: [String]?
+        var isConnected: Bool?
     }
 
     var workers: [Worker] = []
@@ -17,6 +20,14 @@ package struct RunningJobs: Sendable {
     package init() {}
 
     package var jobs: [Job] { workers.flatMap(\.jobs) }
+
+    /// The event id of each message that the workers have listed.
+    var held: [String] { jobs.map(\.id) + workers.flatMap { $0.prefetched ?? [] } }
+
+    var listsPrefetched: Bool { workers.allSatisfy { $0.prefetched != nil } }
+
+    /// Whether each consumer of the service's queue has responded.
+    func covers(consumers: Int) -> Bool { !isIncomplete && workers.count { $0.isConnected != false } >= consumers }
 
     /// Nil unless the service's dead-letter queue refuses failed events.
     package func waitForRoom(of service: String) -> String? {

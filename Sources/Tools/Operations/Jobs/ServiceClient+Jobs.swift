@@ -26,10 +26,12 @@ extension ServiceClient {
     package func runningJobs(
         of service: String,
         subject: String? = nil,
+        withPrefetched: Bool = false,
         within timeout: Duration = .seconds(5)
     ) async -> RunningJobs {
         let replaced: [String] = location.replacedWorkers(of: service)
-        let path: String = "/live-jobs/running" + (subject.map { "?subject=\($0.percentEncoded)" } ?? "")
+        let path: String =
+            "/live-jobs/running?prefetched=\(withPrefetched)" + (subject.map { "&subject=\($0.percentEncoded)" } ?? "")
         return await withTaskGroup(of: WorkerResponse.self) { group in
             for url in addresses(of: service) + replaced {
                 for address in await Self.instances(behind: url) {

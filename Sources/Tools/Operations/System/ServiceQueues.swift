@@ -17,6 +17,8 @@ struct ServiceQueues {
     /// Like `waiting`, but it uses the statistics even if the queue has no consumer. A worker that is stopping still holds messages, and
     /// so does a queue that cannot dead-letter them.
     var atMost: Int = 0
+    /// By the name of the queue.
+    var counts: [String: QueueReader.Counts] = [:]
 
     static func read(of service: String, _ location: SystemLocation) async throws -> ServiceQueues {
         var queues = try await count(of: service, location)
@@ -46,6 +48,7 @@ struct ServiceQueues {
                 }
                 for name in names.sorted() where name == service || name.hasPrefix("\(service).retry.") {
                     guard let counts = try await reader.counts(of: name) else { continue }
+                    result.counts[name] = counts
                     if counts.total == nil { result.hasStatistics = false }
                     // The API includes unacknowledged messages, but its numbers are up to 5 s old.
                     let isExact: Bool = name == service && counts.consumers == 0
