@@ -10,7 +10,7 @@ package struct MissingEvents: Sendable {
     package let text: String
     /// The replay that repairs it.
     package let command: String
-    /// The commands that cancel these jobs instead; nil if that is not permitted.
+    /// The commands that cancel these jobs instead; nil if that is not permitted, or if they would also select other jobs.
     package let cancellation: String?
 
     /// A line that can be pasted into a shell.
@@ -21,8 +21,10 @@ package struct MissingEvents: Sendable {
 
     /// Nil if the count is not positive.
     ///
-    /// - Parameter events: Those without a receipt. Queues can be counted, but not searched, so it is unknown which of them are missing.
-    init?(_ count: Int, among events: [EventSummary], of service: String) {
+    /// - Parameters:
+    ///   - events: Queues can be counted, but not searched, so it is unknown which of these are missing.
+    ///   - cancelable: All events whose jobs `orderctl jobs cancel` may cancel.
+    init?(_ count: Int, among events: [EventSummary], cancelable: [EventSummary], of service: String) {
         let times: [String] = events.map(\.time)
         guard count > 0, let first = times.min(), let last = times.max() else { return nil }
         self.service = service
@@ -32,12 +34,13 @@ package struct MissingEvents: Sendable {
             "\(service): \(counted(count, "event")) \(count == 1 ? "is" : "are") missing, from \(first) to \(last)\(others)"
         let type: String =
             events.allSatisfy { $0.type == events[0].type } ? " --type \(events[0].type.shellQuoted)" : ""
-        command = "orderctl events replay --to \(service.shellQuoted) --since \(first) --until \(last)\(type)"
+        command = "orderctl events replay --to \(service.shellQuoted) --since \(first) --until \(last)\(type) --missing"
         let types: [String] = Set(events.map(\.type)).sorted()
         let commands: [String] = types.map {
             "orderctl jobs cancel \(service.shellQuoted) --type \($0.shellQuoted) --since \(first) --until \(last)"
         }
         let isPermitted: Bool = types.allSatisfy { JobCancellation.refusal(of: $0, at: service) == nil }
-        cancellation = isPermitted ? commands.joined(separator: "; ") : nil
+        let selected: Int = cancelable.count { types.contains($0.type) && (first...last).contains($0.time) }
+        cancellation = isPermitted && selected == count ? commands.joined(separator: "; ") : nil
     }
 }

@@ -39,7 +39,7 @@ struct MissingEventsSearch: Sendable {
             guard unknown.isEmpty || !types.since.keys.allSatisfy(unknown.contains) else { return .notChecked(gap) }
             let expected: [EventSummary] = Self.needingReceipt(events, types, except: unknown)
             var reader = JobPlaceReader(expected, of: service, at: workers[0].address, client)
-            var result: Result = try await search(&reader)
+            var result: Result = try await search(expected, &reader)
             if !unknown.isEmpty { result.gap = "\(gap); its other types were checked" }
             return result
         } catch {
@@ -63,7 +63,7 @@ struct MissingEventsSearch: Sendable {
         }
     }
 
-    private func search(_ reader: inout JobPlaceReader) async throws -> Result {
+    private func search(_ events: [EventSummary], _ reader: inout JobPlaceReader) async throws -> Result {
         let start: Timestamp = .now
         try await reader.readReceipts()
         guard !reader.open.isEmpty else { return Result() }
@@ -78,7 +78,7 @@ struct MissingEventsSearch: Sendable {
             try await reader.readRepairs()
             try await reader.readOutcomes()
         }
-        let dead: Int = mayHaveLoss(reader) ? try await reader.readDeadLetters(deadLetters) : 0
+        let dead: Int = mayHaveLoss(reader) ? try await reader.readDeadLetters(deadLetters, isCheck: true) : 0
         guard mayHaveLoss(reader) else { return Result(waiting: reader.open.count) }
 
         let readings: [LossVerdict.Reading] = try await [first] + observeQueues(reader, asksWorkers: first.held != nil)
@@ -98,10 +98,11 @@ struct MissingEventsSearch: Sendable {
             verdict.suspects.contains($0.id) && facts.place(of: $0.id) != .unknown
         }
         let unexplained: Int = verdict.suspects.count - suspects.count
-        return Result(
-            missing: MissingEvents(verdict.count - unexplained, among: suspects, of: service),
-            unexplained: unexplained
-        )
+        let cancelable: [EventSummary] = events.filter {
+            ![.finished, .expired, .dead, .discarded, .edited].contains(facts.place(of: $0.id))
+        }
+        let missing = MissingEvents(verdict.count - unexplained, among: suspects, cancelable: cancelable, of: service)
+        return Result(missing: missing, unexplained: unexplained)
     }
 
     /// It counts readings instead of seconds, because the statistics are not renewed while the broker is frozen.

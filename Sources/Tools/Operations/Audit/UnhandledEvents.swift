@@ -44,7 +44,7 @@ struct UnhandledEvents {
         }
         if let selection = Self.selection(of: isCertain ? missing : candidates) {
             report.hints.append(
-                "To send the missing events again, run: orderctl events replay --to \(service) \(selection)"
+                "To send the missing events again, run: orderctl events replay --to \(service) \(selection) --missing"
             )
         }
     }

@@ -1,3 +1,4 @@
+import OrderEvents
 import RabbitMQ
 import ServiceKit
 
@@ -16,6 +17,9 @@ extension String {
 
     /// At most 63 characters, because a service's schema in PostgreSQL has the same name.
     package var isServiceName: Bool { wholeMatch(of: /[a-z][a-z0-9-]{0,62}/) != nil }
+
+    /// Whether this package has the worker of the service with this name. Each of these keeps receipts for all its types.
+    var isShippedService: Bool { (StandardService.names + ["fulfillment", "loyalty", "webhooks"]).contains(self) }
 
     /// The text of a path segment; unchanged if it contains an invalid escape.
     package var percentDecoded: String {

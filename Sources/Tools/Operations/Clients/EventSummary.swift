@@ -12,11 +12,19 @@ struct EventSummary: Decodable, Sendable {
     let id: String
     let type: String
     let source: String
+    let subject: String
     let time: String
     /// `pending` or `published`.
     let state: String
+    var orderStatus: String?
 
     var isPending: Bool { state == "pending" }
+}
+
+extension LoggedEvent {
+    var summary: EventSummary {
+        EventSummary(id: id, type: type, source: source, subject: subject, time: time, state: state)
+    }
 }
 
 extension ServiceClient {

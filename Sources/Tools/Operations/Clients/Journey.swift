@@ -47,4 +47,9 @@ package struct Journey {
 extension Journey.Entry {
     /// The time of the next attempt; nil if it is unknown, because the event waits for a server.
     package var knownNextAt: Timestamp? { Outcome.waitsForServer(detail: detail) ? nil : nextAt }
+
+    /// The name of the queue with this entry's delay.
+    var retryQueue: String? {
+        nextAt.map { ServiceTopology(service).retryQueue(.milliseconds($0.milliseconds - at.milliseconds)) }
+    }
 }

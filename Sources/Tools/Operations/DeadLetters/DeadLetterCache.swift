@@ -11,6 +11,7 @@ package final class DeadLetterCache: Sendable {
         let lastOutcome: Timestamp?
     }
 
+    let creation: Timestamp = .now
     private let readings: Mutex<[String: (ids: Set<String>, count: Int, questions: Set<Question>)]> = Mutex([:])
 
     package init() {}

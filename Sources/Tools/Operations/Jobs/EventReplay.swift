@@ -29,6 +29,8 @@ package struct EventReplay {
         var startedAt: String
         /// Missing if an earlier release stored the position.
         var again: Bool?
+        var missing: Bool?
+        var leftAlone: [String: Int]?
     }
 
     /// The numbers of matching events that are not replayed.
@@ -48,11 +50,15 @@ package struct EventReplay {
         package var finished = false
         package var replayed: Int
         package var skipped: Skipped = Skipped()
+        /// With `--missing`, the numbers of the events that are not replayed, by the reason.
+        package var leftAlone: [String: Int]?
         /// All events of the replay, including those of interrupted runs; nil if the replay was interrupted again.
         package var total: Int?
         /// The time of the first and the last event of this run.
         package var oldest: String?
         package var newest: String?
+        /// What the operator has to do afterwards.
+        package var note: String?
     }
 
     private let to: String
@@ -61,15 +67,19 @@ package struct EventReplay {
     private let client: ServiceClient
     private let includes: (discarded: Bool, edited: Bool)
     private let again: Bool
+    /// Nil without `--missing`.
+    private let missing: MissingJobs?
 
     package init(
         to service: String,
         rate: Int,
         including: (discarded: Bool, edited: Bool),
         again: Bool,
+        onlyMissing: Bool,
         at location: SystemLocation
     ) {
         (to, self.rate, includes, self.again, client) = (service, rate, including, again, ServiceClient(location))
+        missing = onlyMissing ? MissingJobs(of: service, ServiceClient(location, connections: 8)) : nil
     }
 
     /// Asks a worker whether its service permits `--again`.
@@ -88,9 +98,12 @@ package struct EventReplay {
         let isResumed = position.position != nil
         var report = Report(service: to, dryRun: dryRun, again: again, resumed: isResumed, replayed: position.replayed)
         report.skipped = position.skipped ?? Skipped()
+        if missing != nil { report.leftAlone = position.leftAlone ?? [:] }
         let queue = try await QueueReader.with(client.location) { try await $0.counts(of: to) }
         guard let queue else { throw noQueue }
-        if queue.workers == 0 { Progress.note("\(to) has no running worker, so replayed events wait in its queue.") }
+        if queue.workers == 0, missing == nil {
+            Progress.note("\(to) has no running worker, so replayed events wait in its queue.")
+        }
         if let type = position.filter.type, let types = await KnownServices(client).records[to]?.types,
             HandledTypes(types).start(of: type) == nil
         {
@@ -119,17 +132,17 @@ package struct EventReplay {
             let earlier = try Position(snakeCaseJSON: json.bytes)
             // Relative times are relative to the start of the replay.
             let isSame: Bool = Timestamp(earlier.startedAt).map(filter) == earlier.filter
-            if isSame, again == earlier.again ?? false {
+            if isSame, again == earlier.again ?? false, (missing != nil) == earlier.missing ?? false {
                 return earlier
             }
             guard dryRun else {
                 throw CommandError.negativeResult(
-                    "A replay to \(to) with a different filter or --again was interrupted. Repeat that command to "
+                    "A replay to \(to) with a different filter, --again or --missing was interrupted. Repeat that command to "
                         + "resume it, or use --restart to discard its position."
                 )
             }
         }
-        return Position(filter: filter(now), startedAt: now.text, again: again)
+        return Position(filter: filter(now), startedAt: now.text, again: again, missing: missing != nil)
     }
 
     private var noQueue: CommandError {
@@ -140,7 +153,7 @@ package struct EventReplay {
 
     /// Nil if no event is skipped.
     private func repairs() async throws -> RepairHistory? {
-        guard !includes.discarded || !includes.edited else { return nil }
+        guard missing == nil, !includes.discarded || !includes.edited else { return nil }
         let location = client.location
         do {
             let repairs = try await location.repairHistory()
@@ -160,13 +173,25 @@ package struct EventReplay {
     }
 
     /// Returns the events to replay, and counts the others.
-    private func select(_ events: [LoggedEvent], _ repairs: RepairHistory?, _ skipped: inout Skipped) -> [LoggedEvent] {
+    private func select(
+        _ events: [LoggedEvent],
+        _ repairs: RepairHistory?,
+        _ report: inout Report
+    ) async throws -> [LoggedEvent] {
+        if let missing {
+            var leftAlone: [String: Int] = report.leftAlone ?? [:]
+            let selected: [LoggedEvent] = try await missing.select(from: events, leftAlone: &leftAlone)
+            report.leftAlone = leftAlone
+            report.skipped.discarded = leftAlone[JobPlace.discarded.rawValue] ?? 0
+            report.skipped.edited = leftAlone[JobPlace.edited.rawValue] ?? 0
+            return selected
+        }
         let facts = JobPlaceFacts(service: to, repairs: repairs)
         return events.filter { event in
             if !includes.discarded, facts.place(of: event.id) == .discarded {
-                skipped.discarded += 1
+                report.skipped.discarded += 1
             } else if !includes.edited, facts.isEdited(event.id) {
-                skipped.edited += 1
+                report.skipped.edited += 1
             } else {
                 return true
             }
@@ -179,7 +204,7 @@ package struct EventReplay {
         var progress = Progress("events counted")
         repeat {
             let page = try await client.events(start.filter, after: next, limit: LoggedEvent.pageSize)
-            let events = select(page.events, repairs, &report.skipped)
+            let events = try await select(page.events, repairs, &report)
             report.record(events)
             report.total = (report.total ?? 0) + events.count
             progress.advance(to: report.total ?? 0)
@@ -214,14 +239,16 @@ package struct EventReplay {
                         report.total = report.replayed
                         break
                     }
-                    let events = select(page.events, repairs, &report.skipped)
                     try await Task.sleep(until: next)
-                    next = max(.now, next).advanced(by: .seconds(1) * events.count / rate)
+                    let start: ContinuousClock.Instant = max(.now, next)
+                    let events = try await select(page.events, repairs, &report)
+                    next = start.advanced(by: .seconds(1) * events.count / rate)
                     let tooLarge = try await publish(events, publisher)
                     report.skipped.tooLarge += tooLarge
                     position.position = last.id
                     position.replayed += events.count - tooLarge
                     position.skipped = report.skipped
+                    position.leftAlone = report.leftAlone
                     try await store(position)
                     report.record(events)
                     report.replayed = position.replayed
@@ -280,5 +307,9 @@ extension EventReplay.Report {
     fileprivate mutating func record(_ events: [LoggedEvent]) {
         oldest = oldest ?? events.first?.time
         newest = events.last?.time ?? newest
+        guard service == "fulfillment", events.contains(where: { $0.type == Order.Created.eventType }) else { return }
+        note =
+            "A replayed order gets no payment deadline, so it is not canceled if it stays unpaid. To list the unpaid orders, run: "
+            + "orderctl orders --payment unpaid"
     }
 }

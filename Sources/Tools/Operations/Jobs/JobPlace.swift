@@ -11,6 +11,8 @@ enum JobPlace: String, Sendable {
     case edited
     /// A worker holds its message.
     case running
+    /// Its retry is not due yet, and its retry queue has a message for it.
+    case retrying
     /// A `worker.filter` did not select it.
     case skipped
     case inOutbox = "in_outbox"

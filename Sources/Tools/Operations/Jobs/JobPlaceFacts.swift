@@ -11,6 +11,7 @@ struct JobPlaceFacts: Sendable {
     /// Discards and edits before this time may be missing from ``repairs``.
     var repairsUnknownBefore: Timestamp?
     var running: Set<String> = []
+    var retrying: Set<String> = []
     var inOutbox: Set<String> = []
     var lastOutcomes: [String: (state: JobState, at: Timestamp)] = [:]
 
@@ -22,6 +23,7 @@ struct JobPlaceFacts: Sendable {
         if repairs?.isSetAside(id, for: service) == true { return .discarded }
         if isEdited(id) { return .edited }
         if running.contains(id) { return .running }
+        if retrying.contains(id) { return .retrying }
         if lastOutcomes[id]?.state == .skipped { return .skipped }
         if let last = lastOutcomes[id], last.state == .deadLettered, let repairsUnknownBefore,
             last.at < repairsUnknownBefore
@@ -29,6 +31,23 @@ struct JobPlaceFacts: Sendable {
             return .unknown
         }
         return inOutbox.contains(id) ? .inOutbox : .queuedOrMissing
+    }
+
+    /// Sets ``retrying``. If a queue has fewer messages than jobs, they are those of the newest jobs, because a purge removes all
+    /// earlier ones.
+    ///
+    /// - Parameters:
+    ///   - failures: The last outcome of every job of the service whose retry is not due yet.
+    ///   - messages: The number in each retry queue, by its name.
+    mutating func locateRetries(_ failures: [Journey.Entry], messages: [String: Int]) {
+        var remaining: [String: Int] = messages
+        retrying = []
+        for failure in failures.sorted(by: { $0.at > $1.at }) {
+            guard let id = failure.eventId, let queue = failure.retryQueue, let count = remaining[queue], count > 0
+            else { continue }
+            remaining[queue] = count - 1
+            retrying.insert(id)
+        }
     }
 
     /// Also true if the copy is dead or was discarded.

@@ -13,9 +13,6 @@ struct JobPlaceReader {
         let reason: String
     }
 
-    /// Enough for a check in another process, so that `doctor` does not pass over a loss that the dashboard is looking at.
-    private static let lockTimeout: Duration = .seconds(3)
-
     private let client: ServiceClient
     private let worker: WorkerAddress
     /// The events that are queued or missing, or whose place is unknown, in the order of their ids.
@@ -79,6 +76,19 @@ struct JobPlaceReader {
         facts.horizon = RetentionHorizon(retention.deletedBefore)
     }
 
+    /// Returns whether the service has a backlog: messages in its queue whose ids are unknown.
+    mutating func readRunningJobs() async throws -> Bool {
+        let queue: QueueReader.Counts? = try await liveCounts(of: [service])[service]
+        let running: RunningJobs = await client.runningJobs(of: service, withPrefetched: true)
+        guard running.covers(consumers: queue?.workers ?? 0) else {
+            throw Unreadable(
+                reason: "one of its workers does not list its running jobs at a known address; stop that worker"
+            )
+        }
+        facts.running.formUnion(running.held)
+        return queue?.ready ?? 0 > 0 || (!running.listsPrefetched && !running.jobs.isEmpty)
+    }
+
     /// Finds the events of workers that cannot empty their outbox. If one full queue refuses such an event, the order service
     /// still receives it, and lists it as published.
     mutating func readOutboxes() async {
@@ -118,16 +128,23 @@ struct JobPlaceReader {
 
     // MARK: - The broker
 
-    /// Returns the number of dead letters. It reads at most 1,000 of them, so that it can run unattended.
-    mutating func readDeadLetters(_ cache: DeadLetterCache) async throws -> Int {
+    /// Returns the number of dead letters. Call ``readOutcomes()`` first.
+    ///
+    /// - Parameter isCheck: If true, it gives up instead of reading for long, or at the risk of a delivery limit.
+    @discardableResult
+    mutating func readDeadLetters(_ cache: DeadLetterCache, isCheck: Bool) async throws -> Int {
         let questions = Set(
             open.map { DeadLetterCache.Question(event: $0.id, lastOutcome: facts.lastOutcomes[$0.id]?.at) }
         )
+        // Otherwise, each batch of a replay would read all dead letters again.
+        .filter { isCheck || $0.lastOutcome.map { $0 >= cache.creation } == true }
+        // 3 s are enough for a check in another process, so that `doctor` does not pass over a loss that the dashboard is looking at.
+        let timeout: Duration = .seconds(isCheck ? 3 : 60)
         let (ids, count): (Set<String>, Int) = try await reading("its dead letters") {
-            try await DeadLetterQueue.withLock(of: service, at: location, timeout: Self.lockTimeout) { queue, _ in
+            try await DeadLetterQueue.withLock(of: service, at: location, timeout: timeout) { queue, _ in
                 let count: Int = try await queue.count() ?? 0
-                guard count <= 1_000 else { throw Unreadable(reason: "it has more than 1,000 dead letters") }
-                guard !queue.hasUnknownLimit else {
+                if isCheck, count > 1_000 { throw Unreadable(reason: "it has more than 1,000 dead letters") }
+                if isCheck, queue.hasUnknownLimit {
                     throw Unreadable(reason: "the delivery limit of its dead letters is unknown")
                 }
                 let ids: Set<String> = try await cache.ids(of: service, count: count, answering: questions) {
@@ -138,6 +155,29 @@ struct JobPlaceReader {
         }
         facts.deadLetters = ids
         return count
+    }
+
+    /// Call ``readOutcomes()`` first.
+    mutating func readRetries() async throws {
+        guard open.contains(where: { facts.lastOutcomes[$0.id]?.state == .retrying }) else { return }
+        let retries: ServiceClient.Retries = try await client.retries(of: service, limit: 100_000)
+        guard retries.count <= 100_000 else {
+            throw Unreadable(reason: "more than 100,000 of its jobs wait for a retry")
+        }
+        let queues: Set<String> = Set(retries.outcomes.compactMap(\.retryQueue))
+        let messages: [String: Int] = try await liveCounts(of: queues).mapValues(\.ready)
+        facts.locateRetries(retries.outcomes, messages: messages)
+    }
+
+    /// Unlike ``countQueues()``, it does not need the management API.
+    private func liveCounts(of queues: Set<String>) async throws -> [String: QueueReader.Counts] {
+        try await reading("its queues") {
+            try await QueueReader.with(location) { reader in
+                var counts: [String: QueueReader.Counts] = [:]
+                for queue in queues { counts[queue] = try await reader.counts(of: queue) }
+                return counts
+            }
+        }
     }
 
     func countDeadLetters() async throws -> Int {

@@ -10,7 +10,7 @@ struct EventsReplayCommand: AsyncParsableCommand {
             No other service receives them. Each event keeps its id and has the header `replayed`. If a replay is \
             interrupted, the same command resumes it. Events that have not been published yet are also replayed, and \
             are published later. For inventory, each order carries its status, so that it is not decided again. \
-            Events that were discarded or edited as dead letters of this service are skipped and counted.
+            Events that were discarded or edited as dead letters of this service are skipped and counted. To repair a loss, add --missing.
             """
     )
 
@@ -21,13 +21,24 @@ struct EventsReplayCommand: AsyncParsableCommand {
     @Flag(help: "Also replay the events that were discarded.") var includeDiscarded: Bool = false
     @Flag(help: "Also replay the originals of edited events; an order can then take effect twice.")
     var includeEdited: Bool = false
-    @Flag(help: "Repeat the effect of events that were handled. The service must permit this, as webhooks does.")
+    @Flag(
+        help:
+            "Repeat the effect of events that were handled. The service must permit this, as webhooks does. Canceled jobs then run, too."
+    )
     var again: Bool = false
+    @Flag(
+        help:
+            "Send only the events that are queued or missing at the service, and count the others. Needs a running worker."
+    )
+    var missing: Bool = false
     @OptionGroup var options: EventOptions
 
     func validate() throws {
         guard to.isServiceName else {
             throw ValidationError("\"\(to)\" is not the name of a service")
+        }
+        guard !missing || !(again || includeDiscarded || includeEdited) else {
+            throw ValidationError("--missing cannot be combined with --again, --include-discarded or --include-edited")
         }
         try check("--rate", rate, in: 1...100_000)
     }
@@ -35,10 +46,17 @@ struct EventsReplayCommand: AsyncParsableCommand {
     func run() async throws {
         let location = try await options.location.locate()
         let including: (Bool, Bool) = (includeDiscarded, includeEdited)
-        let replay = EventReplay(to: to, rate: rate, including: including, again: again, at: location)
+        let replay = EventReplay(
+            to: to,
+            rate: rate,
+            including: including,
+            again: again,
+            onlyMissing: missing,
+            at: location
+        )
         let report = try await replay.run(dryRun: dryRun, restart: restart, filter: filter)
         try show(report)
-        if !again, !options.location.json, report.total ?? 0 > 0 {
+        if !again, !missing, !options.location.json, report.total ?? 0 > 0 {
             let isPermitted: Bool = (try? await replay.permitsRepeats(timeout: .seconds(2))) ?? false
             let hint: String = isPermitted ? "; --again sends them again" : ""
             Console.line("Events that \(to) has already handled have no effect\(hint).")
@@ -60,12 +78,23 @@ struct EventsReplayCommand: AsyncParsableCommand {
         return query
     }
 
+    private static let reasons: [String: String] = [
+        "in_outbox": "in an outbox", "skipped": "skipped by a filter", "without_receipts": "of a type without receipts",
+        "not_expected": "for which the service had no handler",
+    ]
+
     private func show(_ report: EventReplay.Report) throws {
         if options.location.json { return try Console.json(report) }
         showReplayed(report)
+        if let note = report.note { Console.line(note) }
+        if let leftAlone = report.leftAlone, !leftAlone.isEmpty {
+            let counts: [String] = leftAlone.sorted { $0.key < $1.key }
+                .map { "\($0.value) \(Self.reasons[$0.key] ?? $0.key)" }
+            Console.line("Left alone: \(counts.joined(separator: ", ")).")
+        }
         let skipped = [
-            (report.skipped.discarded, "discarded event", "; --include-discarded replays such events"),
-            (report.skipped.edited, "edited event", "; --include-edited replays the originals"),
+            (missing ? 0 : report.skipped.discarded, "discarded event", "; --include-discarded replays such events"),
+            (missing ? 0 : report.skipped.edited, "edited event", "; --include-edited replays the originals"),
             (report.skipped.tooLarge, "event", " too large for the broker"),
         ]
         for (count, noun, ending) in skipped where count > 0 {
