@@ -47,6 +47,9 @@ package final class DurableOutcomes: Sendable {
         }
     }
 
+    /// Whether an outcome waits although the broker should have confirmed it.
+    func hasOverdue() async throws -> Bool { try await !overdue(limit: 1).isEmpty }
+
     func overdue(limit: Int) async throws -> [Outcome] {
         try await database.read(timeout: Self.timeout) { [eventType] transaction in
             // ABS also finds rows that were written before the clock was set back.

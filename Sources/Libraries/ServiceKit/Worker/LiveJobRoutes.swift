@@ -15,6 +15,7 @@ struct LiveJobRoutes: Sendable {
     let worker: Worker
     let attempts: RunningAttempts
     let breakers: [CircuitBreaker]
+    let durableOutcomes: DurableOutcomes?
     let database: Database
 
     func add(to routes: Router<ServiceRequestContext>) {
@@ -22,6 +23,10 @@ struct LiveJobRoutes: Sendable {
         guard !routes.routes.contains(where: { $0.path.description.hasPrefix("/live-jobs") }) else { return }
         routes.get("/live-jobs/running") { request, _ in try running(request) }
         routes.get("/live-jobs/scheduled") { request, _ in try await scheduled(request) }
+        routes.get("/live-jobs/outcomes") { _, _ in
+            let hasOverdue: Bool = try await durableOutcomes?.hasOverdue() ?? false
+            return Response.json { $0.member("has_overdue", hasOverdue) }
+        }
         routes.post("/live-jobs/{action}") { request, context in
             try await request.withJSONBody { body in
                 var reader = try FieldReader(requestBody: body)

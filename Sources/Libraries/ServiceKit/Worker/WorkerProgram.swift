@@ -229,6 +229,7 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
             worker: worker,
             attempts: setup.attempts,
             breakers: setup.breakers,
+            durableOutcomes: setup.durableOutcomes,
             database: database
         )
         .add(to: setup.routes)

@@ -37,7 +37,7 @@ actor MissingEventsMonitor {
             try Task.checkCancellation()
             if new.failure == nil { commands = commands.filter { known.names.contains($0.key) } }
             record(new)
-            let isUrgent: Bool = !commands.isEmpty || new.failure != nil
+            let isUrgent: Bool = !commands.isEmpty || new.failure != nil || new.lostDecisions != nil
             let next: ContinuousClock.Instant = start + (isUrgent ? min(interval, Self.shortInterval) : interval)
             try await Task.sleep(until: max(next, .now + .seconds(1)))
         }
@@ -53,6 +53,12 @@ actor MissingEventsMonitor {
                 metadata: [
                     "service": "\(finding.service)", "detail": "\(finding.text)", "remedy": "\(finding.remedy)",
                 ]
+            )
+        }
+        if let lost = new.lostDecisions, lost != report.lostDecisions {
+            logger.warning(
+                "A service has missed events",
+                metadata: ["service": "order-service", "detail": "\(lost.detail)", "remedy": "\(lost.remedy ?? "")"]
             )
         }
         for gap in new.notChecked where !report.notChecked.contains(gap) {

@@ -59,6 +59,9 @@ struct Problems {
             let text: String = "\(missing.text). To send them again, run: \(missing.remedy)"
             problems.append(Problem(text, isError: missing.isProblem))
         }
+        if let lost = state.missingEvents.lostDecisions {
+            problems.append(Problem("\(lost.detail). `orderctl doctor` prints the repair.", isError: false))
+        }
         for difference in state.settingDifferences {
             problems.append(Problem("\(difference.service): \(difference.text)", isError: false))
         }

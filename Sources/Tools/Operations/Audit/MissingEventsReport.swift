@@ -28,6 +28,8 @@ package struct MissingEventsReport: Sendable {
 
     package var findings: [MissingEvents] { sorted.compactMap(\.value.missing) }
 
+    package var lostDecisions: Finding? { results.values.compactMap(\.lostDecisions).first }
+
     /// Describes the events that have left the dead letters for an unknown reason.
     var unexplained: [String] {
         sorted.filter { $0.value.unexplained > 0 }

@@ -13,6 +13,8 @@ struct MissingEventsSearch: Sendable {
         var waiting: Int = 0
         /// Former dead letters that may have been discarded, because no database of repairs was found.
         var unexplained: Int = 0
+        /// Only for inventory.
+        var lostDecisions: Finding?
         /// Why the service, or one of its types, was not checked.
         var gap: String?
 
@@ -41,6 +43,14 @@ struct MissingEventsSearch: Sendable {
             var reader = JobPlaceReader(expected, of: service, at: workers[0].address, client)
             var result: Result = try await search(expected, &reader)
             if !unknown.isEmpty { result.gap = "\(gap); its other types were checked" }
+            guard service == StandardService.inventory.name else { return result }
+            do {
+                result.lostDecisions = try await LostDecisions(client: client, worker: workers[0].address)
+                    .warning(among: events, receipts: reader.facts.receipts)
+            } catch {
+                result.gap =
+                    "it is unknown whether its decisions are still on their way (\(error)); its events were checked"
+            }
             return result
         } catch {
             return .notChecked((error as? JobPlaceReader.Unreadable)?.reason ?? "of an error: \(error)")

@@ -63,10 +63,13 @@ struct StatusAudit {
             )
         }
         for id in undecided.sorted() {
-            let remedy = "orderctl events replay --to inventory --order \(id)"
+            let remedy = Self.remedy(forOrder: id.description)
             add(id, "the status is accepted, but inventory has decided; run: \(remedy)", to: &report)
         }
     }
+
+    /// Inventory finds its receipt, and reports the same decision again.
+    static func remedy(forOrder id: String) -> String { "orderctl events replay --to inventory --order \(id)" }
 
     private func add(_ order: UUIDv7, _ detail: String, to report: inout AuditReport) {
         report.add(.missing, Topology.orderServiceName, order.description, detail)

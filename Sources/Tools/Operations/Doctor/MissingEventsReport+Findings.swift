@@ -7,6 +7,7 @@ extension MissingEventsReport {
         }
         let details: [String] = [coverage].compactMap(\.self) + notChecked.map { "not checked: \($0)" }
         let remedy = "orderctl doctor  # with the dashboard's DASHBOARD_DATABASE, or in the folder of the system"
-        return losses + unexplained.map { .warning(check, $0, remedy) } + details.map { .ok(check, $0) }
+        let warnings: [Finding] = unexplained.map { .warning(check, $0, remedy) } + [lostDecisions].compactMap(\.self)
+        return losses + warnings + details.map { .ok(check, $0) }
     }
 }
