@@ -98,7 +98,8 @@ final class Notifier: Sendable {
 
     /// Returns the claim if the server has accepted the message.
     ///
-    /// Nothing is claimed while the event waits for the server, so another instance can send the message.
+    /// Nothing is claimed while the event waits for the server, so another instance can send the message. Each claim reads the
+    /// receipt, and so finds a cancellation.
     private func send(
         _ message: Message,
         about event: CustomerEvent,
@@ -106,7 +107,7 @@ final class Notifier: Sendable {
         through outlet: Outlet
     ) async throws -> Progress {
         let released: CallOutcome<Progress> = .inconclusive(.ended(HandlerReport(.release)))
-        let call: GuardedResult<Progress> = try await outlet.breaker.call(for: context, limits: outlet.rates) {
+        let call: GuardedResult<Progress> = try await outlet.breaker.call(for: context, limits: outlet.rates) { _ in
             if Task.isShuttingDownGracefully { return released }
             let progress: Progress = try await claim(message.eventID, for: event)
             guard case .claimed(let granted) = progress else { return .inconclusive(progress) }
@@ -124,7 +125,7 @@ final class Notifier: Sendable {
         }
         return switch call {
         case .returned(let progress): progress
-        case .gaveUp(let report): .ended(report)
+        case .gaveUp(let report): .ended(await report.unlessCanceled(context, in: claims.database))
         }
     }
 

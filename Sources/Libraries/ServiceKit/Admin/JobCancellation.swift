@@ -29,6 +29,8 @@ package struct JobCancellation: Sendable {
         package let type: String
         package let subject: String
         package let isRepeating: Bool
+        /// Nil from a worker before 1.7.0.
+        package let due: Timestamp?
     }
 
     /// What the service has for a selection.
@@ -96,11 +98,11 @@ package struct JobCancellation: Sendable {
         if let since = selection.since { conditions.append("due_ms >= \(since)") }
         if let until = selection.until { conditions.append("due_ms <= \(until)") }
         let select: SQLStatement = """
-            SELECT id, type, subject, key FROM event_timers WHERE \(sql: conditions.joined(separator: " AND "))
+            SELECT id, type, subject, key, due_ms FROM event_timers WHERE \(sql: conditions.joined(separator: " AND "))
             ORDER BY due_ms LIMIT \(maxJobs + 1)
             """
-        return try tx.query(sql: select, as: (String, String, String, String).self)
-            .map { Timer(id: $0, type: $1, subject: $2, isRepeating: $3.hasPrefix(RepeatingTimer.keyPrefix)) }
+        return try tx.query(sql: select, as: (String, String, String, String, Timestamp).self)
+            .map { Timer(id: $0, type: $1, subject: $2, isRepeating: $3.hasPrefix(RepeatingTimer.keyPrefix), due: $4) }
     }
 
     /// Cancels the jobs without a receipt, and returns one element per id.

@@ -119,22 +119,24 @@ public final class CircuitBreaker: Sendable {
         probesLast: Bool,
         _ attempt: (ContinuousClock.Instant) async throws -> Attempt
     ) async rethrows -> HandlerResult {
-        try await run(CallHistory(failures: probesLast ? 1 : 0), of: nil, limits: []) {
-            CallOutcome(try await attempt($0))
+        try await run(CallHistory(failures: probesLast ? 1 : 0), of: nil, limits: []) { deadline, _ in
+            CallOutcome(try await attempt(deadline))
         }
         .result
     }
 
     /// Makes the call for an event when the server and the rate limits permit it, repeatedly until the event has a result.
     ///
-    /// - Parameter event: Its headers record the earlier failures of the call. With nil, none are known or recorded.
+    /// - Parameters:
+    ///   - event: Its headers record the earlier failures of the call. With nil, none are known or recorded.
+    ///   - call: Receives whether the event has waited. An operator may then have canceled the job, so it must read the receipt again.
     package func call<Value>(
         for event: EventContext?,
         limits: [RateLimit],
-        _ call: () async throws -> CallOutcome<Value>
+        _ call: (_ hasWaited: Bool) async throws -> CallOutcome<Value>
     ) async rethrows -> GuardedResult<Value> {
         let history: CallHistory = event.map { CallHistory($0.envelope.properties.headers) } ?? CallHistory()
-        return try await run(history, of: event, limits: limits) { _ in try await call() }
+        return try await run(history, of: event, limits: limits) { _, hasWaited in try await call(hasWaited) }
     }
 
     // MARK: - The path of a call
@@ -143,7 +145,7 @@ public final class CircuitBreaker: Sendable {
         _ history: CallHistory,
         of event: EventContext?,
         limits: [RateLimit],
-        _ call: (ContinuousClock.Instant) async throws -> CallOutcome<Value>
+        _ call: (ContinuousClock.Instant, _ hasWaited: Bool) async throws -> CallOutcome<Value>
     ) async rethrows -> GuardedResult<Value> {
         let deadline: ContinuousClock.Instant = .now + maxHold
         let slowest: RateLimit? = limits.max { $0.interval < $1.interval }
@@ -156,7 +158,9 @@ public final class CircuitBreaker: Sendable {
         }
         let rateLimit = Wait(cause: .rateLimit, rateLimit: slowest?.name)
         var current: Wait?
+        var hasWaited = false
         func show(_ wait: Wait?) {
+            if wait != nil { hasWaited = true }
             if let event, exchange(&current, with: wait) != wait { waits.withLock { $0[event.eventID] = wait } }
         }
         defer { show(nil) }
@@ -175,7 +179,7 @@ public final class CircuitBreaker: Sendable {
             show(nil)
             let outcome: CallOutcome<Value>
             do {
-                outcome = try await call(deadline)
+                outcome = try await call(deadline, hasWaited)
             } catch {
                 update { state, _ in state.scheduler.remove(ticket) }
                 throw error

@@ -51,7 +51,7 @@ public final class DatabaseGuard: Sendable {
 
     /// Like ``run(_:)``, for work that returns something other than the result of its event.
     package func value<Value>(of work: @Sendable () async throws -> Value) async -> GuardedResult<Value> {
-        let call: GuardedResult<Result<Value, any Error>> = await breaker.call(for: nil, limits: []) {
+        let call: GuardedResult<Result<Value, any Error>> = await breaker.call(for: nil, limits: []) { _ in
             do {
                 let value: Value = try await work()
                 outage.succeeded()

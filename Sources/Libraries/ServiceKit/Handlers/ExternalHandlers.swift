@@ -29,12 +29,12 @@ struct ExternalHandlers: Sendable {
                 return HandlerReport(result)
             }
             let call: GuardedResult<(HandlerResult, ExternalContext)>? = await attempt.unlessStopped {
-                await server.breaker.call(for: context, limits: rates) {
+                await server.breaker.call(for: context, limits: rates) { hasWaited in
                     // Each call gets a new context, because an earlier call that exceeded its timeout may still add writes.
                     let external: ExternalContext = ExternalContext(context)
                     if Task.isShuttingDownGracefully || Task.isCancelled { return .inconclusive((.release, external)) }
-                    // A timer may have been canceled during the wait.
-                    if context.envelope.isTimer, let result = await resultWithoutRunning(event, context) {
+                    // The job may have been canceled during the wait.
+                    if hasWaited || context.envelope.isTimer, let result = await resultWithoutRunning(event, context) {
                         return .inconclusive((result, external))
                     }
                     let outcome: CallOutcome<HandlerResult> = await server.run(for: context, within: timeout) {
@@ -53,7 +53,7 @@ struct ExternalHandlers: Sendable {
                 return HandlerReport(.deadLetter("stopped by an operator; its effect may still have happened"))
             case .returned(let (result, external)):
                 return HandlerReport(result.keepsEffect ? await store(result, of: event, external) : result)
-            case .gaveUp(let report): return report
+            case .gaveUp(let report): return await report.unlessCanceled(context, in: transactional.database)
             }
         }
         handler.server = server

@@ -87,6 +87,8 @@ struct LiveJobRoutes: Sendable {
                 json.member("waits_for", cause?.rawValue)
                 json.member("rate_limit", waits[job.event.id]?.rateLimit)
                 json.member("can_stop", stoppable.contains(job.event.id))
+                // Handlers read the receipt again after these waits.
+                json.member("can_cancel", cause == .server || cause == .rateLimit)
             }
         }
     }

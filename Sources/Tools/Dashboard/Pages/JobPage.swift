@@ -136,6 +136,7 @@ struct JobSummary {
         // The state of a queued job is unknown.
         let hasNotBegun: Bool =
             [.retrying, .scheduled].contains(details.state) || details.state == .unknown && details.type != nil
+            || job?.canCancel == true
         mayCancel =
             address.mayChange && hasNotBegun && job?.isRepeating != true
             && JobCancellation.refusal(of: details.type, at: service) == nil

@@ -1,4 +1,5 @@
 import OrderEvents
+import ServiceKit
 
 /// The result of `orderctl jobs cancel`. Addresses in subjects are masked.
 package struct CancellationReport: Encodable, Sendable {
@@ -16,6 +17,10 @@ package struct CancellationReport: Encodable, Sendable {
     var running: [String] = []
     /// Some of those of the jobs to cancel.
     private(set) var subjects: [String] = []
+    /// In a preview, by the id of the order.
+    var references: [String: String] = [:]
+    /// Describes the timers among the jobs.
+    private var timers: String?
     /// The database that the command has opened itself.
     var database: String?
     var notes: [String] = []
@@ -30,22 +35,40 @@ package struct CancellationReport: Encodable, Sendable {
         if !subjects.contains(masked) { subjects.append(masked) }
     }
 
+    /// - Parameter times: One per timer; nil if the worker does not report it.
+    mutating func describeTimers(due times: [Timestamp?], selectedBy selection: JobCancellation.Selection) {
+        guard !times.isEmpty else { return }
+        let isAll: Bool =
+            selection.id == nil && selection.subject == nil && selection.until == nil
+            && selection.since.map { $0 <= .now } != false
+        timers = (isAll ? "all " : "") + counted(times.count, "waiting timer")
+        let known: [Timestamp] = times.compactMap(\.self)
+        guard let first = known.min(), let last = known.max() else { return }
+        timers? += first == last ? ", due at \(first.text)" : ", due from \(first.text) to \(last.text)"
+    }
+
+    /// Whether the selection has no job at all.
+    package var isEmpty: Bool { count + finished + dead + running.count == 0 }
+
     static func advice(forRunningJob id: String, at service: String) -> String {
-        "If the handler is one of onExternal, use `orderctl jobs fail \(service) --id \(id)`. Otherwise, as with an email "
-            + "that waits for its server, stop the workers and repeat this command."
+        "If the handler is one of onExternal, use `orderctl jobs fail \(service) --id \(id)`. Otherwise, "
+            + "stop the workers and repeat this command."
     }
 
     package var lines: [String] {
+        guard !isEmpty else { return ["No job matches at \(service), so nothing was canceled."] }
+        let selection: String = dryRun ? timers.map { ": \($0)" } ?? "" : ""
         var lines: [String] = [
-            "\(dryRun ? "Would cancel" : "Canceled") \(counted(count, "job")) of \(service). "
+            "\(dryRun ? "Would cancel" : "Canceled") \(counted(count, "job")) of \(service)\(selection). "
                 + "Left alone: \(finished) finished, \(dead) dead, \(running.count) running."
         ]
-        if dryRun, !subjects.isEmpty { lines.append("Some subjects: \(subjects.joined(separator: ", "))") }
+        let names: [String] = subjects.map { references[$0] ?? $0 }
+        if dryRun, !names.isEmpty { lines.append("Some subjects: \(names.joined(separator: ", "))") }
         if !running.isEmpty {
             lines.append("These jobs are running. \(Self.advice(forRunningJob: "<id>", at: service))")
             lines += running.map { "  \($0)" }
         }
-        if let database { lines.append("No worker could do this, so the command has used the database \(database).") }
+        if let database { lines.append("The command has used the database \(database) directly.") }
         return lines + notes
     }
 }

@@ -20,6 +20,8 @@ package struct Job: Codable, Sendable {
     /// The name of the rate limit that it waits for.
     package var rateLimit: String?
     package var canStop: Bool?
+    /// Whether its worker reads the receipt again before the next call. Nil if the worker is from a release before 1.7.0.
+    package var canCancel: Bool?
 
     // Only a retrying or scheduled job has these.
     package var dueAt: Timestamp?

@@ -15,6 +15,8 @@ package struct JobCanceler {
         let subject: String
         /// For a confirmation, the id of the order's `order.created`.
         var confirmation: String?
+        var isTimer: Bool = false
+        var due: Timestamp?
     }
 
     private let service: String
@@ -29,6 +31,8 @@ package struct JobCanceler {
     private var partners: [String: Candidate] = [:]
 
     private var facts: JobPlaceFacts
+    /// The jobs that wait inside a worker, for a server or a rate limit.
+    private var waiting: Set<String> = []
 
     /// Finds the jobs, and changes nothing.
     ///
@@ -51,13 +55,17 @@ package struct JobCanceler {
         facts = JobPlaceFacts(service: service)
         report = CancellationReport(service: service)
 
+        var selection: JobCancellation.Selection = selection
+        selection.subject = try await selection.resolvedSubject(receipts, client)
         let stored: JobCancellation.Candidates = try await receipts.candidates(selection)
         if let timer = stored.timers.first(where: \.isRepeating) {
             throw CommandError.negativeResult(
                 "\(timer.type) is a repeating timer, which cannot be canceled, because the code of \(service) sets it."
             )
         }
-        let timers: [Candidate] = stored.timers.map { Candidate(id: $0.id, type: $0.type, subject: $0.subject) }
+        let timers: [Candidate] = stored.timers.map {
+            Candidate(id: $0.id, type: $0.type, subject: $0.subject, isTimer: true, due: $0.due)
+        }
         if let id = selection.id {
             try await select(id, timer: timers.first, stored)
         } else {
@@ -66,10 +74,24 @@ package struct JobCanceler {
         try await findPartners()
         report.count = open.count
         report.database = receipts.databaseLocation?.fullDescription
-        guard stored.typesWithoutReceipts == nil else { return }
+        report.describeTimers(due: open.filter(\.isTimer).map(\.due), selectedBy: selection)
+        if case let count = open.count(where: { waiting.contains($0.id) }), count > 0 {
+            report.notes.append(
+                "That includes \(counted(count, "job")) waiting in a worker for a server or a rate limit. An earlier call may have arrived."
+            )
+        }
+        guard stored.typesWithoutReceipts == nil, !service.isShippedService else { return }
         report.notes.append(
-            "It could not check whether the handler is one of onExternalWithoutReceipt, which may ignore the cancellation."
+            "If the handler is one of onExternalWithoutReceipt, it must read the receipt itself to skip a canceled job."
         )
+    }
+
+    /// For a preview. An order that cannot be read is named by its id.
+    package mutating func readReferences() async {
+        for subject in report.subjects where UUIDv7(subject) != nil {
+            let reference: String? = try? await client.json("/orders/\(subject)")?.object?["reference"]?.string
+            report.references[subject] = reference.map(PersonalData.withoutAddresses)
+        }
     }
 
     // MARK: - Selection
@@ -191,7 +213,8 @@ package struct JobCanceler {
         facts.deadLetters = ids
         facts.repairs = try await location.repairHistory()
         let jobs: RunningJobs = await client.runningJobs(of: service)
-        facts.running = Set(jobs.jobs.map(\.id))
+        facts.running = Set(jobs.jobs.filter { $0.canCancel != true }.map(\.id))
+        waiting = Set(jobs.jobs.map(\.id)).subtracting(facts.running)
         guard consumers > 0 else { return }
         report.notes.append(
             "Workers of \(service) are consuming, so calls that begin during this command may still happen."

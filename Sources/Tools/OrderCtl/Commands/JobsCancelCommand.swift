@@ -8,7 +8,9 @@ struct JobsCancelCommand: AsyncParsableCommand {
         commandName: "cancel",
         abstract: "Cancels jobs that are queued, retrying or scheduled, so that they never run. This cannot be undone.",
         discussion: """
-            Finished, dead and running jobs are left alone. The time of a timer is the one at which it is due. If no worker \
+            Finished, dead and running jobs are left alone, but those that wait in a worker for their server are canceled. The \
+            time of a timer is the one at which it is due, so --since 30s selects all waiting timers, not just the new ones. A \
+            canceled job can run after `events replay --again`, or after the restore of an earlier backup. If no worker \
             can store the cancellation, the command opens the service's database as `backup` does. The limit is 100,000 jobs.
             """
     )
@@ -16,8 +18,10 @@ struct JobsCancelCommand: AsyncParsableCommand {
     @Argument(help: "The service, for example notification.", transform: JobsCommand.serviceName) var service: String
     @Option(help: "The id of the job's event.", transform: textArgument) var id: String?
     @Option(help: "The jobs of this type, for example order.created.", transform: textArgument) var type: String?
-    @Option(help: "Only the jobs with this subject, such as the id of an order.", transform: textArgument) var subject:
-        String?
+    @Option(
+        help: "Only the jobs with this subject, such as the id or the reference of an order.",
+        transform: textArgument
+    ) var subject: String?
     @OptionGroup var time: TimeOptions
     @Flag(help: "Cancel the jobs that --type selects.") var yes: Bool = false
     @Flag(help: "Dry run: count the jobs, and show some subjects.") var dryRun: Bool = false
@@ -52,6 +56,8 @@ struct JobsCancelCommand: AsyncParsableCommand {
             // First, so that an interrupted run is in the history, too.
             if canceler.report.count > 0 { try await record(canceler.report.count, at: client.location) }
             try await canceler.cancel()
+        } else {
+            await canceler.readReferences()
         }
         let report: CancellationReport = canceler.report
         if location.json {
@@ -59,7 +65,7 @@ struct JobsCancelCommand: AsyncParsableCommand {
         } else {
             Console.line(report.lines.map(LogText.escaped).joined(separator: "\n"))
         }
-        guard isConfirmed || dryRun else {
+        guard isConfirmed || dryRun || report.isEmpty else {
             throw CommandError.usage("Nothing was canceled. This cannot be undone, so add --yes.")
         }
         if let id, isConfirmed, report.count == 0 {
