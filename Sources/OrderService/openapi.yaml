@@ -400,9 +400,15 @@ paths:
       operationId: showEventState
       security: [{ key: [] }]
       summary: Shows the results of a posted event, without its data. Always requires a key with the scope `events:write`.
-      description: It responds only for the types that clients may post. A worker that crashes can lose a result, so poll with a timeout.
+      description: >-
+        It responds only for the types that clients may post. A worker that crashes can lose a result, so poll with a timeout.
+        After a dead letter is replayed, its state stays `dead-lettered`, and counts as finished, until the job reports again.
       parameters:
         - { name: id, in: path, required: true, schema: { type: string } }
+        - name: service
+          in: query
+          description: Limits the response to this service, which is `pending` until it reports.
+          schema: { type: string }
       responses:
         '200':
           description: The latest state at each service that handles the type.
@@ -428,6 +434,7 @@ paths:
         '401': { $ref: '#/components/responses/Unauthorized' }
         '403': { $ref: '#/components/responses/Problem' }
         '404': { $ref: '#/components/responses/Problem' }
+        '422': { $ref: '#/components/responses/Invalid' }
         '429': { $ref: '#/components/responses/TryLater' }
         '503': { $ref: '#/components/responses/TryLater' }
   /jobs/{service}/retrying:
@@ -489,7 +496,7 @@ paths:
             schema:
               type: object
               properties:
-                event_ids: { type: array, maxItems: 1000, items: { type: string, minLength: 1, maxLength: 255 } }
+                event_ids: { type: array, maxItems: 1000, items: { type: string } }
       responses:
         '200':
           description: The outcomes that are stored, in any order.

@@ -20,13 +20,16 @@ struct EventStateRoute: Sendable {
     let types: EventTypes
 
     func add(to router: Router<ServiceRequestContext>) {
-        router.get(RouterPath(Self.path)) { _, context in
+        router.get(RouterPath(Self.path)) { request, context in
+            var query = QueryReader(request)
+            let service: String? = query.text("service")
+            try query.finish()
             let id: String = (try? context.pathParameter("id")) ?? ""
             guard let event = try await log.event(id)?.event, types.external.contains(event.type) else {
                 throw HTTPProblem(.notFound, "There is no posted event with this id.")
             }
             let results: [Result] = try await log.database.read(timeout: .seconds(10)) {
-                try Self.results(of: event, in: $0)
+                try Self.results(of: event, at: service, in: $0)
             }
             return Response.json { json in
                 json.member("id", event.id)
@@ -45,9 +48,10 @@ struct EventStateRoute: Sendable {
     }
 
     /// A service in another language announces no types, so it is listed once it has reported a result.
-    private static func results(of event: StoredEvent, in tx: Transaction) throws -> [Result] {
+    private static func results(of event: StoredEvent, at service: String?, in tx: Transaction) throws -> [Result] {
         let entries: [JourneyEntry] = try JobOutcomes.entries(of: event.id, orders: "\(event.subject)", in: tx)
         let last: [String: JourneyEntry] = Dictionary(entries.map { ($0.service, $0) }) { $1 }
+        if let service { return [Result(service: service, last: last[service])] }
         var services: Set<String> = Set(last.keys).subtracting([Topology.orderServiceName])
         for (service, text) in try ServiceRecords.all(in: tx) {
             guard let text else {

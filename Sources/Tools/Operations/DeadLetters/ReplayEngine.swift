@@ -5,8 +5,7 @@ import ServiceKit
 /// Replays the dead letters that an operator selected, in steps: one message, ten messages, then the rest.
 ///
 /// After the first and the second step, it waits for the results of the service. If more than 20% failed again, it
-/// stops. A service in another language may report no results, and a message may belong to no order. Then the engine
-/// looks for new dead letters.
+/// stops. A service in another language may report no results. Then the engine looks for new dead letters.
 ///
 /// The progress is in the database, so a replay continues after a crash. A message that was published before the crash
 /// but was still in the dead-letter queue is published again, and its service applies the event once.
@@ -165,12 +164,16 @@ package struct ReplayEngine: Sendable {
         var waiting = messages
         var failures: [String] = []
         var retrying: Int = 0
-        var (hasReadOrder, reportsOutcomes) = (false, false)
+        var reportsOutcomes = false
+        // A subject can look like the id of an order without being one.
+        var withoutOrder: Set<RepairStore.ReplayMessage> = Set(messages.filter { $0.orderID == nil })
+        var hasReadOrder = false
         while !waiting.isEmpty, .now < deadline {
             for message in waiting {
-                guard let id = message.orderID, let order = try? await client.json("/orders/\(id)") else { continue }
-                hasReadOrder = true
-                let results = Journey(order).entries.filter { $0.service == service }
+                guard let (results, hasOrder) = try? await outcomes(about: message, at: service, client) else {
+                    continue
+                }
+                if hasOrder { hasReadOrder = true } else { withoutOrder.insert(message) }
                 reportsOutcomes = reportsOutcomes || !results.isEmpty
                 // The result of a later cancellation is not the result of this message.
                 let own = results.filter { $0.eventId == nil || $0.eventId == message.key }
@@ -181,7 +184,7 @@ package struct ReplayEngine: Sendable {
             }
             try await Task.sleep(for: .milliseconds(200))
         }
-        let unreported = waiting.filter { $0.orderID == nil || (hasReadOrder && !reportsOutcomes) }
+        let unreported = waiting.filter { withoutOrder.contains($0) || (hasReadOrder && !reportsOutcomes) }
         if !unreported.isEmpty {
             let (letters, isIdle) = try await DeadLetterQueue.withLock(of: service, at: location) {
                 queue,
@@ -206,6 +209,18 @@ package struct ReplayEngine: Sendable {
         }
         guard needsResults, !waiting.isEmpty else { return nil }
         return "no result from \(service) within \(Self.resultTimeout.text); check that a worker is running"
+    }
+
+    /// What the service has reported about the message's order, or else about its event.
+    private func outcomes(
+        about message: RepairStore.ReplayMessage,
+        at service: String,
+        _ client: ServiceClient
+    ) async throws -> (entries: [Journey.Entry], hasOrder: Bool) {
+        if let id = message.orderID, let order = try await client.json("/orders/\(id)") {
+            return (Journey(order).entries.filter { $0.service == service }, true)
+        }
+        return ([try await client.lastOutcome(of: service, "event_id", message.key)].compactMap(\.self), false)
     }
 }
 
