@@ -41,13 +41,27 @@ struct DashboardClickTests {
 
                 try await browser.fill("name", with: "Desk")
                 try await browser.doubleClick("[action$=stock] button")
-                try await eventually("the page was loaded again") {
-                    try await browser.script(String.self, "return document.querySelector('[name=name]').value") == ""
-                }
+                try await browser.shows("Added Desk (4242), stock 10. Now replay.")
+                #expect(
+                    try await browser.script(Bool.self, "return document.querySelector('[action$=stock]') === null")
+                )
                 #expect(try await system.stock(of: 4_242) == 10)
 
                 try await browser.click("Discard all")
                 try await browser.shows("Discarded messages")
+            }
+        }
+    }
+
+    @Test("the address is the first line, also without an order service")
+    func addressFirst() async throws {
+        try await Terminals.run { shop in
+            for _ in 1...5 {
+                let nowhere = ["ORDER_SERVICE_URL": "http://127.0.0.1:1", "MANAGEMENT_URL": "http://127.0.0.1:1"]
+                let dashboard = try await shop.startDashboard(nowhere).program
+                _ = try await dashboard.line(containing: "Not checked")
+                #expect(dashboard.lines[0].hasPrefix("Dashboard: "))
+                await dashboard.stop()
             }
         }
     }
@@ -58,11 +72,9 @@ struct DashboardClickTests {
             let system = office.system
             func post(_ page: String, _ form: String, isBrowser: Bool = true) async throws -> HTTPResponse {
                 let url = try address(page, of: system)
-                let sender =
-                    isBrowser
-                    ? ("Sec-Fetch-Site", "same-origin")
-                    : ("Authorization", "Bearer \(url.split(separator: "token=")[1])")
-                let headers = [sender, ("Content-Type", "application/x-www-form-urlencoded")]
+                let origin = "http://\(url.split(separator: "/")[1])"
+                var headers = [("Origin", origin), ("Content-Type", "application/x-www-form-urlencoded")]
+                if !isBrowser { headers.append(("Authorization", "Bearer \(url.split(separator: "token=")[1])")) }
                 return try await system.http.send(HTTPRequest("POST", url, headers: headers, body: Array(form.utf8)))
             }
             func expectOneResponse(_ page: String, _ form: String) async throws {
@@ -90,6 +102,13 @@ struct DashboardClickTests {
                 _ = try await post("stock", stock)
                 return try await system.stock(of: 4_242) == 40
             }
+            let again = try await post("stock", "product=4242&name=Other&count=3&new=true&back=failures")
+            #expect(again.header("Location") == "./failures?exists=4242")
+            #expect(
+                try await system.rows("SELECT name || stock AS x FROM stock WHERE sku = '4242'", of: "inventory") == [
+                    "Desk40"
+                ]
+            )
             for _ in 1...2 { #expect(try await post("place", "example=one").status == 303) }
             #expect(try await system.recordedOrders().count == 2)
         }

@@ -86,6 +86,21 @@ struct FalseAlarmTests {
         }
     }
 
+    @Test("the events that a former filter has skipped need no look at the dead letters, and no bodies")
+    func formerFilter() async throws {
+        try await Terminals.run { shop in
+            let orders = try await shop.startReady("order-service")
+            let filtered = try await shop.startReady("inventory-worker", ["WORKER_FILTER": "total > 1000"])
+            try await shop.waitForOutcome("skipped", of: shop.order(), at: "inventory")
+            await filtered.stop()
+            try await shop.startReady("inventory-worker")
+            let url = try await orders.address() + "/events?data=false"
+            let page = try await shop.paste(#"curl -s '\#(url)' -H "Authorization: Bearer $(cat .run/operator.key)""#)
+            #expect(page.output.contains(#""data":{}"#))
+            try await whileLocked(shop) { _ = try await shop.finding("no loss found at inventory: 1 event") }
+        }
+    }
+
     @Test("a service without receipts, and one without a running worker, are not checked")
     func notChecked() async throws {
         try await Terminals.run { shop in

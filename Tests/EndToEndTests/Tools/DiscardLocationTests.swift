@@ -1,0 +1,38 @@
+import BrokerNode
+import TestSupport
+import Testing
+
+@Suite("Discards, as seen from another folder or machine", .serialized, .broker)
+struct DiscardLocationTests {
+    @Test("no command takes a discarded event for a lost one")
+    func discarded() async throws {
+        try await Terminals.run { shop in
+            let orders = try await shop.startReady("order-service")
+            let inventory = try await shop.startReady("inventory-worker")
+            try await shop.startReady("notification-worker")
+            try await shop.waitForOutcome("dead-lettered", of: shop.order("99"), at: "inventory")
+            try await shop.paste("orderctl dead-letters discard inventory --all")
+            try await shop.finding("no loss found at inventory, notification: 1 event")
+
+            let addresses = try await shop.addresses(of: ["ORDER_SERVICE_URL": orders, "INVENTORY_URL": inventory])
+            let remote = try await ProgramUnderTest.runOrderctl(["doctor", "--json"], environment: addresses)
+            let warning = try #require(try DoctorFinding.aboutEvents(in: remote).first)
+            #expect(remote.exit == .code(0) && warning.state == "warning", "\(remote)")
+            #expect(
+                warning.detail.contains(/discarded.*purge.*DASHBOARD_DATABASE/)
+                    && !remote.output.contains("events replay")
+            )
+
+            let doctor = "mkdir -p other/.run; cd other; orderctl doctor --directory ../.run"
+            #expect(try await shop.paste(doctor).output.contains("no loss found at inventory"))
+
+            // Releases before 1.7.0 stored a discard in the current folder.
+            try await shop.paste("mv .run/dashboard.db* other/.run")
+            #expect(try await shop.paste(doctor).output.contains("no loss found at inventory"))
+            let restore = "orderctl dead-letters restore inventory --directory ../.run"
+            let setting = "DASHBOARD_DATABASE=sqlite:.run/dashboard.db"
+            #expect(try await shop.paste("cd other; \(restore)").error.contains(setting))
+            #expect(try await shop.paste("cd other; \(setting) \(restore)").output == "1 message restored.")
+        }
+    }
+}
