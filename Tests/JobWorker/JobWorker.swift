@@ -66,6 +66,7 @@ enum JobWorker {
         case "sleep": try await Task.sleep(for: .milliseconds(job.quantity))
         case "hold": while exists("JOBS_HOLD_WHILE") { try await Task.sleep(for: .milliseconds(50)) }
         case "block" where attempt == 1: try block(seconds: Double(job.quantity) / 1_000)
+        case "retry": return .retry("the printer is out of paper")
         case "down": throw CallFailure("the printer is off", hint: .busy)
         default: break
         }

@@ -142,6 +142,14 @@ struct JobOutcomeTests {
         try await announce("other", ["order.created"])
         try await report("office", .retrying, attempt: 1)
         try await expect(false, #""hooks","state":"pending","attempt":0"#, #""office","state":"retrying","attempt":1"#)
+        for (service, state) in [("office", #""retrying","attempt":1"#), ("later", #""pending","attempt":0"#)] {
+            let one = try await rig.send(
+                .get,
+                "/events/\(id)/state?service=\(service)",
+                headers: [.authorization: "Bearer events:write"]
+            )
+            #expect(one.body.hasSuffix(#""finished":false,"services":[{"service":"\#(service)","state":\#(state)}]}"#))
+        }
         try await announce("hooks", nil)
         try await report("office", .done, attempt: 2)
         try await report("python", .deadLettered, attempt: 1)

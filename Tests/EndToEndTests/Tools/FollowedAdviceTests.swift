@@ -1,0 +1,149 @@
+import BrokerNode
+import FoundationEssentials
+import TestSupport
+import Testing
+
+/// `ADVICE_SEEDS=2,3` tries other orders of the steps.
+@Suite("Following the advice of doctor and audit", .serialized, .broker, .tags(.core, .postgreSQL, .long))
+struct FollowedAdviceTests {
+    static let seeds = (ProcessInfo.processInfo.environment["ADVICE_SEEDS"] ?? "1").split(separator: ",")
+        .compactMap { UInt64($0) }
+
+    @Test("among jobs in all states, exactly the lost ones run, once", arguments: seeds)
+    func advice(seed: UInt64) async throws {
+        try await Terminals.run { shop in
+            var random = SeededGenerator(seed: seed)
+            for program in ["order-service", "inventory-worker", "notification-worker"] {
+                try await shop.startReady(program)
+            }
+            let jobs = try await History(shop)
+            // A purge takes all earlier jobs of its queue, so there are more of these.
+            for step in (History.Step.allCases + [.running, .retrying, .dead]).shuffled(using: &random) {
+                try await jobs.add(step)
+            }
+            try await jobs.startWorker()
+            try await jobs.drain()
+            let before = jobs.runs
+            let lost = jobs.steps.filter { $0.value == .lost }.keys
+
+            try await shop.finding("jobs: \(lost.count) events are missing")
+            async let audit = shop.orderctl("audit").output
+            let remedies = try await shop.doctor().compactMap(\.remedy)
+            let hints = try await audit.matches(of: /[Rr]un: (orderctl .*)/).map { String($0.1) }
+            try #require(!hints.isEmpty)
+            for command in (remedies + hints).shuffled(using: &random) {
+                try await shop.paste(command)
+                try await jobs.drain()
+            }
+
+            for (order, runs) in jobs.runs {
+                let newRuns = runs - (before[order] ?? 0)
+                #expect(newRuns == (lost.contains(order) ? 1 : 0), "\(order) was \(jobs.steps[order] ?? .done)")
+            }
+            try await shop.finding("no loss found at inventory, jobs")
+        }
+    }
+}
+
+/// Puts jobs of `Tests/JobWorker` into states, and records what became of each.
+private final class History {
+    enum Step: CaseIterable {
+        case done, skipped, canceled, running, retrying, dead, discarded, edited
+        case lost, lostRetry, lostDeadLetter
+    }
+
+    private let shop: Terminals
+    private var workers: [ProgramUnderTest] = []
+    /// The orders whose jobs never end once they have begun.
+    private var endless: [String] = []
+    /// By the id of the order.
+    private(set) var steps: [String: Step] = [:]
+
+    /// How often the job of each order has begun in the running workers.
+    var runs: [String: Int] {
+        steps.keys.reduce(into: [:]) { runs, order in
+            runs[order] = workers.map { $0.count("job begins \(order)") }.reduce(0, +)
+        }
+    }
+
+    init(_ shop: Terminals) async throws {
+        self.shop = shop
+        try await startWorker()
+    }
+
+    func startWorker(filter: String = "true") async throws {
+        let settings = [
+            "JOBS_HOLD_WHILE": shop.directory.text, "RETRY_DELAYS": "10m", "WORKER_DRAIN": "0s",
+            "WORKER_FILTER": filter,
+        ]
+        workers.append(try await shop.startReady("JobWorker", settings))
+    }
+
+    /// Waits until only the endless jobs are left in the queue.
+    func drain() async throws {
+        try await eventually("the queue has drained") {
+            let runs = runs
+            return try await shop.messages(in: "jobs") == endless.count { runs[$0] != 0 }
+        }
+    }
+
+    func add(_ step: Step) async throws {
+        let order: String
+        switch step {
+        case .done: order = try await place("8", until: "done")
+        case .running:
+            order = try await shop.order("hold")
+            endless.append(order)
+            _ = try await workers[0].line(containing: "job begins \(order)")
+        case .retrying, .lostRetry: order = try await place("retry", until: "retrying")
+        case .dead, .discarded, .edited, .lostDeadLetter: order = try await giveUp(step)
+        case .skipped, .canceled, .lost: order = try await placeWithoutWorker(step)
+        }
+        steps[order] = step
+        if step == .lostRetry { try await purge("jobs.retry.10m", losing: [.retrying, step]) }
+        if step == .lostDeadLetter { try await purge("jobs.dead", losing: [.dead, step]) }
+    }
+
+    private func place(_ sku: String, until state: String) async throws -> String {
+        let order = try await shop.order(sku)
+        try await shop.waitForOutcome(state, of: order, at: "jobs")
+        return order
+    }
+
+    private func giveUp(_ step: Step) async throws -> String {
+        let order = try await place("retry", until: "retrying")
+        let row =
+            try await shop.rows("SELECT id || body AS x FROM events WHERE subject = '\(order)'", of: "order-service")[0]
+        let job = "jobs --id \(row.prefix(36))"
+        try await shop.paste("orderctl jobs fail \(job)")
+        try await shop.waitForOutcome("dead-lettered", of: order, at: "jobs")
+        if step == .discarded { try await shop.paste("orderctl dead-letters discard \(job)") }
+        if step == .edited {
+            try await shop.paste(
+                "echo '\(row.dropFirst(36).replacing("retry", with: "8"))' | orderctl dead-letters edit \(job)"
+            )
+            try await shop.waitForOutcome("done", of: order, at: "jobs")
+        }
+        return order
+    }
+
+    private func placeWithoutWorker(_ step: Step) async throws -> String {
+        await workers.removeLast().stop()
+        let order = try await shop.order("8", step == .skipped ? 2 : 1)
+        switch step {
+        case .skipped:
+            try await startWorker(filter: "quantity == 1")
+            try await shop.waitForOutcome("skipped", of: order, at: "jobs")
+            await workers.removeLast().stop()
+        case .canceled: try await shop.paste("orderctl jobs cancel jobs --type order.created --subject \(order) --yes")
+        default: try await purge("jobs", losing: [.running])
+        }
+        try await startWorker()
+        return order
+    }
+
+    private func purge(_ queue: String, losing lost: [Step]) async throws {
+        try await shop.purge(queue)
+        steps = steps.mapValues { lost.contains($0) ? .lost : $0 }
+    }
+}
