@@ -14,8 +14,13 @@ struct Release {
     static let withPayments: [Release] = [Release(name: "a2ebc72")] + withErasures
     /// The releases that also have database ids and pending erasures.
     static let withErasures: [Release] = [Release(name: "3e845a6")] + withJobResults
-    /// The releases that also have handler leases and job results.
-    static let withJobResults: [Release] = [Release(name: "608263c5"), Release(name: "e59b0a64")]
+    /// The releases that also have handler leases and job results. The core leaves out 1.5.0, which has the tables of 1.6.0.
+    static let withJobResults: [Release] =
+        [Release(name: "608263c5")] + (isCore ? [] : [Release(name: "e59b0a64")]) + withCanceledJobs
+    /// The releases that also have canceled jobs, and job ids in pending erasures.
+    static let withCanceledJobs: [Release] = [Release(name: "61b14a38")]
+
+    fileprivate static let isCore: Bool = ProcessInfo.processInfo.environment["TEST_SUITES"] == "core"
 
     let name: String
 
@@ -33,9 +38,8 @@ extension [Release] {
     /// Each release was checked against the earlier ones, so the newest has the behavior of all that are in between.
     var oldestAndNewest: [Release] { Array(prefix(1)) + suffix(1) }
 
-    /// To save time, the core leaves out 1.4.0, whose tables are those of 1.5.0 without `service_leases`.
+    /// To save time, the core leaves out 1.4.0, whose tables are those of 1.6.0 without `service_leases`.
     var fewerInCore: [Release] {
-        let isCore = ProcessInfo.processInfo.environment["TEST_SUITES"] == "core"
-        return isCore ? filter { $0.name != "608263c5" } : self
+        Release.isCore ? filter { $0.name != "608263c5" } : self
     }
 }

@@ -52,6 +52,14 @@ struct UpgradeTests {
         try await release.check("job_results_and_leases")
     }
 
+    @Test(
+        "canceled jobs and the jobs of pending erasures survive an upgrade and a restore",
+        arguments: Release.withCanceledJobs
+    )
+    func canceledJobs(release: Release) async throws {
+        try await release.check("canceled_jobs")
+    }
+
     @Test("the sums of odd amounts stay after an upgrade and a restore, and the audit accepts them")
     func oddAmounts() async throws {
         try await Release(name: "a2ebc72").check("odd_amounts")

@@ -11,7 +11,7 @@ from collections import Counter
 
 from harness.basics import ROOT, eventually, load, run
 from harness.system import NO_WORKERS, PROGRAMS, RELEASES, WORKERS, System
-from releases import amounts, baskets, behavior, erasures, interfaces, jobs, payments, timers
+from releases import amounts, baskets, behavior, canceled, erasures, interfaces, jobs, payments, timers
 from releases.comparison import assert_kept
 
 # The names of the orders are those of `record_data` in record.py.
@@ -96,6 +96,16 @@ def job_results_and_leases(release):
         system.broker("POST", "definitions/{}", load(release / "jobs/topology.json"))
         restore_backup(system, release / "jobs" / system.engine)
         jobs.assert_continued(system, state, has_service_leases)
+
+
+def canceled_jobs(release):
+    with System.current(release) as system:
+        state = system.restore(release / "canceled")
+        canceled.assert_continued(system, state)
+    with System.current(release) as system:
+        system.broker("POST", "definitions/{}", load(release / "canceled/topology.json"))
+        restore_backup(system, release / "canceled" / system.engine)
+        canceled.assert_continued(system, state)
 
 
 def odd_amounts(release):

@@ -18,7 +18,7 @@ from pathlib import Path
 
 from harness.basics import eventually, http, load, process
 from harness.system import NO_WORKERS, RELEASES, WORKERS, System
-from releases import amounts, baskets, behavior, erasures, interfaces, jobs, payments, timers
+from releases import amounts, baskets, behavior, canceled, erasures, interfaces, jobs, payments, timers
 
 EXAMPLES = ["Examples", "LoyaltyWorker"]
 
@@ -54,6 +54,8 @@ def record(checkout, folder):
                     record_erasures(system, folder / "erasures")
                 with System(*arguments, postgres) as system:
                     record_jobs(system, folder / "jobs")
+                with System(*arguments, postgres) as system:
+                    record_canceled(system, folder / "canceled")
                 if folder.name == "a2ebc72":
                     with System(*arguments, postgres) as system:
                         record_amounts(system, folder / "amounts")
@@ -198,6 +200,14 @@ def record_jobs(system, release):
         state = jobs.leave_results(system)
         system.orderctl("backup", system.directory / "backup")
     save_data(system, release, jobs.SERVICES, {}, state)
+    save_backup(system, release / system.engine)
+
+
+def record_canceled(system, release):
+    with canceled.running(system, 400):
+        state = canceled.leave_canceled(system)
+        system.orderctl("backup", system.directory / "backup")
+    save_data(system, release, jobs.SERVICES, {"webhooks": system.take_messages("webhooks")}, state)
     save_backup(system, release / system.engine)
 
 

@@ -14,8 +14,8 @@ from harness.system import RELEASES, System
 
 
 @contextlib.contextmanager
-def receiver():
-    """Yields its address, and the path and body of each POST. It answers everything with 204, except for timers."""
+def receiver(status=204):
+    """Yields its address, and the path and body of each POST. It answers each with the status, except for timers."""
     posts = []
 
     class Handler(BaseHTTPRequestHandler):
@@ -25,7 +25,7 @@ def receiver():
 
         def do_POST(self):
             posts.append((self.path, json.loads(self.rfile.read(int(self.headers["Content-Length"])))))
-            self.send_response(404 if self.path in ["/erasures/timers", "/erasures/purge"] else 204)
+            self.send_response(404 if self.path in ["/erasures/timers", "/erasures/purge"] else status)
             self.end_headers()
 
         def log_message(self, *_):

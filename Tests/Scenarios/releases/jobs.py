@@ -17,14 +17,18 @@ TYPES = ["export.requested", "import.requested"]
 def running(system, types):
     """Runs the order service, and a webhooks worker that handles these types."""
     with receiver() as (address, _):
-        system.settings |= {
-            "EVENT_TYPES": ",".join(TYPES),
-            "ENDPOINT_URL": address,
-            "ENDPOINT_SECRET": f"whsec_{base64.b64encode(bytes(32)).decode()}",
-            "ENDPOINT_EVENTS": ",".join(types),
-        }
+        system.settings |= settings(address, types)
         with system.up(*NO_WORKERS, "--workers", "webhooks=1"):
             yield
+
+
+def settings(endpoint, types):
+    return {
+        "EVENT_TYPES": ",".join(TYPES),
+        "ENDPOINT_URL": endpoint,
+        "ENDPOINT_SECRET": f"whsec_{base64.b64encode(bytes(32)).decode()}",
+        "ENDPOINT_EVENTS": ",".join(types),
+    }
 
 
 def leave_results(system):
@@ -41,8 +45,8 @@ def service_leases(system):
     return system.number("webhooks", "SELECT COUNT(*) FROM service_leases WHERE service = 'webhooks'")
 
 
-def post(system, kind, key):
-    return system.request("POST", "/events", {"type": kind, "subject": "march", "data": {}}, key).body["event"]["id"]
+def post(system, kind, key, **data):
+    return system.request("POST", "/events", {"type": kind, "subject": "march", "data": data}, key).body["event"]["id"]
 
 
 def journey(system, event):
