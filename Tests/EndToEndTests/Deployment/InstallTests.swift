@@ -45,6 +45,15 @@ struct InstallTests {
         #expect((finished.output + finished.error).contains("Fetching a package") == (code != 0))
     }
 
+    @Test("on a terminal, the build's progress stays on one line", arguments: ["", " ", "\u{2009}"], ["C", "C.UTF-8"])
+    func buildProgress(space: String, locale: String) async throws {
+        let line = "[1\(space)/\(space)2] Compiling"
+        let machine = try Machine(["swift": "echo '\(line)'"])
+        try #require(try await machine.run("build").exit == .code(0))
+        let output = try await machine.shell("LC_ALL=\(locale) script -qec Config/build /dev/null </dev/null; echo .")
+        #expect(output.hasSuffix("\(line)."))
+    }
+
     @Test("it requires Swift 6.3", arguments: [("5.10", true), ("6.2.3", true), ("6.3.1", false), ("7.0", false)])
     func oldSwift(version: String, isTooOld: Bool) async throws {
         let commands = ["swift": "echo 'Swift version \(version)'", "dpkg-query": "printf 'install ok installed'"]
