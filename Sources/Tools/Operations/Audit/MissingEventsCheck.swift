@@ -24,10 +24,16 @@ package struct MissingEventsCheck: Sendable {
     }
 
     @concurrent package func run(_ known: KnownServices) async -> MissingEventsReport {
-        if let error = known.errors.records { return MissingEventsReport(failure: error.message) }
+        await run(known, on: newestEvents(known))
+    }
+
+    @concurrent func run(
+        _ known: KnownServices,
+        on newest: Result<[EventSummary], CommandError>
+    ) async -> MissingEventsReport {
         let events: [EventSummary]
         do {
-            events = try await newestEvents()
+            events = try newest.get()
         } catch {
             return MissingEventsReport(failure: error.message)
         }
@@ -45,8 +51,14 @@ package struct MissingEventsCheck: Sendable {
         return report
     }
 
+    /// This is the slowest step, and does not use the broker, so it can run beside other checks.
+    @concurrent func newestEvents(_ known: KnownServices) async -> Result<[EventSummary], CommandError> {
+        if let error = known.errors.records { return .failure(error) }
+        do { return .success(try await readNewestEvents()) } catch { return .failure(error) }
+    }
+
     /// In the order of their ids. It selects them by id, because the time has no index.
-    private func newestEvents() async throws(CommandError) -> [EventSummary] {
+    private func readNewestEvents() async throws(CommandError) -> [EventSummary] {
         let start: Timestamp = .now + (.zero - Self.maxAge)
         let end: Timestamp = .now + (.zero - Self.minAge)
         let firstID: String = UUIDv7(firstAt: start).description

@@ -30,6 +30,8 @@ package struct Doctor {
 
     package func findings() async -> [Finding] {
         let known: KnownServices = await KnownServices(client, timeout: .seconds(5))
+        let check = MissingEventsCheck(location)
+        async let events = check.newestEvents(known)
         let (ofBroker, consumers) = await broker(known)
         var findings = await services(known.addressed) + ambiguousPayments() + undecidedOrders(known)
         findings += await AwaitedTypes(at: location)
@@ -42,7 +44,7 @@ package struct Doctor {
                 findings.problem(service, wait, remedy)
             }
         }
-        findings += await MissingEventsCheck(location).run(known).doctorFindings
+        findings += await check.run(known, on: events).doctorFindings
         findings += ofBroker
         findings += SettingDifference.all(among: consumers)
             .map {
