@@ -2,7 +2,7 @@ import ServiceKit
 
 /// A transport with its circuit breaker and its limits.
 struct Outlet: Sendable {
-    let transport: any Transport
+    var transport: any Transport
     let breaker: CircuitBreaker
     var rates: [RateLimit] = []
     /// Nil if the transport has no server.
@@ -60,6 +60,7 @@ extension Outlets {
         }
         let log = outlet("log", LogTransport())
         var sms = log
+        sms.transport = LogTransport(successNote: "Text message written to the log")
         if let url = settings.webhookURL, let secret = settings.webhookSecret, settings.usesWebhook {
             let webhook = try WebhookTransport(
                 url: url,

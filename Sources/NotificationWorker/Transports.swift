@@ -19,7 +19,7 @@ protocol Transport: Sendable {
 
 /// Sends nothing: the log line about each message is the message.
 struct LogTransport: Transport {
-    let successNote = "Written to the log"
+    var successNote: String = "Written to the log"
     let needsAddress = false
 
     func send(_ message: Message) async throws(CallFailure) {}

@@ -72,7 +72,7 @@ extension FaultSystem {
 
     /// A rejected or canceled order has exactly one message about that; any other order has only its confirmation.
     private func wrongMessages(about events: [Event], statuses: [String: String]) async throws -> [String] {
-        let sent = Set(try await receipts(of: "notification", where: "detail = 'Written to the log'"))
+        let sent = Set(try await receipts(of: "notification", where: "LOWER(detail) LIKE '%written to the log'"))
         let messages = Dictionary(grouping: events.filter { sent.contains($0.id) }, by: \.orderID)
         let wrong = statuses.filter { id, status in
             let types = messages[id, default: []].map(\.type)

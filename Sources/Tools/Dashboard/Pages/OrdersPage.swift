@@ -7,7 +7,13 @@ extension DashboardPages {
     /// `/orders`
     func ordersPage(_ address: PageAddress, _ state: SystemMonitor.State) async throws -> Page {
         let list = try await orders(limit: 50, address.query, state, root: address.root)
-        return Page(title: "Orders", section: "orders", regions: [region("orders", list)])
+        var page = Page(title: "Orders", section: "orders", regions: [region("orders", list)])
+        if (address.query["reference"] ?? address.query["customer_id"])?.contains("@") == true {
+            let hint =
+                "This search does not cover the email addresses of orders. For those, run: orderctl orders --email <address>"
+            page.problems = [Problems.Problem(hint, isError: false)]
+        }
+        return page
     }
 
     func orders(

@@ -131,8 +131,7 @@ struct OrderSummary {
                     )
                 }
                 let last = Self.result(in: entries.filter { $0.service == service.name })
-                let events: [String] = ["*", Order.Created.eventType, Self.eventType(of: listed.status)]
-                let hasHandler: Bool = service.types?.contains(where: events.contains) ?? true
+                let hasHandler: Bool = listed.concernsService(handling: service.types)
                 let isUnreported: Bool =
                     last == nil && (!hasHandler || isPublished && !Self.mayBeQueued(at: service, age: age, state))
                 let (symbol, word) = isUnreported ? ("·", "no report") : Self.description(of: last, repairs)
@@ -147,10 +146,6 @@ struct OrderSummary {
                 )
             }
         steps = entries.map { Step($0, repairs) }
-    }
-
-    private static func eventType(of status: OrderStatus) -> String {
-        status == .rejected ? Order.Rejected.eventType : "order.\(status.rawValue)"
     }
 
     private static func problem(

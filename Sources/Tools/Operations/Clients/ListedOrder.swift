@@ -23,6 +23,12 @@ package struct ListedOrder: Sendable {
         self.json = json
     }
 
+    /// Whether a service that handles these types gets an event of this order; true if the types are unknown.
+    package func concernsService(handling types: [String]?) -> Bool {
+        let latest: String = status == .rejected ? Order.Rejected.eventType : "order.\(status.rawValue)"
+        return types?.contains(where: [HandledTypes.wildcard, Order.Created.eventType, latest].contains) ?? true
+    }
+
     /// An amount with the decimals of the order's currency.
     package func text(of amount: Money) -> String { amount.decimalText(in: order.currency) }
 

@@ -9,7 +9,17 @@ package struct JobList: Sendable {
         let name: String
         var workers: Int?
         var retrying: Int?
+        /// The messages in its queue that no worker holds.
+        var queued: Int?
         let hasTimers: Bool
+
+        /// For example `inventory: 12 events queued, and no worker is consuming.`
+        package var queueSummary: String {
+            guard let queued, let workers else { return "\(name): the number of queued events is unknown." }
+            let consumers: String =
+                workers == 0 ? "no worker is" : workers == 1 ? "1 worker is" : "\(workers) workers are"
+            return "\(name): \(counted(queued, "event")) queued, and \(consumers) consuming."
+        }
 
         package init(_ name: String, workers: Int?, retrying: Int?, hasTimers: Bool) {
             self.name = name
@@ -234,7 +244,9 @@ extension JobList.Service {
             let services: [Self] = try await QueueReader.with(client.location) { reader in
                 var services: [Self] = uncounted
                 for (index, service) in uncounted.enumerated() {
-                    services[index].workers = try await reader.counts(of: service.name)?.workers ?? 0
+                    let counts: QueueReader.Counts? = try await reader.counts(of: service.name)
+                    services[index].workers = counts?.workers ?? 0
+                    services[index].queued = counts?.ready ?? 0
                     services[index].retrying = try await RetryQueues(of: service.name, reader, client.location).count
                 }
                 return services

@@ -53,6 +53,10 @@ struct JobsCommand: AsyncParsableCommand {
                 for list in lists { for note in list.notes { Console.error("\(list.state.rawValue): \(note)") } }
             } else {
                 Console.line(lists.map(\.text).joined(separator: "\n\n"))
+                if state == nil {
+                    let title: String = subject == nil ? "Queued" : "Queued, with any subject"
+                    Console.line((["", title] + services.map(\.queueSummary)).joined(separator: "\n"))
+                }
             }
             if let warning { Console.error(warning) }
             guard !lists.contains(where: \.lacksServer), warning == nil || !services.isEmpty else {

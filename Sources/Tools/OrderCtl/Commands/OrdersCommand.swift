@@ -25,6 +25,12 @@ struct OrdersCommand: AsyncParsableCommand {
     )
     var customer: String?
     @Option(help: "Only orders with this reference.", transform: textArgument) var reference: String?
+    @Option(
+        help:
+            "Only orders with this email address, in any letter case. Reads all orders, and needs a key with the scope admin.",
+        transform: textArgument
+    )
+    var email: String?
     @Option(help: "Maximum number of orders.") var limit: Int?
     @Flag(help: "Print CSV with one row per order.") var csv: Bool = false
     @OptionGroup var byteOrderMark: ByteOrderMark
@@ -46,13 +52,15 @@ struct OrdersCommand: AsyncParsableCommand {
         for (flag, text) in [("--customer", customer), ("--reference", reference)] where text == "" {
             throw ValidationError("\(flag) must not be empty")
         }
-        _ = try query(now: .now)
+        if let email, !Contact.isEmail(email.withoutOuterSpaces) {
+            throw ValidationError("--email \(Contact.emailRule)")
+        }
+        _ = try Period(since: since, until: until, now: .now)
     }
 
-    private func query(now: Timestamp) throws -> String {
-        let period = try Period(since: since, until: until, now: now)
+    private func query(in period: Period?) -> String {
         let filters: [(String, String?)] = [
-            ("since", period.start?.text), ("until", period.end?.text), ("status", status), ("customer_id", customer),
+            ("since", period?.start?.text), ("until", period?.end?.text), ("status", status), ("customer_id", customer),
             ("reference", reference), ("payment", payment),
         ]
         return filters.compactMap { name, value in value.map { "&\(name)=\($0.percentEncoded)" } }.joined()
@@ -61,12 +69,25 @@ struct OrdersCommand: AsyncParsableCommand {
     func run() async throws {
         let client = ServiceClient(try await location.locate())
         try byteOrderMark.print(forCSV: csv)
-        let filters = try query(now: .now)
+        let period = try Period(since: since, until: until, now: .now)
         var listing = OrderListing(format: csv ? .csv : location.json ? .json : .table)
         var next: String?
         repeat {
             let count = min(Self.pageSize, (limit ?? .max) - listing.count)
-            let page = try await Self.page("limit=\(count)\(filters)", after: next, client)
+            let page: (orders: [ListedOrder], next: String?)
+            if let email {
+                let search = EmailSearch(for: email.withoutOuterSpaces, client)
+                page = (
+                    try await search.orders(
+                        since: period.start,
+                        until: period.end,
+                        filters: query(in: nil),
+                        limit: limit ?? .max
+                    ), nil
+                )
+            } else {
+                page = try await Self.page("limit=\(count)\(query(in: period))", after: next, client)
+            }
             if listing.count == 0 {
                 listing.hasPayments = page.orders.first?.payment != nil
                 if page.orders.isEmpty, csv || payment != nil {
@@ -82,6 +103,11 @@ struct OrdersCommand: AsyncParsableCommand {
             next = page.next
         } while next != nil && listing.count < (limit ?? .max)
         try listing.finish()
+        if email != nil, listing.count == 0 {
+            Console.error(
+                "An address from customers.csv is not stored in the orders. Find those with --customer and the user_id of its row."
+            )
+        }
     }
 
     /// Repeats the request for a later page, so that a long export survives the rate limit and a restart.

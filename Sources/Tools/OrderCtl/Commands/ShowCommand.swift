@@ -26,7 +26,11 @@ struct ShowCommand: AsyncParsableCommand {
         let json = try await (personal ? client.json("/orders/\(listed.order.id)?personal=true") : nil) ?? listed.json
         guard follow || !location.json else { return Console.line(LogText.escapedJSON(json.bytes)) }
         if !location.json { Console.line("\(Self.table(json))\n\n\(Self.lines(of: listed))\n") }
-        guard follow else { return Console.line(Journey(json).text) }
+        guard follow else {
+            let journey = Journey(json)
+            Console.line(journey.text)
+            return await showSilentServices(of: listed, journey, client)
+        }
         let follower = JourneyFollower(
             url: "\(client.location.orderService)/orders/\(listed.order.id)/events",
             authorization: client.authorization,
@@ -38,6 +42,22 @@ struct ShowCommand: AsyncParsableCommand {
             defer { group.cancelAll() }
             try await group.next()
         }
+    }
+
+    private func showSilentServices(of order: ListedOrder, _ journey: Journey, _ client: ServiceClient) async {
+        // A frozen broker must not delay the command for long.
+        let known: KnownServices? = await withTimeout(.seconds(2)) { await KnownServices(client) }
+        guard let known, known.errors.records == nil else {
+            return Console.line("\nWhether other services have yet to report is unknown; see `orderctl services`.")
+        }
+        let reported: Set<String> = Set(journey.entries.map(\.service))
+        let silent: [String] = known.names.filter {
+            !reported.contains($0) && order.concernsService(handling: known.records[$0]?.types)
+        }
+        guard !silent.isEmpty else { return }
+        Console.line(
+            "\nNot reported yet: \(silent.joined(separator: ", ")). To see what each is doing, run: orderctl jobs list"
+        )
     }
 
     /// If several orders have the reference, lists them and throws.
