@@ -48,6 +48,14 @@ extension DashboardPages {
                 )
             )
         }
+        if subject == nil, let index = lists.firstIndex(where: { $0.state == JobState.retrying.rawValue && $0.hasRows })
+        {
+            let names: [String] = all.filter { selected ?? $0.name == $0.name && ($0.retrying > 0 || !$0.isCounted) }
+                .map(\.name)
+            // The list reports an order service that does not respond.
+            lists[index].causes = (try? await RetryGroups(of: names, limit: RetryGroups.quickLimit, client))
+                .map(JobTables.Causes.init)
+        }
         let tables = JobTables(
             root: address.root,
             mayChange: address.mayChange,
@@ -103,6 +111,21 @@ struct JobTables {
         let mayStop: Bool
     }
 
+    struct Causes {
+        private static let shown: Int = 10
+
+        let groups: [RetryGroups.Group]
+        let limits: [String]
+
+        init(_ retries: RetryGroups) {
+            groups = Array(retries.groups.prefix(Self.shown))
+            let hidden: Int = retries.groups.count - groups.count
+            limits =
+                retries.notes
+                + (hidden > 0 ? ["`orderctl jobs groups` lists \(counted(hidden, "smaller group")), too."] : [])
+        }
+    }
+
     struct List {
         let state: String
         let title: String
@@ -115,6 +138,8 @@ struct JobTables {
         /// The queries of the neighboring pages.
         let previous: String?
         let next: String?
+        /// Only for the retries.
+        var causes: Causes?
     }
 
     let root: String

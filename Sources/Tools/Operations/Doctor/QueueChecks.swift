@@ -106,14 +106,18 @@ struct QueueChecks {
     }
 
     private func warning(about retries: Int, of service: String) async -> Finding {
-        let job: Job? = try? await ServiceClient(location).retries(of: service, limit: 1).outcomes.first
-            .map(Job.init(retrying:))?
-            .masked
-        let error: String = job?.error.map { "the last error of the next one: \($0)" } ?? "their errors are unknown"
+        let causes = try? await RetryGroups(of: [service], limit: RetryGroups.quickLimit, ServiceClient(location))
+        let scope: String = causes?.notes.isEmpty == false ? " of the next \(RetryGroups.quickLimit)" : ""
+        // A group has one type of event, but an outage fails all types.
+        let common = Dictionary(grouping: causes?.groups ?? [], by: { FailureGroup.generalized($0.example).cause })
+            .values
+            .map { (count: $0.map(\.count).reduce(0, +), example: $0[0].example) }.max { $0 < $1 }
+        let error: String =
+            common.map { "the most common error (\($0.count)\(scope)): \($0.example)" } ?? "their errors are unknown"
         return .warning(
             "retries",
             "events that wait in retry queues: \(service) \(retries); \(error)",
-            "orderctl jobs list \(service) --state retrying"
+            "orderctl jobs list \(service) --state retrying  # or, by cause: orderctl jobs groups \(service)"
         )
     }
 

@@ -229,13 +229,7 @@ extension JobList.Service {
         _ client: ServiceClient
     ) async throws -> (services: [Self], warning: String?) {
         let known: KnownServices = await KnownServices(client, timeout: .seconds(5))
-        if let name, known.warning == nil, !known.names.contains(name), !known.queues.contains(name) {
-            throw CommandError.negativeResult(
-                "There is no service \(name); see `orderctl services`."
-                    + serviceSuggestion(for: name, among: known.names)
-            )
-        }
-        let uncounted: [Self] = (name.map { [$0] } ?? known.names)
+        let uncounted: [Self] = try known.selecting(name)
             .map { name in
                 let hasTimers: Bool = known.records[name]?.hasTimers ?? !client.addresses(of: name).isEmpty
                 return Self(name, workers: nil, retrying: nil, hasTimers: hasTimers)

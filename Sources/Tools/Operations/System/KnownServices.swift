@@ -88,6 +88,17 @@ package struct KnownServices: Sendable {
         }
     }
 
+    /// The service that a command has named, or else all.
+    package func selecting(_ name: String?) throws(CommandError) -> [String] {
+        guard let name else { return names }
+        guard warning != nil || names.contains(name) || queues.contains(name) else {
+            throw .negativeResult(
+                "There is no service \(name); see `orderctl services`." + serviceSuggestion(for: name, among: names)
+            )
+        }
+        return [name]
+    }
+
     /// The queue of a service, its retry queues and its dead letters, if they exist.
     func queues(of service: String) -> [String] {
         queues.filter { $0 == service || $0.hasPrefix("\(service).retry.") }.sorted()

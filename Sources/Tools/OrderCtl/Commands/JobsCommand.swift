@@ -15,9 +15,9 @@ struct JobsCommand: AsyncParsableCommand {
     static let configuration: CommandConfiguration = CommandConfiguration(
         commandName: "jobs",
         abstract:
-            "Lists the jobs that are running, retrying or scheduled, runs them now, gives them up, or cancels them.",
+            "Lists the jobs that are running, retrying or scheduled, groups the retries by cause, runs jobs now, gives them up, or cancels them.",
         discussion: "A job is one event at one service.",
-        subcommands: [List.self, Run.self, Fail.self, JobsCancelCommand.self]
+        subcommands: [List.self, JobsGroupsCommand.self, Run.self, Fail.self, JobsCancelCommand.self]
     )
 
     struct List: AsyncParsableCommand {
