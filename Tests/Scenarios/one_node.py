@@ -72,7 +72,7 @@ class WorkInProgress(ShopTest):
             eventually("it is known", lambda: re.search(r"jobs +\S+ +1", self.command("services").stdout))
             for sku in ["sleep"] * 6:
                 self.place(items=[{"sku": sku, "quantity": 600_000, "price": 0}])
-            eventually("they count", lambda: re.search(r"jobs .* 6\n", self.command("services").stdout))
+            eventually("they count", lambda: re.search(r"jobs .* 6 +0\n", self.command("services").stdout))
             eventually("the dashboard has them", lambda: re.search("<b>6</b> in progress", self.page()))
 
     def test_retries(self):

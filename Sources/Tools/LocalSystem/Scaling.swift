@@ -76,6 +76,16 @@ package struct Scaling {
         return await AwaitedTypes(at: location).findings(for: services)
     }
 
+    /// Names the workers that keep a service running although it was scaled to 0.
+    package func remainingWorkers() async -> [String] {
+        let stopped: [String] = requests.filter { $0.count == 0 }.map(\.service)
+        guard !stopped.isEmpty, let location = try? SystemLocation.find(directory: directory.string) else { return [] }
+        return await location.workersStartedByHand(of: stopped)
+            .map {
+                "\($0.service) is not stopped: a worker that was started by hand (\($0.process)) still handles its events."
+            }
+    }
+
     private func runningSystem() throws(CommandError) -> UpFile {
         let flags = requests.map { "--scale \($0.service)-worker=\($0.count)" }.joined(separator: " ")
         return try UpFile.required(

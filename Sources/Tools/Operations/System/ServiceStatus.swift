@@ -14,6 +14,8 @@ package struct ServiceStatus: Encodable, Sendable {
     package var workers: Int?
     /// In its queue and its retry queues.
     package var waiting: Int?
+    /// The part of `waiting` that is in its retry queues. Also nil without the management API, which lists those.
+    package var retrying: Int?
     package var deadLetters: Int?
     /// Also nil without the broker's statistics.
     package var unacknowledged: Int?
@@ -29,6 +31,7 @@ package struct ServiceStatus: Encodable, Sendable {
         (self.name, version, types) = (name, record?.version, record?.types)
         (hasTimers, hasErasure) = (record?.hasTimers, record?.hasErasure)
         (workers, waiting, deadLetters, unacknowledged) = (0, 0, 0, 0)
+        retrying = known.errors.queues == nil ? 0 : nil
         for queue in known.errors.queues == nil ? known.queues(of: name) : [name, "\(name).dead"] {
             var counts: QueueReader.Counts?
             do {
@@ -42,6 +45,7 @@ package struct ServiceStatus: Encodable, Sendable {
                 deadLetters = counts?.ready
             } else {
                 waiting = counts.flatMap { counts in waiting.map { $0 + counts.ready } }
+                if queue != name { retrying = counts.flatMap { counts in retrying.map { $0 + counts.ready } } }
             }
         }
     }

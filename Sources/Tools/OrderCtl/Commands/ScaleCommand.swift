@@ -9,7 +9,8 @@ struct ScaleCommand: AsyncParsableCommand {
         abstract: "Changes the number of workers of a running `orderctl up`; without arguments, shows the numbers.",
         discussion: """
             Returns when the new workers are ready, and the surplus workers have finished their events in progress and \
-            ended. The numbers apply until `up` stops. Workers that were started by hand are shown, but not changed.
+            ended. The numbers apply until `up` stops. Workers that were started by hand are shown, but not changed. \
+            To pause a service, scale it to 0.
             """
     )
 
@@ -46,6 +47,7 @@ struct ScaleCommand: AsyncParsableCommand {
         for warning in await scaling.warnings() {
             Console.error("Warning: \(warning.check) \(warning.detail).\n  → \(warning.remedy ?? "")")
         }
+        for sentence in await scaling.remainingWorkers() { Console.error(sentence) }
         guard !json else { return try Console.json(rows) }
         var table = Table("SERVICE", "WORKERS", "STARTED BY HAND")
         for row in rows { table.add(row.service, "\(row.workers)", "\(row.startedByHand)") }

@@ -14,6 +14,7 @@ struct ServicesCommand: AsyncParsableCommand {
         static let configuration: CommandConfiguration = CommandConfiguration(
             abstract: "Lists all services, also those without a running worker.",
             discussion: """
+                WAITING includes the RETRYING events, which wait for their delay, so more workers help only with the rest. \
                 UNACKED events are in a worker, which handles them or waits for a server. That number is a few seconds \
                 old. A question mark stands for an unknown number; if a queue is unavailable, the exit code is 69.
                 """
@@ -32,15 +33,22 @@ struct ServicesCommand: AsyncParsableCommand {
                 }
             }
             var table: Table = Table(
-                ["SERVICE", "VERSION", "WORKERS", "WAITING", "DEAD", "TIMERS", "ERASURE", "TYPES", "UNACKED"]
+                [
+                    "SERVICE", "VERSION", "WORKERS", "WAITING", "DEAD", "TIMERS", "ERASURE", "TYPES", "UNACKED",
+                    "RETRYING",
+                ]
             )
             for service in services {
-                let counts: [String] = [service.workers, service.waiting, service.deadLetters, service.unacknowledged]
-                    .map { $0?.description ?? "?" }
+                let counts: [String] = [
+                    service.workers, service.waiting, service.deadLetters, service.unacknowledged, service.retrying,
+                ]
+                .map { $0?.description ?? "?" }
                 let flags: [String] = [service.hasTimers, service.hasErasure]
                     .map { $0.map { $0 ? "yes" : "no" } ?? "-" }
                 let types: String = service.types?.joined(separator: ", ") ?? "-"
-                table.add([service.name, service.version ?? "-"] + counts.prefix(3) + flags + [types, counts[3]])
+                table.add(
+                    [service.name, service.version ?? "-"] + counts.prefix(3) + flags + [types, counts[3], counts[4]]
+                )
             }
             if location.json { try Console.json(services) } else { Console.line(table.text) }
             guard let first = unavailable.first else { return }
