@@ -28,6 +28,10 @@ struct ImportPlan: Sendable {
         let compared = zip(levels, products)
         changes = compared.map { Stock.Change(from: $0, to: $1, initialStock: initialStock ?? 0) }
             .filter { $0.old != $0.new }
+        warn(
+            "New products without a name have their SKU as their name",
+            about: compared.filter { $0 == nil && $1.name == nil }.map(\.1.sku)
+        )
         guard initialStock == nil else { return }
         warn(
             "New products without a count have a stock of 0, so their orders are rejected. If they are not counted, "

@@ -10,6 +10,7 @@ struct SuggestionTests {
         arguments: [
             ("docter", "orderctl doctor"), ("docter --json", "orderctl doctor"), ("jobs lst", "orderctl jobs list"),
             ("dead-letter list", "orderctl dead-letters"), ("topology aply x", "orderctl topology apply"),
+            ("status", "orderctl doctor"),
             ("frobnicate", nil), ("doctor x", nil), ("stock up 2", nil), ("jobs list --limit", nil), ("-up", nil),
         ] as [(String, String?)]
     )

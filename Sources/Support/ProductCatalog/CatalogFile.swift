@@ -29,7 +29,7 @@ public struct CatalogFile: Sendable {
     /// The invalid rows, with `skipsBadRows`.
     public let skipped: [String]
     /// The headers that were read, by the name of the column.
-    public let columns: [String: String]
+    public private(set) var columns: [String: String]
     /// Lists the file's columns, and says how to choose among them; nil if all were read.
     public let columnAdvice: String?
     /// Whether the file has rows, but none with a SKU.
@@ -38,7 +38,7 @@ public struct CatalogFile: Sendable {
     public private(set) var limited: [Int] = []
 
     /// Whether the file has a column with counts.
-    public var hasCounts: Bool { columns["stock"] != nil || columns["on_hand"] != nil }
+    public var hasCounts: Bool { ["stock", "on_hand", "stock_on_hand"].contains { columns[$0] != nil } }
 
     /// - Parameter setting: The setting or flag that names the file.
     public init(path: String, setting: String, options: Options = Options()) throws(SettingsError) {
@@ -79,6 +79,7 @@ public struct CatalogFile: Sendable {
         products = table.values.map { $0.named(titles: reader.titles) }
         (skipped, warnings, columnAdvice) = (table.skipped, table.warnings, table.columnAdvice)
         columns = Dictionary(uniqueKeysWithValues: table.columns.map { ($0.name, $0.header) })
+        if columns["stock"] != nil || columns["on_hand"] != nil { columns["stock_on_hand"] = nil }
         lacksSKUs = table.values.isEmpty && table.skipped.isEmpty && reader.hasRows
         let untitled: [Int] = products.indices.filter { table.values[$0].handle != nil && products[$0].name == nil }
         if !reader.titles.isEmpty {

@@ -44,7 +44,7 @@ struct CatalogRowReader {
         }
         guard row.key.isEmpty else { return true }
         // Shops export further images of a product in rows of their own.
-        if [CatalogColumn.name, .stock, .onHand, .option1].contains(where: { row[$0] != nil }) {
+        if [CatalogColumn.name, .stock, .onHand, .stockOnHand, .option1].contains(where: { row[$0] != nil }) {
             row.warnSeparately("the row has no SKU, and is skipped")
         }
         return false
@@ -127,7 +127,8 @@ struct CatalogRowReader {
     }
 
     private func countColumn(_ row: Row) -> CatalogColumn {
-        row.has(.onHand) && (options.isOnHand || !row.has(.stock)) ? .onHand : .stock
+        if row.has(.onHand), options.isOnHand || !row.has(.stock) { return .onHand }
+        return row.has(.stockOnHand) && !row.has(.stock) ? .stockOnHand : .stock
     }
 
     private func count(_ row: inout Row) throws(InvalidValue) -> Int64? {

@@ -99,6 +99,7 @@ struct OrderCtl: AsyncParsableCommand {
         for argument in arguments {
             guard let command = commands.first(where: { $0._commandName == argument }) else {
                 guard !argument.hasPrefix("-") else { return nil }
+                if path == "orderctl", argument == "status" { return "orderctl doctor" }
                 return nearestName(to: argument, among: commands.map { $0._commandName }).map { "\(path) \($0)" }
             }
             commands = command.configuration.subcommands

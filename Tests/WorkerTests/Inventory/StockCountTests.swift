@@ -126,9 +126,9 @@ struct StockCountTests {
         #expect(try await [stock("'55"), stock("55")] == ["2", "8"])
     }
 
-    @Test("only a new product without a count gives a warning")
+    @Test("only a new product without a name or a count gives a warning")
     func withoutCount() async throws {
-        #expect(try await enter(product(nil)).warnings.map { $0.contains("--empty-stock") } == [true])
+        #expect(try await enter(product(nil)).warnings.map { $0.contains("--empty-stock") } == [false, true])
         #expect(try await enter(product(nil)).warnings.isEmpty)
     }
 }

@@ -36,7 +36,12 @@ package struct PaymentEvent: Sendable {
         func zero(_ reason: String, isUnclear: Bool) -> (Int64, Problem?) {
             (0, Problem(reason: reason, isUnclear: isUnclear))
         }
-        guard self.currency ?? currency == currency, amount?.fits(currency) != false else {
+        let unit: String = self.currency ?? currency
+        let meanings: [Substring]? = isLenient ? nil : StatedAmount.currencies(ofSymbol: unit)
+        guard meanings != nil || unit.isCurrencyCode || isRefund || isLenient else {
+            return zero("its currency is neither a code such as \(currency) nor a symbol", isUnclear: true)
+        }
+        guard meanings?.contains(currency[...]) ?? (unit == currency), amount?.fits(currency) != false else {
             return zero("the order's currency is \(currency)", isUnclear: false)
         }
         guard (isRefund ? sums.refunded : sums.paid) ?? 0 <= .max / 4 else {

@@ -37,6 +37,11 @@ struct StatedAmount: Sendable {
         }
     }
 
+    /// The currencies that a symbol in capitals can mean; nil if it is not a known symbol.
+    static func currencies(ofSymbol symbol: String) -> [Substring]? {
+        symbols[symbol == "KR." ? "KR" : symbol]?.split(separator: " ")
+    }
+
     func fits(_ currency: String) -> Bool { currencies.allSatisfy { $0.contains(currency[...]) } }
 
     /// Clients that calculate with floating point send 76.89999999999999. Up to the limit of a total, cents stay exact.
@@ -72,8 +77,10 @@ struct StatedAmount: Sendable {
         else { return }
         for unit in [match.1, match.3] where !unit.isEmpty {
             let symbol: String = unit.uppercased()
-            guard let codes = Currency.code(symbol) ?? Self.symbols[symbol == "KR." ? "KR" : symbol] else { return }
-            currencies.append(codes.split(separator: " "))
+            guard let codes = Currency.code(symbol).map({ [$0[...]] }) ?? Self.currencies(ofSymbol: symbol) else {
+                return
+            }
+            currencies.append(codes)
         }
         readings = [".", ","].compactMap { Self.number(match.2, decimalMark: $0) }
     }

@@ -39,7 +39,7 @@ struct OrderSummary {
     /// Nil for a guest.
     let customer: String?
     let encodedCustomer: String?
-    /// `2 × LAMP-2`, or `3 lines, 7 units`.
+    /// `2 × LAMP-2`, `1 × product 8`, or `3 lines, 7 units`.
     let contents: String
     let status: String
     let statusReason: String?
@@ -78,7 +78,8 @@ struct OrderSummary {
         encodedCustomer = order.customerID?.percentEncoded
         contents =
             order.items.count == 1
-            ? "\(order.units) × \(order.items[0].sku)" : "\(order.items.count) lines, \(order.units) units"
+            ? "\(order.units) × \(Self.label(ofSKU: order.items[0].sku))"
+            : "\(order.items.count) lines, \(order.units) units"
         status = listed.status.rawValue
         statusReason = listed.status == .rejected ? listed.statusReason.map(Self.namingSKUs) : listed.statusReason
         shortStatusReason = statusReason?.shortened(to: 60)
@@ -147,6 +148,9 @@ struct OrderSummary {
             }
         steps = entries.map { Step($0, repairs) }
     }
+
+    /// A bare number would read like a factor.
+    private static func label(ofSKU sku: String) -> String { sku.allSatisfy(\.isNumber) ? "product \(sku)" : sku }
 
     private static func problem(
         waitsForInventory: Bool,
