@@ -9,7 +9,8 @@ import Testing
 struct DocumentationTests {
     private static let byHand = "## One terminal per program"
 
-    private static let python = "## Use another language"
+    private static let shortPython = "## Use another language"
+    private static let python = "### Add retries and results"
 
     static func page(_ name: String) throws -> DocumentationPage {
         try DocumentationPage("\(DocumentationPage.folder)/\(name).md")
@@ -21,7 +22,7 @@ struct DocumentationTests {
             try await PageWalk.run(
                 DocumentationPage().without(Self.byHand),
                 Self.page("Guides/Troubleshooting"),
-                Self.page("Guides/Services").without(Self.python),
+                Self.page("Guides/Services").without(Self.shortPython).without(Self.python),
                 Self.page("Guides/Orders"),
                 Self.page("Guides/Stock"),
                 Self.page("Guides/Reports"),
@@ -103,6 +104,13 @@ struct DocumentationTests {
             #expect(program.contains("    \(command)\n"))
         }
         try await follow(page)
+    }
+
+    @Test("the short Python worker is the one in the guide, and prints what is shown", .brokerInstalled)
+    func shortPythonExample() async throws {
+        let page = try Self.page("Guides/Services").only(Self.shortPython)
+        #expect(try page.blocks[0].text + "\n" == DocumentationPage.read("Sources/Examples/counter.py"))
+        try await OrderSystem.run { try await PageWalk.run(page, on: $0) }
     }
 
     /// Starts the system as the first commands of the page do, and runs the others.

@@ -28,6 +28,28 @@ struct PythonConsumerTests {
         #expect(result.exit == .code(1) && result.error.hasPrefix("RABBITMQ_URL is empty"), "\(result)")
     }
 
+    @Test("the short worker counts short orders and baskets once, although it is killed and they are replayed")
+    func counter() async throws {
+        try await Terminals.run { shop in
+            let orders = try await shop.startReady("order-service")
+            try await shop.paste("orderctl topology apply counter")
+            let arguments = ["-u", "\(PackageLayout.root)/Sources/Examples/counter.py"]
+            let first = try await shop.launch(Scenario.systemPython, arguments: arguments)
+            for _ in 1...20 {
+                try await shop.place(orderBody(quantity: 2), at: orders.address()).accepted()
+                try await shop.order("8", 3)
+            }
+            _ = try await first.line(containing: "Orders: ")
+            _ = await first.process.kill()
+            try await shop.host.publish("not JSON", properties: ["message_id": "1", "type": "order.created"])
+            try await shop.paste("orderctl events replay --to counter")
+            let second = try await shop.launch(Scenario.pythonWithPackages, arguments: arguments)
+            try await shop.waitUntilIdle(["order-service"], ignoring: ["inventory", "notification"])
+            #expect(second.lines.last == "Orders: 40, units: 100")
+            #expect(try await shop.messages(in: "counter.dead") == 1)
+        }
+    }
+
     @Test(
         "the documented Python program packs each reserved order once although it is killed",
         // With Debian's pika, and with the current one.
