@@ -18,7 +18,7 @@ internal import Tracing
 ///
 /// The broker confirms a copy before the worker acks the original. A crash in between leaves both; handlers apply an
 /// event once, however often it arrives. A message that may have crashed its worker is handled while no other handler
-/// runs; see `Worker+PoisonMessages.swift`.
+/// runs; see `Worker+PoisonMessages.swift`. `Worker+Run.swift` starts the handlers, and drains them at the end.
 ///
 /// Start more instances, in this or in other processes, and the broker distributes the queue's messages among them.
 package final class Worker: Service {
@@ -30,21 +30,21 @@ package final class Worker: Service {
     private let handlers: [String: EventHandler]
     let consumer: Consumer
     /// Publishes copies of failed messages, and outcomes.
-    private let publisher: Publisher
-    private let reporter: OutcomeReporter?
+    let publisher: Publisher
+    let reporter: OutcomeReporter?
     let poisonMessages: PoisonMessages
-    private let timers: TimerRelay?
-    private let record: ServiceRecord?
+    let timers: TimerRelay?
+    let record: ServiceRecord?
     private let origins: OriginCheck?
     private let isHandledElsewhere: @Sendable (_ type: String) async -> Bool?
-    private let database: Database
+    let database: Database
     let metrics: WorkerMetrics
     private let copyFailures: OutageLog
     /// False after the broker has not confirmed a copy during the shutdown, so that an outage delays it only once.
-    private let returnsCopies: Atomic<Bool> = Atomic(true)
+    let returnsCopies: Atomic<Bool> = Atomic(true)
     let inProgress: Mutex<[DeliveryTag: (delivery: Delivery, start: ContinuousClock.Instant)]> = Mutex([:])
     /// Events whose copies the broker has refused; see `replace`.
-    private let keptEvents: Mutex<[DeliveryTag: Delivery]> = Mutex([:])
+    let keptEvents: Mutex<[DeliveryTag: Delivery]> = Mutex([:])
     /// Failed events whose copies the dead-letter queue refuses. Each occupies a handler.
     let refusedDeadLetters: Mutex<Set<DeliveryTag>> = Mutex([])
     private let databaseID: SharedValue?
@@ -140,131 +140,9 @@ package final class Worker: Service {
         return status.isOpen ? .ok : .failing("\(status)")
     }
 
-    /// Runs until a graceful shutdown or cancellation.
-    ///
-    /// On shutdown, the worker stops consuming, finishes the events in progress within `worker.drain`, acks them and
-    /// closes. The rest returns to the queue.
-    package func run() async throws {
-        try await withThrowingTaskGroup(of: Void.self) { connections in
-            connections.addTask { [consumer] in try await consumer.runUntilStopped() }
-            connections.addTask { [publisher, consumer] in
-                // Without a publisher, no failure can be recorded.
-                defer { consumer.cancel() }
-                try await publisher.runUntilStopped()
-            }
-            await withTaskGroup(of: Void.self) { reporting in
-                reporting.addTask { [reporter] in await reporter?.run() }
-                if let record, let reporter {
-                    reporting.addTask {
-                        await reporter.announce(record, database: self.database) { self.status.isOpen }
-                    }
-                }
-                await withGracefulShutdownHandler {
-                    await withTaskGroup { sending in
-                        sending.addTask { [timers] in await timers?.run() }
-                        await handleDeliveries()
-                        sending.cancelAll()
-                    }
-                } onGracefulShutdown: { [consumer] in
-                    consumer.cancel()
-                }
-                consumer.stop()
-                // Publishing the last outcomes may take up to 2 s. No effect depends on them.
-                reporter?.finish()
-                reporting.addTask { try? await Task.sleep(for: .seconds(2)) }
-                await reporting.next()
-                reporting.cancelAll()
-            }
-            publisher.stop()
-            try await connections.waitForAll()
-        }
-    }
-
-    private func handleDeliveries() async {
-        enum Event { case handlerStopped, drainTimeout }
-        await withTaskGroup(of: Event.self) { group in
-            for _ in 0..<settings.concurrency {
-                group.addTask { [self] in
-                    // After the drain timeout, the consumer still has events that were prefetched.
-                    while !Task.isCancelled, let delivery = await consumer.next() {
-                        await process(delivery.restartingRetries())
-                        while let kept = keptEvents.withLock({ $0.removeValue(forKey: delivery.tag) }),
-                            !Task.isShuttingDownGracefully, !Task.isCancelled
-                        {
-                            await process(kept)
-                        }
-                    }
-                    return .handlerStopped
-                }
-            }
-            group.addTask { [settings, logger] in
-                guard (try? await gracefulShutdown()) != nil else { return .drainTimeout }
-                logger.info("Draining: no new events are consumed", metadata: ["timeout": "\(settings.drain.text)"])
-                try? await Task.sleep(for: settings.drain)
-                return .drainTimeout
-            }
-            var running = settings.concurrency
-            while running > 0, let event = await group.next() {
-                if event == .handlerStopped {
-                    running -= 1
-                    continue
-                }
-                if !Task.isCancelled { logDrainTimeout() }
-                break
-            }
-            group.cancelAll()
-        }
-        var prefetched: [Delivery] = []
-        while !Task.isCancelled, let delivery = await consumer.next() {
-            prefetched.append(delivery.restartingRetries())
-        }
-        // A copy would hide the exchange of its original. The broker returns the others, also those that cannot be decoded.
-        await returnToQueue(prefetched.filter { (try? needsOriginCheck($0, EventEnvelope($0))) == false })
-    }
-
-    private func logDrainTimeout() {
-        let ids: [String] = inProgress.withLock { $0.values.map(\.delivery) }.compactMap { try? EventEnvelope($0).id }
-            .sorted()
-        logger.warning(
-            "Drain timeout: unfinished events return to the queue",
-            metadata: ["count": "\(ids.count)", "events": "\(ids.prefix(100).joined(separator: ","))"]
-        )
-    }
-
-    /// Replaces messages with copies while the worker stops. The broker would count a requeued message as returned, like
-    /// one of a worker that has crashed. If it does not confirm a copy, the original is requeued nevertheless.
-    private func returnToQueue(_ deliveries: [Delivery]) async {
-        let deliveries: [Delivery] = deliveries.filter { !consumer.isStale($0.tag) }
-        var outcomes: [PublishOutcome] = []
-        if !deliveries.isEmpty, publisher.status.isOpen, returnsCopies.load(ordering: .relaxed) {
-            let copies: [OutgoingMessage] = deliveries.map(freshCopy)
-            // Unstructured because the drain timeout has canceled this task.
-            outcomes = await Task { await publisher.publish(contentsOf: copies, within: .seconds(3)) }.value
-            if !outcomes.allSatisfy(\.isConfirmed) { returnsCopies.store(false, ordering: .relaxed) }
-        }
-        for (index, delivery) in deliveries.enumerated() {
-            consumer.settle(
-                delivery.tag,
-                index < outcomes.count && outcomes[index].isConfirmed ? .acknowledge : .requeue
-            )
-            metrics.count(.requeued)
-        }
-    }
-
-    /// A copy for the end of the service's queue, which the broker has never returned.
-    func freshCopy(of delivery: Delivery) -> OutgoingMessage {
-        var copy: OutgoingMessage = delivery.copy(exchange: service.failures, routingKey: ServiceTopology.retryKey)
-        // With this header, the copy remains a possible poison message. Otherwise, copies that crash the worker while
-        // they are handled together would use up the returns of the messages behind them.
-        if PoisonMessages.isSuspect(delivery) {
-            copy.properties.headers[RetryHeaders.crashes] = .int64(Int64(RetryHeaders.crashes(in: delivery.headers)))
-        }
-        return copy
-    }
-
     // MARK: - One delivery
 
-    private func process(_ delivery: Delivery) async {
+    func process(_ delivery: Delivery) async {
         metrics.begin(delivery)
         inProgress.withLock { $0[delivery.tag] = (delivery, .now) }
         defer {
@@ -308,7 +186,7 @@ package final class Worker: Service {
         poisonMessages.endConcurrentRun()
     }
 
-    private func needsOriginCheck(_ delivery: Delivery, _ event: EventEnvelope) -> Bool {
+    func needsOriginCheck(_ delivery: Delivery, _ event: EventEnvelope) -> Bool {
         origins?.applies(event.type, delivery.exchange) == true && handlers[event.type] != nil
     }
 
@@ -516,6 +394,17 @@ package final class Worker: Service {
         var metadata = metadata(id ?? "none", attempts, error)
         metadata["reason"] = "\(reason.rawValue)"
         logger.error("Event dead-lettered", metadata: metadata)
+    }
+
+    /// A copy for the end of the service's queue, which the broker has never returned.
+    func freshCopy(of delivery: Delivery) -> OutgoingMessage {
+        var copy: OutgoingMessage = delivery.copy(exchange: service.failures, routingKey: ServiceTopology.retryKey)
+        // With this header, the copy remains a possible poison message. Otherwise, copies that crash the worker while
+        // they are handled together would use up the returns of the messages behind them.
+        if PoisonMessages.isSuspect(delivery) {
+            copy.properties.headers[RetryHeaders.crashes] = .int64(Int64(RetryHeaders.crashes(in: delivery.headers)))
+        }
+        return copy
     }
 
     /// Publishes a copy until the broker confirms it, then acks the original.
