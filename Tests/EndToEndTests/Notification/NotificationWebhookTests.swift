@@ -124,8 +124,10 @@ struct NotificationWebhookTests {
                     try await rig.depthsBecome(queue: 0)
                 }
                 let taken = try python.events("request").filter { $0.status == 200 }
-                #expect(taken.allSatisfy { $0.signed == true })
-                #expect(Set(taken.compactMap(\.key)).count == 30)
+                let areSigned = taken.allSatisfy { $0.signed == true }
+                let keys = Set(taken.compactMap(\.key))
+                #expect(areSigned)
+                #expect(keys.count == 30)
                 #expect(taken.count == 30)
             }
         }
