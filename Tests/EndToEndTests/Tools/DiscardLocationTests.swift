@@ -15,7 +15,20 @@ struct DiscardLocationTests {
             try await shop.finding("no loss found at inventory, notification: 1 event")
 
             let addresses = try await shop.addresses(of: ["ORDER_SERVICE_URL": orders, "INVENTORY_URL": inventory])
-            let remote = try await ProgramUnderTest.runOrderctl(["doctor", "--json"], environment: addresses)
+            // The first command creates an empty database in that folder.
+            let laptop = try TemporaryDirectory("laptop")
+            _ = try await ProgramUnderTest.run(
+                "orderctl",
+                ["dead-letters", "restore", "inventory"],
+                environment: addresses,
+                in: laptop.path
+            )
+            let remote = try await ProgramUnderTest.run(
+                "orderctl",
+                ["doctor", "--json"],
+                environment: addresses,
+                in: laptop.path
+            )
             let warning = try #require(try DoctorFinding.aboutEvents(in: remote).first)
             #expect(remote.exit == .code(0) && warning.state == "warning", "\(remote)")
             #expect(
@@ -28,6 +41,11 @@ struct DiscardLocationTests {
 
             // Releases before 1.7.0 stored a discard in the current folder.
             try await shop.paste("mv .run/dashboard.db* other/.run")
+            #expect(try await shop.paste("orderctl doctor").output.contains("No record of discards"))
+            #expect(
+                try await shop.paste("orderctl events replay --to inventory --dry-run").error
+                    .contains("DASHBOARD_DATABASE")
+            )
             #expect(try await shop.paste(doctor).output.contains("no loss found at inventory"))
             let restore = "orderctl dead-letters restore inventory --directory ../.run"
             let setting = "DASHBOARD_DATABASE=sqlite:.run/dashboard.db"

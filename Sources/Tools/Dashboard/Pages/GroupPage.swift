@@ -3,6 +3,8 @@ import Operations
 import ServiceKit
 
 extension DashboardPages {
+    private static let maxLookups: Int = 50
+
     /// `/failures/<service>/<group>`
     func groupPage(_ address: PageAddress) async throws -> Page {
         let service = address.path[1]
@@ -11,7 +13,8 @@ extension DashboardPages {
         var details = GroupDetails(group, service, references, root: address.root, mayChange: address.mayChange)
         if address.mayChange, group.cause == FailureGroup.unknownProduct {
             details.product = await missingProduct(in: group)
-            let nextStep: String = details.product == nil ? "Now replay." : "Another product is still missing."
+            let isComplete: Bool = details.product == nil && group.values.count <= Self.maxLookups
+            let nextStep: String = isComplete ? "Now replay." : "Add all missing products before you replay."
             details.notice = await resultOfForm(address).map { "\($0) \(nextStep)" }
         }
         return Page(title: "Failures in \(service)", section: "failures", regions: [region("group", details)])
@@ -28,7 +31,7 @@ extension DashboardPages {
     /// Each SKU costs a request, so only the most frequent ones are looked up. If inventory does not respond, the error in the
     /// dead letter is the latest information.
     private func missingProduct(in group: FailureGroup) async -> String? {
-        for (sku, _) in group.values.prefix(50) where await product(sku) == nil { return sku }
+        for (sku, _) in group.values.prefix(Self.maxLookups) where await product(sku) == nil { return sku }
         return nil
     }
 

@@ -59,6 +59,7 @@ struct Problems {
             let text: String = "\(missing.text). To send them again, run: \(missing.remedy)"
             problems.append(Problem(text, isError: missing.isProblem))
         }
+        problems += state.missingEvents.unexplained.map { Problem($0.detail, isError: false) }
         if let lost = state.missingEvents.lostDecisions {
             problems.append(Problem("\(lost.detail). `orderctl doctor` prints the repair.", isError: false))
         }

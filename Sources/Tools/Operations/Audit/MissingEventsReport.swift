@@ -30,12 +30,17 @@ package struct MissingEventsReport: Sendable {
 
     package var lostDecisions: Finding? { results.values.compactMap(\.lostDecisions).first }
 
-    /// Describes the events that have left the dead letters for an unknown reason.
-    var unexplained: [String] {
+    /// One warning for each service whose dead letters are gone for an unknown reason.
+    package var unexplained: [Finding] {
         sorted.filter { $0.value.unexplained > 0 }
-            .map {
-                "\($0.key): \(counted($0.value.unexplained, "dead-lettered event")) left \($0.key).dead, either discarded or edited "
-                    + "by an operator, or lost in a purge; which is unknown, because DASHBOARD_DATABASE names no existing database"
+            .map { service, result in
+                .warning(
+                    "events",
+                    "\(service): \(counted(result.unexplained, "dead letter")) left \(service).dead. Either an operator has discarded "
+                        + "or edited them, or the queue was purged. No record of discards was found; see DASHBOARD_DATABASE",
+                    "orderctl doctor  # with the dashboard's DASHBOARD_DATABASE. If no one has discarded any, run `orderctl audit` "
+                        + "in the folder of the system, which prints the repair"
+                )
             }
     }
 

@@ -36,6 +36,8 @@ package struct RepairHistory: Sendable {
         try await self.init(store.database, at: .now)
     }
 
+    var isEmpty: Bool { setAside.isEmpty && copies.isEmpty }
+
     /// Adds the repairs of another database.
     mutating func add(_ other: RepairHistory) {
         setAside.formUnion(other.setAside)

@@ -1,5 +1,4 @@
 import FoundationEssentials
-import OrderEvents
 import ServiceKit
 
 extension SystemLocation {
@@ -12,15 +11,24 @@ extension SystemLocation {
         return try await body(DeadLetterRepair(location: self, store: store, user: user))
     }
 
-    /// The discarded and the edited events; nil if they are unknown, because no database of repairs was found.
+    /// The discarded and the edited events; nil if no database of repairs exists.
     func repairHistory() async throws -> RepairHistory? {
-        var history: RepairHistory? = try await dashboard.database.withExistingRepairs { try await RepairHistory($0) }
-        if history == nil, dashboard.isInSystemDirectory { history = try await RepairHistory(nil, at: .now) }
-        // If that file belongs to another system, none of its ids occurs in this one.
-        if let earlier = try await dashboard.earlierDatabase?.withExistingRepairs({ try await RepairHistory($0) }) {
-            history?.add(earlier)
+        var history: RepairHistory?
+        // If a file belongs to another system, none of its ids occurs in this one.
+        for database in dashboard.allDatabases {
+            guard let part = try await database.withExistingRepairs({ try await RepairHistory($0) }) else { continue }
+            if history == nil { history = part } else { history?.add(part) }
         }
         return history
+    }
+
+    /// Whether an event that the history lacks was never discarded or edited.
+    ///
+    /// Many commands create the default file in the current folder, so on another machine, an empty one shows nothing.
+    func isComplete(_ history: RepairHistory?) -> Bool {
+        let process: ProcessInfo = .processInfo
+        guard let history else { return isUp }
+        return !history.isEmpty || dashboard.source != .currentFolder || process.isContainer || process.isDebianPackage
     }
 
     /// Nil unless ``DashboardSettings/earlierDatabase`` has messages that can be restored.

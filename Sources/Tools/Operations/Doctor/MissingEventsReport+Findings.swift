@@ -6,8 +6,6 @@ extension MissingEventsReport {
             Finding(check: check, state: $0.isProblem ? .problem : .warning, detail: $0.text, remedy: $0.remedy)
         }
         let details: [String] = [coverage].compactMap(\.self) + notChecked.map { "not checked: \($0)" }
-        let remedy = "orderctl doctor  # with the dashboard's DASHBOARD_DATABASE, or in the folder of the system"
-        let warnings: [Finding] = unexplained.map { .warning(check, $0, remedy) } + [lostDecisions].compactMap(\.self)
-        return losses + warnings + details.map { .ok(check, $0) }
+        return losses + unexplained + [lostDecisions].compactMap(\.self) + details.map { .ok(check, $0) }
     }
 }

@@ -137,8 +137,10 @@ package struct SystemEraser {
     /// Returns the orders with such events that no earlier run has recorded.
     private mutating func countWaitingEvents(of orders: [String]) async throws -> Set<String> {
         // `eraseRepairs` reports a database that cannot be read.
-        let earlier =
-            (try? await client.location.dashboard.database.withExistingRepairs { try await $0.waitingOrders() }) ?? []
+        var earlier: Set<String> = []
+        for database in client.location.dashboard.allDatabases {
+            earlier.formUnion((try? await database.withExistingRepairs { try await $0.waitingOrders() }) ?? [])
+        }
         let waiting = try await WaitingEvents(client: client).find(of: earlier.union(orders))
         report.waitingEvents = Set(waiting.map(\.event)).count
         report.waitingFor = Set(waiting.map(\.service)).sorted()
@@ -175,8 +177,7 @@ package struct SystemEraser {
     }
 
     private mutating func eraseRepairs(_ messages: MessageEraser, waiting: Set<String>) async throws {
-        let dashboard: DashboardSettings = client.location.dashboard
-        for location in [dashboard.database, dashboard.earlierDatabase].compactMap(\.self) {
+        for location in client.location.dashboard.allDatabases {
             try await eraseRepairs(messages, waiting: waiting, in: location)
         }
     }

@@ -153,7 +153,7 @@ package struct EventReplay {
 
     /// Nil if no event is skipped.
     private func repairs() async throws -> RepairHistory? {
-        guard missing == nil, !includes.discarded || !includes.edited else { return nil }
+        guard !includes.discarded || !includes.edited else { return nil }
         let location = client.location
         do {
             let repairs = try await location.repairHistory()
@@ -165,6 +165,8 @@ package struct EventReplay {
             }
             return repairs
         } catch {
+            // `MissingJobs` reports it, without advice that it would refuse.
+            if missing != nil { return nil }
             throw CommandError.unavailable(
                 "Cannot read which events were discarded or edited; check DASHBOARD_DATABASE, or replay them too with "
                     + "--include-discarded --include-edited. (\(error))"

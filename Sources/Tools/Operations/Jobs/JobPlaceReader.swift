@@ -121,9 +121,12 @@ struct JobPlaceReader {
         facts.lastOutcomes.merge(outcomes.mapValues { (state: $0.state, at: $0.at) }) { $1 }
     }
 
-    mutating func readRepairs() async throws {
+    /// - Parameter trustsDirectory: Whether a system's directory without a database of repairs shows that there are none.
+    mutating func readRepairs(trustsDirectory: Bool = false) async throws {
         facts.repairs = try await reading("the discards in DASHBOARD_DATABASE") { try await location.repairHistory() }
-        facts.repairsUnknownBefore = facts.repairs == nil ? Timestamp(milliseconds: .max) : nil
+        let isComplete: Bool =
+            location.isComplete(facts.repairs) || (trustsDirectory && location.dashboard.source == .systemDirectory)
+        facts.repairsUnknownBefore = isComplete ? nil : Timestamp(milliseconds: .max)
     }
 
     // MARK: - The broker

@@ -68,7 +68,7 @@ final class MissingJobs {
         try await reader.readOutcomes()
         try await reader.readRetries()
         try await reader.readDeadLetters(deadLetters, isCheck: false)
-        try await reader.readRepairs()
+        try await reader.readRepairs(trustsDirectory: true)
         guard !reader.open.isEmpty else { return reader.facts }
         // A queued job may have begun, or finished, in the meantime.
         _ = try await reader.readRunningJobs()

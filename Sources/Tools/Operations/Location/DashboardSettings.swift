@@ -4,6 +4,11 @@ package import SystemPackage
 
 /// The settings of `orderctl dashboard`.
 package struct DashboardSettings: Sendable {
+    /// How ``database`` was found.
+    enum Source {
+        case setting, systemDirectory, currentFolder
+    }
+
     package var host: String
     package var port: Int
     /// The clients that may use it besides the owner of the token.
@@ -13,12 +18,13 @@ package struct DashboardSettings: Sendable {
     /// `.run/dashboard.db` in the current folder, if it exists although the system has another directory. Releases before 1.7.0
     /// used it by default, so it can have discards of this system.
     private(set) var earlierDatabase: DatabaseLocation?
-    /// Whether ``database`` is in the directory of the running system. If that file does not exist, nothing was discarded.
-    var isInSystemDirectory: Bool = false
+    var source: Source = .setting
     /// The base URL of the management UI for a browser, if `management.url` is an internal address.
     var management: String?
     /// The time between two checks for missing events.
     package var checkInterval: Duration
+
+    var allDatabases: [DatabaseLocation] { [database, earlierDatabase].compactMap(\.self) }
 
     init(reading reader: inout SettingsReader) {
         host = reader.text("dashboard.host", default: "127.0.0.1", "address of the dashboard")

@@ -209,14 +209,14 @@ extension SystemLocation {
             location.processes = up.processes
             location.scalableServices = up.scalableServices ?? []
             location.workerEnvironments = up.environments ?? [:]
-            location.dashboard.isInSystemDirectory = true
+            location.dashboard.source = .systemDirectory
         } else {
             let isFound: Bool = try location.addPrograms(in: InstanceFolder(in: directory.string), settings: reader)
             let isNamed = UpDirectory.isNamed(named, environment: environment)
             try UpDirectory.checkSettingsFallback(in: directory, isNamed: isNamed && !isFound)
             if !reader.isSet("dashboard.database") {
                 location.dashboard.useDefaultDatabase(in: directory)
-                location.dashboard.isInSystemDirectory = isFound
+                location.dashboard.source = isFound ? .systemDirectory : .currentFolder
             }
         }
         if analyticsURL != nil { location.startedByHand.removeAll { $0.service == "analytics" } }
