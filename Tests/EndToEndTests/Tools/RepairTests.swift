@@ -110,26 +110,50 @@ struct RepairTests {
         }
     }
 
-    @Test("--missing stops without a fact that it needs, and resumes only with the same flag")
-    func unknownFacts() async throws {
+    @Test("--missing stops without a fact that it needs, waits for the rate limit, and resumes only with the same flag")
+    func interrupted() async throws {
         try await Terminals.run { shop in
-            try await shop.startReady("order-service")
-            try await lose(1, at: "inventory", in: shop)
+            let orders = try await shop.startReady("order-service")
+            try await lose(8, at: "inventory", in: shop)
             let frozen = try await shop.startReady("inventory-worker")
             frozen.process.send(SIGSTOP)
             let stopped = try await shop.orderctl("events", "replay", "--to", "inventory", "--missing", "--rate", "4")
             #expect(stopped.exit == .code(69) && stopped.error.contains("running jobs"), "\(stopped)")
+            #expect(try await shop.count("replays", of: "order-service") == 0)
             frozen.process.send(SIGCONT)
+
+            let slow = try await shop.launch(
+                "orderctl",
+                arguments: ["events", "replay", "--to", "inventory", "--missing", "--rate", "1"]
+            )
+            try await eventually("it has stored its position") {
+                try await shop.count("replays", of: "order-service") == 1
+            }
+            await slow.stop()
             #expect(try await shop.orderctl("events", "replay", "--to", "inventory").exit == .code(1))
             #expect(
                 try await shop.orderctl("events", "replay", "--to", "inventory", "--missing", "--again").exit
                     == .code(64)
             )
-            let resumed = try await shop.paste("orderctl events replay --to inventory --missing")
-            #expect(
-                resumed.output == "1 event replayed to inventory.\nLeft alone: 1 finished."
-                    && resumed.error.contains("Resuming")
+            await orders.stop()
+            try await shop.startReady("order-service", ["HTTP_RATE": "3"])
+            let resumed = try await shop.paste("orderctl events replay --to inventory --missing --rate 7")
+            #expect(resumed.output == "8 events replayed to inventory.\nLeft alone: 1 finished.")
+        }
+    }
+
+    @Test("--missing leaves alone the jobs that move between their queue and a retry queue")
+    func movingRetries() async throws {
+        try await Terminals.run { shop in
+            try await shop.startReady("order-service")
+            try await shop.startReady(
+                "JobWorker",
+                ["RETRY_DELAYS": Array(repeating: "1s", count: 20).joined(separator: ",")]
             )
+            for _ in 1...40 { try await shop.waitForOutcome("retrying", of: shop.order("retry"), at: "jobs") }
+            for _ in 1...4 {
+                #expect(try await shop.paste("orderctl events replay --to jobs --missing").output.hasPrefix("0 events"))
+            }
         }
     }
 

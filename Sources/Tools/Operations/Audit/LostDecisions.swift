@@ -9,6 +9,8 @@ import ServiceKit
 ///     inventory's receipt ▶ its outbox of outcomes ▶ the queue order-service ▶ the order's status
 struct LostDecisions {
     private static let maxCommands: Int = 50
+    /// With this many ready messages, it does not wait for the queue to become empty.
+    private static let backlog: Int = 10
 
     let client: ServiceClient
     /// One of inventory.
@@ -22,17 +24,24 @@ struct LostDecisions {
             $0.orderStatus == OrderStatus.accepted.rawValue && $0.type == Order.Created.eventType
                 && receipts.contains($0.id)
         }
-        var queues: ServiceQueues?
+        var wasEmpty = false
         for second in 0...BrokerStatistics.secondsUntilCurrent where !orders.isEmpty {
             if second > 0 { try await Task.sleep(for: .seconds(1)) }
             guard try await !hasOverdueOutcomes() else { return nil }
-            queues = try await ServiceQueues.count(of: Topology.orderServiceName, client.location)
-            guard queues?.ready == 0 else { return nil }
+            let queues: ServiceQueues = try await ServiceQueues.count(of: Topology.orderServiceName, client.location)
+            // New outcomes pass through the queue all the time, so it need not stay empty.
+            if second > BrokerStatistics.secondsForReport, queues.hasStatistics, queues.atMost == 0 {
+                wasEmpty = queues.skipped.isEmpty
+            }
             let outcomes = try await client.lastOutcomes(of: orders.map(\.id), at: StandardService.inventory.name)
             orders.removeAll { outcomes[$0.id]?.state.isFinal == true }
+            guard queues.ready < Self.backlog else { break }
         }
-        guard !orders.isEmpty, let queues, queues.hasStatistics, queues.skipped.isEmpty, queues.atMost == 0 else {
-            return nil
+        guard !orders.isEmpty else { return nil }
+        guard wasEmpty else {
+            throw JobPlaceReader.Unreadable(
+                reason: "the queue order-service may still have the decisions of \(counted(orders.count, "order"))"
+            )
         }
         let commands: [String] = orders.prefix(Self.maxCommands).map { StatusAudit.remedy(forOrder: $0.subject) }
         return .warning(
@@ -48,6 +57,11 @@ struct LostDecisions {
         struct Outbox: Decodable { var hasOverdue: Bool }
         let path = "/live-jobs/outcomes"
         let response: HTTPResponse = try await client.send(path, to: worker, timeout: ServiceClient.timeout)
+        guard ![404, 405].contains(response.status) else {
+            throw JobPlaceReader.Unreadable(
+                reason: "its worker is from a release that does not report unconfirmed decisions"
+            )
+        }
         return try ServiceClient.decode(Outbox.self, response, to: path, from: StandardService.inventory.name)
             .hasOverdue
     }

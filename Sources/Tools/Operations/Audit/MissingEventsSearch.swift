@@ -48,13 +48,16 @@ struct MissingEventsSearch: Sendable {
                 result.lostDecisions = try await LostDecisions(client: client, worker: workers[0].address)
                     .warning(among: events, receipts: reader.facts.receipts)
             } catch {
-                result.gap =
-                    "it is unknown whether its decisions are still on their way (\(error)); its events were checked"
+                result.gap = "\(Self.reason(for: error)); its events were checked, but not whether a decision is lost"
             }
             return result
         } catch {
-            return .notChecked((error as? JobPlaceReader.Unreadable)?.reason ?? "of an error: \(error)")
+            return .notChecked(Self.reason(for: error))
         }
+    }
+
+    private static func reason(for error: any Error) -> String {
+        (error as? JobPlaceReader.Unreadable)?.reason ?? "of an error: \(error)"
     }
 
     private static func needingReceipt(

@@ -11,7 +11,12 @@ struct UnhandledEvents {
     let client: ServiceClient
 
     func locate(_ events: [LoggedEvent], _ report: inout AuditReport) async throws {
-        let candidates: [LoggedEvent] = events.filter { !$0.isPending && queues.dead[$0.id] == nil }
+        let facts = JobPlaceFacts(
+            service: service,
+            deadLetters: Set(queues.dead.keys),
+            inOutbox: Set(events.filter(\.isPending).map(\.id))
+        )
+        let candidates: [LoggedEvent] = events.filter { facts.place(of: $0.id) == .queuedOrMissing }
         let lost: Int = candidates.count - queues.waiting
         var last: [String: Journey.Entry] = [:]
         for event in candidates where lost > 0 {

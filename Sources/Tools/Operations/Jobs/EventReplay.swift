@@ -64,7 +64,7 @@ package struct EventReplay {
     private let to: String
     /// Events per second.
     private let rate: Int
-    private let client: ServiceClient
+    private var client: ServiceClient
     private let includes: (discarded: Bool, edited: Bool)
     private let again: Bool
     /// Nil without `--missing`.
@@ -80,6 +80,8 @@ package struct EventReplay {
     ) {
         (to, self.rate, includes, self.again, client) = (service, rate, including, again, ServiceClient(location))
         missing = onlyMissing ? MissingJobs(of: service, ServiceClient(location, connections: 8)) : nil
+        // The rate does not limit batches in which nothing is missing.
+        client.waitsForRateLimit = onlyMissing
     }
 
     /// Asks a worker whether its service permits `--again`.
@@ -251,7 +253,8 @@ package struct EventReplay {
                     position.replayed += events.count - tooLarge
                     position.skipped = report.skipped
                     position.leftAlone = report.leftAlone
-                    try await store(position)
+                    // A position would block other replays, although nothing was sent.
+                    if missing == nil || position.replayed > 0 { try await store(position) }
                     report.record(events)
                     report.replayed = position.replayed
                     progress.advance(to: position.replayed)
@@ -311,7 +314,7 @@ extension EventReplay.Report {
         newest = events.last?.time ?? newest
         guard service == "fulfillment", events.contains(where: { $0.type == Order.Created.eventType }) else { return }
         note =
-            "A replayed order gets no payment deadline, so it is not canceled if it stays unpaid. To list the unpaid orders, run: "
-            + "orderctl orders --payment unpaid"
+            "An order that fulfillment first receives in a replay gets no payment deadline, so it is not canceled if it stays "
+            + "unpaid. To list the unpaid orders, run: orderctl orders --payment unpaid"
     }
 }

@@ -77,7 +77,8 @@ package struct JobCanceler {
         report.describeTimers(due: open.filter(\.isTimer).map(\.due), selectedBy: selection)
         if case let count = open.count(where: { waiting.contains($0.id) }), count > 0 {
             report.notes.append(
-                "That includes \(counted(count, "job")) waiting in a worker for a server or a rate limit. An earlier call may have arrived."
+                "Selected jobs that wait in a worker for a server or a rate limit: \(count). An earlier call may have arrived. Once "
+                    + "canceled, they make no further call, but `jobs list` shows them until their wait ends."
             )
         }
         guard stored.typesWithoutReceipts == nil, !service.isShippedService else { return }

@@ -1,4 +1,4 @@
-/// Where a job is. ``JobPlaceFacts/place(of:)`` decides that for all tools.
+/// Where a job is. ``JobPlaceFacts/place(of:)`` decides that.
 enum JobPlace: String, Sendable {
     /// It has a receipt, which can be that of a cancellation.
     case finished

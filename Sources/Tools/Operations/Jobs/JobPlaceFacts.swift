@@ -33,7 +33,7 @@ struct JobPlaceFacts: Sendable {
         return inOutbox.contains(id) ? .inOutbox : .queuedOrMissing
     }
 
-    /// Sets ``retrying``. If a queue has fewer messages than jobs, they are those of the newest jobs, because a purge removes all
+    /// Adds to ``retrying``. If a queue has fewer messages than jobs, they are those of the newest jobs, because a purge removes all
     /// earlier ones.
     ///
     /// - Parameters:
@@ -41,7 +41,6 @@ struct JobPlaceFacts: Sendable {
     ///   - messages: The number in each retry queue, by its name.
     mutating func locateRetries(_ failures: [Journey.Entry], messages: [String: Int]) {
         var remaining: [String: Int] = messages
-        retrying = []
         for failure in failures.sorted(by: { $0.at > $1.at }) {
             guard let id = failure.eventId, let queue = failure.retryQueue, let count = remaining[queue], count > 0
             else { continue }

@@ -82,7 +82,10 @@ struct JobPlaceReader {
         let running: RunningJobs = await client.runningJobs(of: service, withPrefetched: true)
         guard running.covers(consumers: queue?.workers ?? 0) else {
             throw Unreadable(
-                reason: "one of its workers does not list its running jobs at a known address; stop that worker"
+                reason:
+                    "not all of its workers list their running jobs (\(running.workers.count) of \(queue?.workers ?? 0) responded). "
+                    + "Set \(ServiceClient.setting(of: service)) to a host name that has the addresses of all, or stop the others for now. "
+                    + "Without --missing, a replay needs no worker, but also sends running, retrying and dead jobs"
             )
         }
         facts.running.formUnion(running.held)
@@ -170,6 +173,24 @@ struct JobPlaceReader {
         let queues: Set<String> = Set(retries.outcomes.compactMap(\.retryQueue))
         let messages: [String: Int] = try await liveCounts(of: queues).mapValues(\.ready)
         facts.locateRetries(retries.outcomes, messages: messages)
+    }
+
+    /// A job that has just become due, or has just failed, is in no list until its next outcome arrives. If there can be one, this
+    /// waits for that outcome. Call ``readRetries()`` first.
+    mutating func waitForMovingJobs() async throws {
+        let earlier: JobPlaceFacts = facts
+        let recent: String = (Timestamp.now + .seconds(-10)).text
+        guard open.contains(where: { earlier.lastOutcomes[$0.id]?.state == .retrying || $0.time > recent }) else {
+            return
+        }
+        try await Task.sleep(for: .seconds(1))
+        _ = try await readRunningJobs()
+        try await Task.sleep(for: .seconds(1))
+        try await readOutcomes()
+        let failedAgain = facts.lastOutcomes.filter {
+            $0.value.state == .retrying && $0.value.at != earlier.lastOutcomes[$0.key]?.at
+        }
+        facts.retrying.formUnion(failedAgain.keys)
     }
 
     /// Unlike ``countQueues()``, it does not need the management API.

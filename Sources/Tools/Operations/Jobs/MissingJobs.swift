@@ -4,7 +4,7 @@ import ServiceKit
 /// Selects the events that are queued or missing at a service, batch by batch, for `orderctl events replay --missing`.
 final class MissingJobs {
     private let service: String
-    private let client: ServiceClient
+    private var client: ServiceClient
     private let deadLetters: DeadLetterCache = DeadLetterCache()
     /// Only the first batch with candidates shows a backlog, because the replay creates one itself.
     private var hasSelected: Bool = false
@@ -12,6 +12,7 @@ final class MissingJobs {
     init(of service: String, _ client: ServiceClient) {
         self.service = service
         self.client = client
+        self.client.waitsForRateLimit = true
     }
 
     /// - Parameter leftAlone: Counts the other events by their ``JobPlace``, or as `not_expected` or `without_receipts`.
@@ -35,7 +36,7 @@ final class MissingJobs {
             facts = try await readFacts(about: expected, at: workers[0].address)
         } catch let error as JobPlaceReader.Unreadable {
             throw CommandError.unavailable(
-                "Cannot determine which events \(service) has missed, because \(error.reason). The same command resumes the replay."
+                "Cannot determine which events \(service) has missed, because \(error.reason). You can repeat this command."
             )
         }
         var selected: [LoggedEvent] = []
@@ -67,6 +68,7 @@ final class MissingJobs {
         let hasBacklog: Bool = try await reader.readRunningJobs()
         try await reader.readOutcomes()
         try await reader.readRetries()
+        try await reader.waitForMovingJobs()
         try await reader.readDeadLetters(deadLetters, isCheck: false)
         try await reader.readRepairs(trustsDirectory: true)
         guard !reader.open.isEmpty else { return reader.facts }

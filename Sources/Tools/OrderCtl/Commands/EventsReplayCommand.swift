@@ -91,6 +91,11 @@ struct EventsReplayCommand: AsyncParsableCommand {
             let counts: [String] = leftAlone.sorted { $0.key < $1.key }
                 .map { "\($0.value) \(Self.reasons[$0.key] ?? $0.key)" }
             Console.line("Left alone: \(counts.joined(separator: ", ")).")
+            if report.skipped.edited > 0 {
+                Console.line(
+                    "An edited copy cannot be replayed. If one is lost, --include-edited in place of --missing sends its original."
+                )
+            }
         }
         let skipped = [
             (missing ? 0 : report.skipped.discarded, "discarded event", "; --include-discarded replays such events"),
