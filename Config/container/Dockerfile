@@ -12,14 +12,16 @@ RUN apt-get update \
     && rm -rf /var/lib/apt/lists/*
 WORKDIR /source
 # Dependencies first: they change less often than the sources.
+COPY Config/build Config/
+COPY Config/container/build Config/container/build-layer Config/container/
 COPY Package.swift ./
-RUN swift package resolve
+RUN Config/container/build-layer dependencies
+# Every executable of the package: a new service needs no change here.
 COPY Sources Sources
-COPY Tests Tests
+RUN Config/container/build-layer sources
 # The programs contain their defaults.
 COPY Config Config
-# Every executable of the package: a new service needs no change here.
-RUN Config/container/build /programs
+RUN Config/container/build-layer programs
 
 # Debian 13 has the pg_dump of PostgreSQL 17, the version in compose.yaml.
 FROM debian:trixie-slim
