@@ -85,6 +85,24 @@ struct EverydayQuestionTests {
         }
     }
 
+    @Test("show names a later event that waits, and does not expect a report from a service that was added later")
+    func laterEvent() async throws {
+        try await OrderSystem.run { system in
+            let order = try await system.order()
+            try await system.waitUntilIdle()
+            try await system.prints("reserved", "show", order)
+            for counts in ["notification=0", "loyalty=1"] { try await system.scale(counts) }
+            try await system.prints("shipped", "ship", order)
+            try await system.prints(
+                "Not reported yet: notification (order.shipped).",
+                "show",
+                order,
+                within: .seconds(30)
+            )
+            try await system.prints("No report, and no waiting job: loyalty.", "show", order)
+        }
+    }
+
     @Test("jobs groups, doctor, services and the page Jobs show what is failing most")
     func groups() async throws {
         try await BackOffice.run(environment: Self.keys) { office in

@@ -132,7 +132,7 @@ struct OrderSummary {
                     )
                 }
                 let last = Self.result(in: entries.filter { $0.service == service.name })
-                let hasHandler: Bool = listed.concernsService(handling: service.types)
+                let hasHandler: Bool = !listed.eventTypes(among: service.types).isEmpty
                 let isUnreported: Bool =
                     last == nil && (!hasHandler || isPublished && !Self.mayBeQueued(at: service, age: age, state))
                 let (symbol, word) = isUnreported ? ("·", "no report") : Self.description(of: last, repairs)

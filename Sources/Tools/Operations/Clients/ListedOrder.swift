@@ -23,10 +23,14 @@ package struct ListedOrder: Sendable {
         self.json = json
     }
 
-    /// Whether a service that handles these types gets an event of this order; true if the types are unknown.
-    package func concernsService(handling types: [String]?) -> Bool {
+    /// Of `order.created` and the event of its status, the types that a service handles.
+    ///
+    /// - Parameter types: Those of the service; nil if they are unknown.
+    package func eventTypes(among types: [String]?) -> [String] {
+        guard let types else { return [Order.Created.eventType] }
         let latest: String = status == .rejected ? Order.Rejected.eventType : "order.\(status.rawValue)"
-        return types?.contains(where: [HandledTypes.wildcard, Order.Created.eventType, latest].contains) ?? true
+        let own: [String] = [Order.Created.eventType] + ([.accepted, .unknown].contains(status) ? [] : [latest])
+        return types.contains(HandledTypes.wildcard) ? own : own.filter(types.contains)
     }
 
     /// An amount with the decimals of the order's currency.

@@ -1,4 +1,5 @@
 import FoundationEssentials
+import RabbitMQ
 import ServiceKit
 
 extension SystemLocation {
@@ -8,6 +9,10 @@ extension SystemLocation {
         // A worker with its own RABBITMQ_URL is not in the folder, but the name of its connection has its host and its PID.
         let api = ManagementAPI(self, isOptional: true)
         for consumer in (try? await BrokerFacts.readConnections(api).consumers) ?? [] {
+            guard consumer.product == BrokerSettings.product else {
+                workers.append((consumer.queue, "\(consumer.name) at \(consumer.address)"))
+                continue
+            }
             guard let name = consumer.name.firstMatch(of: /@(\S+):([0-9]+)\s/) else { continue }
             let process: String = "PID \(name.2)" + (name.1 == ProcessInfo.processInfo.hostName ? "" : " on \(name.1)")
             if !workers.contains(where: { $0.process == process }) { workers.append((consumer.queue, process)) }

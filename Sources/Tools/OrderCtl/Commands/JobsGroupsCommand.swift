@@ -7,7 +7,7 @@ struct JobsGroupsCommand: AsyncParsableCommand {
         abstract: "Counts the retrying jobs by cause, to show what is failing most.",
         discussion: """
             It reads the stored results, not the queues. `jobs list` shows the jobs that wait for a server inside a worker, and \
-            `dead-letters groups` those that have failed permanently.
+            `dead-letters groups <service>` those that have failed permanently.
             """
     )
 
@@ -27,11 +27,14 @@ struct JobsGroupsCommand: AsyncParsableCommand {
         if location.json {
             try Console.json(retries.groups)
         } else if retries.groups.isEmpty {
-            Console.line("No job waits for a retry. For outages and dead letters, run: orderctl doctor")
+            Console.line("No job waits for a retry.")
         } else {
             var table = Table("COUNT", "SERVICE", "TYPE", "CAUSE")
             for group in retries.groups { table.add("\(group.count)", group.service, group.type, group.cause) }
             Console.line(table.text)
+        }
+        if !location.json {
+            Console.error("Outages of servers and dead letters are not counted; see `orderctl doctor`.")
         }
         for note in retries.notes { Console.error(note) }
         if service == nil, let warning = known.warning { Console.error(warning) }

@@ -27,7 +27,7 @@ struct OrdersCommand: AsyncParsableCommand {
     @Option(help: "Only orders with this reference.", transform: textArgument) var reference: String?
     @Option(
         help:
-            "Only orders with this email address, in any letter case. Reads all orders, and needs a key with the scope admin.",
+            "Only orders with this email address, in any letter case; for one from customers.csv, use --customer. Reads all orders, and needs a key with the scope admin.",
         transform: textArgument
     )
     var email: String?

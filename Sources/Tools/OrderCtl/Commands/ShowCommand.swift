@@ -27,9 +27,8 @@ struct ShowCommand: AsyncParsableCommand {
         guard follow || !location.json else { return Console.line(LogText.escapedJSON(json.bytes)) }
         if !location.json { Console.line("\(Self.table(json))\n\n\(Self.lines(of: listed))\n") }
         guard follow else {
-            let journey = Journey(json)
-            Console.line(journey.text)
-            return await showSilentServices(of: listed, journey, client)
+            Console.line(Journey(json).text)
+            return await showMissingReports(of: listed, client)
         }
         let follower = JourneyFollower(
             url: "\(client.location.orderService)/orders/\(listed.order.id)/events",
@@ -44,27 +43,23 @@ struct ShowCommand: AsyncParsableCommand {
         }
     }
 
-    private func showSilentServices(of order: ListedOrder, _ journey: Journey, _ client: ServiceClient) async {
+    private func showMissingReports(of order: ListedOrder, _ client: ServiceClient) async {
+        let unknown: [String] = ["Whether other services have yet to report is unknown; see `orderctl services`."]
         // A frozen broker must not delay the command for long.
-        let known: KnownServices? = await withTimeout(.seconds(2)) { await KnownServices(client) }
-        guard let known, known.errors.records == nil else {
-            return Console.line("\nWhether other services have yet to report is unknown; see `orderctl services`.")
+        let lines: [String]? = await withTimeout(.seconds(3)) {
+            (try? await MissingReports(of: order, client).lines) ?? unknown
         }
-        let reported: Set<String> = Set(journey.entries.map(\.service))
-        let silent: [String] = known.names.filter {
-            !reported.contains($0) && order.concernsService(handling: known.records[$0]?.types)
-        }
-        guard !silent.isEmpty else { return }
-        Console.line(
-            "\nNot reported yet: \(silent.joined(separator: ", ")). To see what each is doing, run: orderctl jobs list"
-        )
+        for line in lines ?? unknown { Console.line("\n\(line)") }
     }
 
     /// If several orders have the reference, lists them and throws.
     private func find(_ text: String, _ client: ServiceClient) async throws(CommandError) -> ListedOrder {
         if let id = UUIDv7(text), let json = try await client.json("/orders/\(id)") { return try ListedOrder(json) }
         let (matches, next) = try await client.orders("limit=50&journey=true&reference=\(text.percentEncoded)")
-        guard let newest = matches.first else { throw .negativeResult("Order \(text) does not exist.") }
+        guard let newest = matches.first else {
+            let hint: String = text.contains("@") ? " To search for an address, use `orderctl orders --email`." : ""
+            throw .negativeResult("Order \(text) does not exist.\(hint)")
+        }
         guard matches.count > 1 || next != nil else { return newest }
         if location.json {
             let json = JSONWriter.object { $0.member("orders", JSONValue.array(matches.map(\.json))) }
