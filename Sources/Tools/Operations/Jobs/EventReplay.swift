@@ -116,6 +116,7 @@ package struct EventReplay {
             report.total = position.replayed
             try await count(position, repairs, &report)
         } else {
+            if restart, missing != nil { try await deletePosition() }
             if isResumed {
                 Progress.note(
                     "Resuming the replay to \(to) that began at \(position.startedAt). Events already replayed: "
@@ -235,10 +236,7 @@ package struct EventReplay {
                 while !isInterrupted.load(ordering: .relaxed) {
                     let page = try await client.events(position.filter, after: position.position, limit: size)
                     guard let last = page.events.last else {
-                        let response = try await client.send("DELETE", "/replays/\(to)")
-                        guard response.status < 300 || response.status == 404 else {
-                            throw ServiceClient.error(response, from: Topology.orderServiceName)
-                        }
+                        try await deletePosition()
                         report.finished = true
                         report.total = report.replayed
                         break
@@ -262,6 +260,13 @@ package struct EventReplay {
                 progress.finish()
                 return report
             }
+        }
+    }
+
+    private func deletePosition() async throws {
+        let response = try await client.send("DELETE", "/replays/\(to)")
+        guard response.status < 300 || response.status == 404 else {
+            throw ServiceClient.error(response, from: Topology.orderServiceName)
         }
     }
 

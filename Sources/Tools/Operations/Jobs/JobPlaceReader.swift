@@ -15,6 +15,8 @@ struct JobPlaceReader {
 
     private let client: ServiceClient
     private let worker: WorkerAddress
+    /// From the last outcomes.
+    private var dueTimes: [String: Timestamp] = [:]
     /// The events that are queued or missing, or whose place is unknown, in the order of their ids.
     private(set) var open: [EventSummary]
     private(set) var facts: JobPlaceFacts {
@@ -121,6 +123,7 @@ struct JobPlaceReader {
 
     mutating func readOutcomes() async throws {
         let outcomes: [String: Journey.Entry] = try await client.lastOutcomes(of: open.map(\.id), at: service)
+        dueTimes = outcomes.compactMapValues(\.nextAt)
         facts.lastOutcomes.merge(outcomes.mapValues { (state: $0.state, at: $0.at) }) { $1 }
     }
 
@@ -179,8 +182,10 @@ struct JobPlaceReader {
     /// waits for that outcome. Call ``readRetries()`` first.
     mutating func waitForMovingJobs() async throws {
         let earlier: JobPlaceFacts = facts
-        let recent: String = (Timestamp.now + .seconds(-10)).text
-        guard open.contains(where: { earlier.lastOutcomes[$0.id]?.state == .retrying || $0.time > recent }) else {
+        let now: Timestamp = .now
+        let recent: String = (now + .seconds(-10)).text
+        let justDue: ClosedRange<Timestamp> = (now + .seconds(-30))...(now + .seconds(2))
+        guard open.contains(where: { $0.time > recent || dueTimes[$0.id].map(justDue.contains) == true }) else {
             return
         }
         try await Task.sleep(for: .seconds(1))

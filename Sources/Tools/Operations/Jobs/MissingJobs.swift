@@ -36,7 +36,7 @@ final class MissingJobs {
             facts = try await readFacts(about: expected, at: workers[0].address)
         } catch let error as JobPlaceReader.Unreadable {
             throw CommandError.unavailable(
-                "Cannot determine which events \(service) has missed, because \(error.reason). You can repeat this command."
+                "Cannot determine which events \(service) has missed, because \(error.reason)."
             )
         }
         var selected: [LoggedEvent] = []

@@ -25,12 +25,21 @@ package struct MissingReports: Sendable {
                 }
             guard !types.isEmpty, record != nil || reported.isEmpty else { continue }
             let text: String = reported.isEmpty ? service : "\(service) (\(types.joined(separator: ", ")))"
-            if isPublished, !isNew, await Self.isIdle(service, known, client) {
+            if types == [Order.Created.eventType], await Self.isNewer(service, than: order, client) {
+                idle.append(text)
+            } else if isPublished, !isNew, await Self.isIdle(service, known, client) {
                 idle.append(text)
             } else {
                 waiting.append(text)
             }
         }
+    }
+
+    private static func isNewer(_ service: String, than order: ListedOrder, _ client: ServiceClient) async -> Bool {
+        guard let report = try? await client.eventTypes(of: service, timeout: .milliseconds(500)),
+            let time = Timestamp(order.order.createdAt)
+        else { return false }
+        return !HandledTypes(report, of: service).includes(Order.Created.eventType, at: time)
     }
 
     private static func isIdle(_ service: String, _ known: KnownServices, _ client: ServiceClient) async -> Bool {
@@ -50,7 +59,7 @@ package struct MissingReports: Sendable {
         }
         if !idle.isEmpty {
             lines.append(
-                "No report, and no waiting job: \(idle.joined(separator: ", ")). A service may be newer than the event, or report no "
+                "No report, and no job is known to wait: \(idle.joined(separator: ", ")). A service may be newer than the event, or report no "
                     + "results, and old results expire. `orderctl audit` shows whether an event is lost."
             )
         }

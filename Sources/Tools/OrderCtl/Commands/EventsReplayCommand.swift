@@ -93,7 +93,8 @@ struct EventsReplayCommand: AsyncParsableCommand {
             Console.line("Left alone: \(counts.joined(separator: ", ")).")
             if report.skipped.edited > 0 {
                 Console.line(
-                    "An edited copy cannot be replayed. If one is lost, --include-edited in place of --missing sends its original."
+                    "An edited copy cannot be replayed. Only if `orderctl audit` reports one as missing, send its original with "
+                        + "--order, --type and --include-edited, and without --missing."
                 )
             }
         }
