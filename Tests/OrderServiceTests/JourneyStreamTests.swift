@@ -81,7 +81,7 @@ private final class Follower: Sendable {
     }
 }
 
-@Suite("Following an order", .serialized, .timeLimit(.minutes(2)))
+@Suite("Following an order", .serialized, .timeLimit(.minutes(4)))
 struct JourneyStreamTests {
     private func serving(
         limit: Int = 1_000,
@@ -195,14 +195,16 @@ struct JourneyStreamTests {
             // 15 MB, which is three times what the sockets hold.
             let count = 300
             try await record(rig, order, 1..<count + 1, detail: String(repeating: "x", count: 50_000))
-            try await eventually("the client is disconnected") { rig.streams.count == 0 }
+            // In a debug build they take 8 s of processor time, and beside other suites this test gets a tenth of a core.
+            let timeout: Duration = .seconds(90)
+            try await eventually(within: timeout, "the client is disconnected") { rig.streams.count == 0 }
             latch.open()
             try await eventually("its stream ends") { stuck.end != nil }
             let last = try #require(stuck.ids.last)
             #expect(stuck.ids == Array(1...last) && last < count)
             // On a busy machine, this client can also need more than 200 ms for 5 MB, and then returns once more.
             var (ids, again) = (stuck.ids, Follower.start(address, after: "\(last)"))
-            try await eventually("the remaining entries arrive") {
+            try await eventually(within: timeout, "the remaining entries arrive") {
                 if again.end != nil {
                     ids += again.ids
                     again = Follower.start(address, after: "\(ids.last ?? 0)")
