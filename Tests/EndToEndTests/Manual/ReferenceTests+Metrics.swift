@@ -2,11 +2,11 @@ import Curl
 import TestSupport
 import Testing
 
-extension DocumentationTests {
+extension ReferenceTests {
     @Test("the reference has each metric of the programs with its type and labels, and no other", .brokerInstalled)
     func metricsReference() async throws {
         var documented: [String: String] = [:]
-        for row in try Self.page("Reference/Metrics").rows {
+        for row in try DocumentationTests.page("Reference/Metrics").rows {
             let cells = try #require(row.firstMatch(of: /^\| `([a-z_]+)` \| ([a-z]+) \|([^|]*)\|/), "\(row)")
             documented[String(cells.1)] = "\(cells.2) \(cells.3.matches(of: /[a-z]+/).map(\.0).sorted())"
         }
@@ -19,7 +19,7 @@ extension DocumentationTests {
             }
             for (name, description) in exposed { #expect(documented[name] == description, "\(name)") }
             // Some metrics appear only after an error, a cancellation or a deletion.
-            let sources = try Self.files(below: "Sources", ending: ".swift").map(DocumentationPage.read)
+            let sources = try DocumentationTests.files(below: "Sources", ending: ".swift").map(DocumentationPage.read)
             for name in documented.keys where exposed[name] == nil {
                 #expect(sources.contains { $0.contains("\"\(name)\"") }, "no program has \(name)")
             }

@@ -3,7 +3,7 @@ import OrderEvents
 import TestSupport
 import Testing
 
-extension DocumentationTests {
+extension ReferenceTests {
     private static let settingsPage = "\(DocumentationPage.folder)/Reference/Settings.md"
 
     private struct Setting: Hashable {

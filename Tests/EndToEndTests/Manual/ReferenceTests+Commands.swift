@@ -2,11 +2,11 @@ import BrokerNode
 import TestSupport
 import Testing
 
-extension DocumentationTests {
+extension ReferenceTests {
     @Test("the reference of orderctl has a row for each command of --help, with flags that this command has")
     func commandReference() async throws {
         let help = try await Self.help()
-        let rows = try Self.page("Reference/orderctl").prose.split(separator: "")
+        let rows = try DocumentationTests.page("Reference/orderctl").prose.split(separator: "")
             .filter { $0.first?.hasPrefix("| Command |") == true }.joined()
             .compactMap { $0.wholeMatch(of: /\| `([a-z -]+)` \|(.+)/) }
         #expect(rows.map { String($0.1) }.sorted() == help.keys.sorted())
@@ -27,9 +27,10 @@ extension DocumentationTests {
             "Reference/Settings", "Reference/orderctl", "Reference/Limits", "Guides/Services", "Guides/Orders",
             "Guides/Tour", "Guides/Production", "Guides/Scaling", "Guides/Troubleshooting", "Guides/Dashboard",
             "Guides/PostgreSQL", "Guides/Backup", "Guides/Data", "Guides/Stock", "Guides/Reports", "Guides/Jobs",
-            "Guides/ExternalHandlers",
+            "Guides/ExternalHandlers", "Guides/MissingEvents", "Reference/Workers", "Reference/Jobs",
+            "Reference/Checks", "Reference/Broker",
         ]
-        let quoted = try pages.flatMap { try Self.page($0).quoted } + DocumentationPage().quoted
+        let quoted = try pages.flatMap { try DocumentationTests.page($0).quoted } + DocumentationPage().quoted
         for variable in Set(help.matches(of: /\(([A-Z]+(_[A-Z]+)+)[;)]/).map { String($0.1) }) {
             let key = variable.lowercased().replacing("_", with: ".")
             #expect(quoted.contains(variable) || quoted.contains(key), "\(variable) is on no page")
