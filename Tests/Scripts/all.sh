@@ -17,7 +17,27 @@ everything() {
   step 'every test has run' every_test_has_run
 }
 
-other_checks() { each static_checks api_reference; }
+other_checks() { each static_checks api_reference distinct_closures; }
+
+# Swift 6.3 can give a closure in #expect the name of another closure, and then compiles only one of the two. So no closure
+# may be referenced twice in the compiler's intermediate code. The compiler's arguments come from SwiftPM's build plan.
+distinct_closures() {
+  local folder module command confused status=0
+  needs build || return 1
+  [ -f .build/debug.yaml ] || { cannot_run 'the check for confused closures, which needs the native build system'; return; }
+  for folder in Tests/*Tests Tests/TestSupport; do
+    module=${folder#Tests/}
+    mapfile -t command < <(grep -F "\"-module-name\",\"$module\"" .build/debug.yaml | grep -oP '[[,]"\K[^"]*' | sed -E '
+      /^-(emit-.*-path|output-file-map|index-store-path|num-threads)$/,+1d
+      /^-(c|emit-.*|incremental|serialize-diagnostics|parseable-output|index-.*|enable-batch-mode)$/d')
+    confused=$("${command[@]}" -emit-silgen -o - | grep -oP 'function_ref @\K\S+f[Uu]\d*_(?= )' | sort | uniq -d) || return 1
+    [ -n "$confused" ] || continue
+    echo "In $module, the compiler confuses these closures. Move them out of #expect and #require:" >&2
+    swift demangle --simplified <<<"$confused" >&2
+    status=1
+  done
+  return "$status"
+}
 
 api_reference() { needs build && Config/api-reference; }
 
