@@ -41,7 +41,6 @@ struct DiscardLocationTests {
 
             // Releases before 1.7.0 stored a discard in the current folder.
             try await shop.paste("mv .run/dashboard.db* other/.run")
-            #expect(try await shop.paste("orderctl doctor").output.contains("No record of discards"))
             #expect(
                 try await shop.paste("orderctl events replay --to inventory --dry-run").error
                     .contains("DASHBOARD_DATABASE")
@@ -51,6 +50,18 @@ struct DiscardLocationTests {
             let setting = "DASHBOARD_DATABASE=sqlite:.run/dashboard.db"
             #expect(try await shop.paste("cd other; \(restore)").error.contains(setting))
             #expect(try await shop.paste("cd other; \(setting) \(restore)").output == "1 message restored.")
+        }
+    }
+
+    @Test("in the system's folder, a purged dead letter is a loss, although no dashboard has ever run")
+    func purged() async throws {
+        try await Terminals.run { shop in
+            for program in ["order-service", "inventory-worker", "notification-worker"] {
+                try await shop.startReady(program)
+            }
+            try await shop.waitForOutcome("dead-lettered", of: shop.order("99"), at: "inventory")
+            try await shop.purge("inventory.dead")
+            #expect(try await shop.finding("inventory: 1 event is missing").state == "problem")
         }
     }
 }

@@ -27,7 +27,7 @@ extension SystemLocation {
     /// Many commands create the default file in the current folder, so on another machine, an empty one shows nothing.
     func isComplete(_ history: RepairHistory?) -> Bool {
         let process: ProcessInfo = .processInfo
-        guard let history else { return isUp }
+        guard let history else { return dashboard.source == .systemDirectory }
         return !history.isEmpty || dashboard.source != .currentFolder || process.isContainer || process.isDebianPackage
     }
 

@@ -127,12 +127,9 @@ struct JobPlaceReader {
         facts.lastOutcomes.merge(outcomes.mapValues { (state: $0.state, at: $0.at) }) { $1 }
     }
 
-    /// - Parameter trustsDirectory: Whether a system's directory without a database of repairs shows that there are none.
-    mutating func readRepairs(trustsDirectory: Bool = false) async throws {
+    mutating func readRepairs() async throws {
         facts.repairs = try await reading("the discards in DASHBOARD_DATABASE") { try await location.repairHistory() }
-        let isComplete: Bool =
-            location.isComplete(facts.repairs) || (trustsDirectory && location.dashboard.source == .systemDirectory)
-        facts.repairsUnknownBefore = isComplete ? nil : Timestamp(milliseconds: .max)
+        facts.repairsUnknownBefore = location.isComplete(facts.repairs) ? nil : Timestamp(milliseconds: .max)
     }
 
     // MARK: - The broker

@@ -70,7 +70,7 @@ final class MissingJobs {
         try await reader.readRetries()
         try await reader.waitForMovingJobs()
         try await reader.readDeadLetters(deadLetters, isCheck: false)
-        try await reader.readRepairs(trustsDirectory: true)
+        try await reader.readRepairs()
         guard !reader.open.isEmpty else { return reader.facts }
         // A queued job may have begun, or finished, in the meantime.
         _ = try await reader.readRunningJobs()
