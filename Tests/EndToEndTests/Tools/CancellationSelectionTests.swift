@@ -32,6 +32,7 @@ struct CancellationSelectionTests {
             #expect(several.exit == .code(1) && several.error.contains(orders[1]) && several.error.contains(orders[2]))
             let none = try await cancel("WEB-3")
             #expect(none.exit == .code(0) && none.output.hasPrefix("No job matches"))
+            #expect(try await cancel("WEB-3", "--json").exit == .code(64))
             #expect(try await cancel(orders[0], "--dry-run").output.contains("Some subjects: WEB-1"))
             let one = try await cancel("WEB-1").output
             #expect(one.hasPrefix("Canceled 1 job"))

@@ -48,7 +48,7 @@ package struct CancellationReport: Encodable, Sendable {
     }
 
     /// Whether the selection has no job at all.
-    package var isEmpty: Bool { count + finished + dead + running.count == 0 }
+    private var isEmpty: Bool { count + finished + dead + running.count == 0 }
 
     static func advice(forRunningJob id: String, at service: String) -> String {
         "If the handler is one of onExternal, use `orderctl jobs fail \(service) --id \(id)`. Otherwise, "

@@ -65,7 +65,7 @@ struct JobsCancelCommand: AsyncParsableCommand {
         } else {
             Console.line(report.lines.map(LogText.escaped).joined(separator: "\n"))
         }
-        guard isConfirmed || dryRun || report.isEmpty else {
+        guard isConfirmed || dryRun else {
             throw CommandError.usage("Nothing was canceled. This cannot be undone, so add --yes.")
         }
         if let id, isConfirmed, report.count == 0 {
