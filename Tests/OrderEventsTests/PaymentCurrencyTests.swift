@@ -7,7 +7,7 @@ struct PaymentCurrencyTests {
         "a symbol counts, and only a payment with neither a code nor a symbol is unclear",
         arguments: [
             ("€", 500, false), (" eur", 500, false), ("$", 0, false), ("USD", 0, false), ("BTC", 0, false),
-            ("Euro", 0, true),
+            ("USDT", 0, false), ("840", 0, false), ("Euro", 0, true),
         ]
     )
     func currency(text: String, counted: Int, isUnclear: Bool) throws {
