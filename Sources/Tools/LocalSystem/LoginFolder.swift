@@ -51,7 +51,7 @@ package struct LoginFolder {
 
     private func writeDatabaseLogins(_ logins: BrokerLogins, of users: [String], at database: String) throws {
         let server = path.appending("postgresql")
-        let id: String = try loadOrCreateID(in: server)
+        let id: String = try loadOrCreateID(in: server, for: logins)
         var passwords: String = ""
         var checks: String = ""
         var changes: String = ""
@@ -98,9 +98,12 @@ package struct LoginFolder {
         }
     }
 
-    private func loadOrCreateID(in folder: FilePath) throws -> String {
+    /// A folder that is created again from its `logins.json` gets the same id. The file keeps the id when the secrets change.
+    private func loadOrCreateID(in folder: FilePath, for logins: BrokerLogins) throws -> String {
         let file: String = folder.appending("id").string
-        if !FileManager.default.fileExists(atPath: file) { try put(BrokerLogins.secret(), "id", in: folder) }
+        if !FileManager.default.fileExists(atPath: file) {
+            try put(Hex.text(Digest.sha256(Array("folder \(logins.operatorKey)".utf8))), "id", in: folder)
+        }
         return try String(contentsOfFile: file, encoding: .utf8).filter { !$0.isWhitespace }
     }
 

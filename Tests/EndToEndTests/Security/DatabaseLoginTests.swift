@@ -154,6 +154,16 @@ struct DatabaseLoginTests {
         }
     }
 
+    @Test("a folder that is created again from its logins.json is accepted beside a copy of the database")
+    func sameSecrets() async throws {
+        try await withShop { shop, folder in
+            _ = try await shop.createDatabase(named: "copy", "TEMPLATE shop")
+            try FileManager.default.removeItem(atPath: folder.text(of: "shop/postgresql"))
+            let result = try await runScript(from: folder.text(of: "shop"), on: shop)
+            #expect(result.error == "")
+        }
+    }
+
     @Test("a new folder replaces a lost one if the roles own nothing in another database")
     func lostFolder() async throws {
         try await withShop { shop, folder in
