@@ -1,5 +1,6 @@
 import BrokerNode
 import Curl
+import Glibc
 import TestSupport
 import Testing
 
@@ -38,6 +39,29 @@ struct CancellationSelectionTests {
             #expect(one.hasPrefix("Canceled 1 job"))
             #expect(!one.contains("could") && !one.contains("onExternal"))
             #expect(try await system.count("event_receipts", of: "notification") == 1)
+        }
+    }
+
+    @Test("a frozen worker beside a healthy one does not hold up a cancellation, and --missing names it as the cause")
+    func frozenWorker() async throws {
+        try await PythonServer.run("smtp_server") { server in
+            try await Terminals.run { shop in
+                try server.control(#"{"mode":"greet421"}"#)
+                try await shop.startReady("order-service")
+                var workers: [ProgramUnderTest] = []
+                for _ in 1...2 { workers.append(try await shop.startReady("notification-worker", server.mailSettings)) }
+                try await shop.order("8")
+                // Either can be the first address.
+                for worker in workers {
+                    worker.process.send(SIGSTOP)
+                    defer { worker.process.send(SIGCONT) }
+                    let start = ContinuousClock.now
+                    try await shop.paste("orderctl jobs cancel notification --type order.created --dry-run")
+                    #expect(start.duration(to: .now) < .seconds(35), "a request has waited for its timeout")
+                    let replay = try await shop.orderctl("events", "replay", "--to", "notification", "--missing")
+                    #expect(replay.exit == .code(69) && replay.error.contains("frozen"), "\(replay)")
+                }
+            }
         }
     }
 

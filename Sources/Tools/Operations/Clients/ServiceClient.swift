@@ -16,6 +16,8 @@ package struct ServiceClient: Sendable {
     let http: HTTPClient
     /// Whether it repeats a request that `http.rate` has refused, for up to 10 s.
     var waitsForRateLimit: Bool = false
+    /// Addresses that get no further requests, because each would wait for its timeout.
+    var unresponsive: Set<String> = []
 
     package init(_ location: SystemLocation, connections: Int = 1, http: HTTPClient? = nil) {
         self.location = location
@@ -124,7 +126,7 @@ package struct ServiceClient: Sendable {
         }
         var reason = ""
         var misdirected: HTTPResponse?
-        for address in addresses {
+        for address in addresses where !unresponsive.contains(address) {
             request.url = address + path
             do {
                 var response: HTTPResponse = try await http.send(request)

@@ -82,6 +82,12 @@ struct JobPlaceReader {
     mutating func readRunningJobs() async throws -> Bool {
         let queue: QueueReader.Counts? = try await liveCounts(of: [service])[service]
         let running: RunningJobs = await client.runningJobs(of: service, withPrefetched: true)
+        guard !running.isIncomplete else {
+            throw Unreadable(
+                reason:
+                    "one of its workers does not list its running jobs; `orderctl doctor` shows whether it is frozen"
+            )
+        }
         guard running.covers(consumers: queue?.workers ?? 0) else {
             throw Unreadable(
                 reason:

@@ -6,7 +6,7 @@ import ServiceKit
 /// because an operator first stops the workers, and a job can also be crashing them.
 final class ServiceReceipts {
     private let service: String
-    private let client: ServiceClient
+    private var client: ServiceClient
     /// Whether a worker in Swift has announced the service.
     private let isRegistered: Bool
     private var direct: (database: Database, cancellation: JobCancellation)?
@@ -23,10 +23,7 @@ final class ServiceReceipts {
     deinit { direct?.database.close() }
 
     func candidates(_ selection: JobCancellation.Selection) async throws -> JobCancellation.Candidates {
-        // A frozen worker must not delay the command for as long as a write may take.
-        if (try? await client.send("GET", "/health/live", to: service, timeout: .seconds(3))) == nil {
-            try await open()
-        }
+        if direct == nil, await !findRespondingWorker() { try await open() }
         return try await send(selection, to: JobCancellation.candidatesPath) { try await $0.candidates(selection) }
     }
 
@@ -34,6 +31,15 @@ final class ServiceReceipts {
     func perform(_ ids: [String], isDryRun: Bool) async throws -> [JobCancellation.Receipt] {
         let request = JobCancellation.Request(ids: ids, isDryRun: isDryRun)
         return try await send(request, to: JobCancellation.path) { try await $0.perform(request) }
+    }
+
+    /// A frozen worker must not delay each request for as long as a write may take.
+    private func findRespondingWorker() async -> Bool {
+        for address in client.addresses(of: service) where !client.unresponsive.contains(address) {
+            if await client.response(to: "/health/live", at: address, timeout: .seconds(3)) != nil { return true }
+            client.unresponsive.insert(address)
+        }
+        return false
     }
 
     private func send<Value: Decodable>(
