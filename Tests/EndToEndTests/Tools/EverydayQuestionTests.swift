@@ -99,7 +99,7 @@ struct EverydayQuestionTests {
                 order,
                 within: .seconds(30)
             )
-            try await system.prints("No report, and no job is known to wait: loyalty.", "show", order)
+            try await system.prints("Newer than this order: loyalty.", "show", order)
         }
     }
 

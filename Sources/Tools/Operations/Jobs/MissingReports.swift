@@ -7,6 +7,8 @@ package struct MissingReports: Sendable {
     /// Those that may still have the event, such as `notification (order.shipped)`.
     private var waiting: [String] = []
     private var idle: [String] = []
+    /// Those whose first start was after the order.
+    private var newer: [String] = []
 
     package init(of order: ListedOrder, _ client: ServiceClient) async throws {
         let known = await KnownServices(client)
@@ -26,7 +28,7 @@ package struct MissingReports: Sendable {
             guard !types.isEmpty, record != nil || reported.isEmpty else { continue }
             let text: String = reported.isEmpty ? service : "\(service) (\(types.joined(separator: ", ")))"
             if types == [Order.Created.eventType], await Self.isNewer(service, than: order, client) {
-                idle.append(text)
+                newer.append(text)
             } else if isPublished, !isNew, await Self.isIdle(service, known, client) {
                 idle.append(text)
             } else {
@@ -61,6 +63,11 @@ package struct MissingReports: Sendable {
             lines.append(
                 "No report, and no job is known to wait: \(idle.joined(separator: ", ")). A service may be newer than the event, or report no "
                     + "results, and old results expire. `orderctl audit` shows whether an event is lost."
+            )
+        }
+        if !newer.isEmpty {
+            lines.append(
+                "Newer than this order: \(newer.joined(separator: ", ")). Such a service reports only if the event was queued for it, or is replayed."
             )
         }
         return lines

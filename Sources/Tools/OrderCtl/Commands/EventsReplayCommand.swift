@@ -60,6 +60,9 @@ struct EventsReplayCommand: AsyncParsableCommand {
             let isPermitted: Bool = (try? await replay.permitsRepeats(timeout: .seconds(2))) ?? false
             let hint: String = isPermitted ? "; --again sends them again" : ""
             Console.line("Events that \(to) has already handled have no effect\(hint).")
+            if to == "inventory" {
+                Console.error("If its decision about one of those orders was lost, it reports that again.")
+            }
         }
         guard dryRun || report.finished else {
             throw CommandError.negativeResult(
@@ -91,6 +94,9 @@ struct EventsReplayCommand: AsyncParsableCommand {
             let counts: [String] = leftAlone.sorted { $0.key < $1.key }
                 .map { "\($0.value) \(Self.reasons[$0.key] ?? $0.key)" }
             Console.line("Left alone: \(counts.joined(separator: ", ")).")
+            if leftAlone["not_expected"] != nil {
+                Console.line("Events from before a handler's first start are sent only without --missing.")
+            }
             if report.skipped.edited > 0 {
                 Console.line(
                     "An edited copy cannot be replayed. Only if `orderctl audit` reports one as missing, send its original with "

@@ -34,7 +34,9 @@ struct JobsGroupsCommand: AsyncParsableCommand {
             Console.line(table.text)
         }
         if !location.json {
-            Console.error("Outages of servers and dead letters are not counted; see `orderctl doctor`.")
+            Console.error(
+                "Outages of servers and dead letters are not counted, but purged retries are; see `orderctl doctor`."
+            )
         }
         for note in retries.notes { Console.error(note) }
         if service == nil, let warning = known.warning { Console.error(warning) }

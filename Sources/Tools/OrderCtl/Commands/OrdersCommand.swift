@@ -105,7 +105,7 @@ struct OrdersCommand: AsyncParsableCommand {
         try listing.finish()
         if email != nil, listing.count == 0 {
             Console.error(
-                "An address from customers.csv is not stored in the orders. Find those with --customer and the user_id of its row."
+                "No order matches all filters. An address from customers.csv is not stored in the orders. Find those with --customer and the user_id of its row."
             )
         }
     }
