@@ -240,7 +240,7 @@ actor SystemMonitor {
         }
         service.running = await running.jobs.filter { $0.waitsFor == nil }
         service.waitForRoom = await running.waitForRoom(of: name)
-        service.outages = service.metrics.labels("transport", of: "circuit_breaker_open")
+        service.outages = Set(service.metrics.labels("transport", of: "circuit_breaker_open")).sorted()
         if let age = service.metrics.max("worker_oldest_event_seconds"), age > 0 { service.oldest = .seconds(age) }
         return service
     }
