@@ -94,9 +94,6 @@ struct EventsReplayCommand: AsyncParsableCommand {
             let counts: [String] = leftAlone.sorted { $0.key < $1.key }
                 .map { "\($0.value) \(Self.reasons[$0.key] ?? $0.key)" }
             Console.line("Left alone: \(counts.joined(separator: ", ")).")
-            if leftAlone["not_expected"] != nil {
-                Console.line("Events from before a handler's first start are sent only without --missing.")
-            }
             if report.skipped.edited > 0 {
                 Console.line(
                     "An edited copy cannot be replayed. Only if `orderctl audit` reports one as missing, send its original with "
