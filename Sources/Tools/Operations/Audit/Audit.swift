@@ -132,7 +132,8 @@ package struct Audit {
             if isLive || (StandardService.names.contains(service) && known.addressed.contains(service)) {
                 services.append(service)
             } else {
-                let retire: String = "or run: orderctl services retire \(service.shellQuoted)"
+                let retire: String =
+                    "or, if it is no longer used, delete its queues: orderctl services retire \(service.shellQuoted)"
                 report.leftOut.append("\(service), because \(KnownServices.unreachable(service)), \(retire)")
                 unchecked.append(service)
                 if known.addressed.contains(service) { unresponsive.append(service) }

@@ -62,7 +62,7 @@ package struct MissingReports: Sendable {
         if !idle.isEmpty {
             lines.append(
                 "No report, and no job is known to wait: \(idle.joined(separator: ", ")). A service may be newer than the event, or report no "
-                    + "results, and old results expire. `orderctl audit` shows whether an event is lost."
+                    + "results, and old results expire. `orderctl audit` finds lost events if the service keeps receipts."
             )
         }
         if !newer.isEmpty {
