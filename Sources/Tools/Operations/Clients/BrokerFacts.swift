@@ -105,8 +105,8 @@ package struct BrokerFacts: Sendable {
     var consumers: [Consumer] = []
     /// The user of each connection to the virtual host.
     var connectionUsers: [String] = []
-    /// The broker's time, as an HTTP date.
-    var date: String?
+    /// About the broker's clock. It is compared at the first response, because a busy broker takes seconds for the others.
+    var clock: [Finding] = []
     /// The facts that the login may not read.
     var skipped: Set<Restricted> = []
 
@@ -118,7 +118,7 @@ package struct BrokerFacts: Sendable {
         let host = api.virtualHost
         let first: HTTPResponse = try await api.response("overview")
         guard (try? JSONValue(first.body))?.object?["lavinmq_version"] == nil else { throw .lavinMQ }
-        let date: String? = first.header("Date")
+        let clock: [Finding] = Finding.clock(of: "the broker", date: first.header("Date"), now: .now)
         var skipped: Set<Restricted> = []
         func get<Value: Decodable>(_ path: String, _ part: Restricted) async throws(CommandError) -> Value? {
             do throws(CommandError) {
@@ -139,7 +139,7 @@ package struct BrokerFacts: Sendable {
             policies: try await get("policies/\(host)", .policies) ?? [],
             operatorPolicies: try await get("operator-policies/\(host)", .policies) ?? [],
             users: try await get("users", .logins) ?? [],
-            date: date
+            clock: clock
         )
         let permissions: [Permissions] = try await get("permissions", .logins) ?? []
         facts.skipped = skipped

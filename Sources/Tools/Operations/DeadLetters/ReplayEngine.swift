@@ -184,7 +184,9 @@ package struct ReplayEngine: Sendable {
             }
             try await Task.sleep(for: .milliseconds(200))
         }
-        let unreported = waiting.filter { withoutOrder.contains($0) || (hasReadOrder && !reportsOutcomes) }
+        // The order service adds no outcome for an event that it has recorded already.
+        let isSilent: Bool = hasReadOrder && (!reportsOutcomes || service == Topology.orderServiceName)
+        let unreported = waiting.filter { isSilent || withoutOrder.contains($0) }
         if !unreported.isEmpty {
             let (letters, isIdle) = try await DeadLetterQueue.withLock(of: service, at: location) {
                 queue,

@@ -174,7 +174,7 @@ package struct Doctor {
                 virtualHost: endpoint.virtualHost,
                 ownServices: Set(own)
             )
-            findings = checks.findings + queues.ofOthers + Finding.clock(of: "the broker", date: facts.date, now: .now)
+            findings = checks.findings + queues.ofOthers + facts.clock
         }
         let consumers: [BrokerFacts.Consumer] = facts?.consumers ?? []
         if let refusal {
