@@ -51,6 +51,11 @@ struct UnhandledEvents {
             report.hints.append(
                 "To send the missing events again, run: orderctl events replay --to \(service) \(selection) --missing"
             )
+            if !isCertain {
+                report.hints.append(
+                    "First let the queues of \(service) drain, or the external calls of queued events can repeat."
+                )
+            }
         }
     }
 

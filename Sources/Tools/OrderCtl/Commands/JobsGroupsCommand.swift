@@ -35,7 +35,7 @@ struct JobsGroupsCommand: AsyncParsableCommand {
         }
         if !location.json {
             Console.error(
-                "Outages of servers and dead letters are not counted, but purged retries are; see `orderctl doctor`."
+                "Dead letters and most jobs that wait for a server are not counted, but purged retries are; see `orderctl doctor`."
             )
         }
         for note in retries.notes { Console.error(note) }

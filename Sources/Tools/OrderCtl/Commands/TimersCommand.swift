@@ -28,7 +28,10 @@ struct TimersCommand: AsyncParsableCommand {
         func run() async throws {
             let count: Int = try await LostTimers(of: service, at: try await location.locate()).resend()
             guard !location.json else { return try Console.json(["resent": count]) }
-            guard count > 0 else { return Console.line("No timer of \(service) is lost.") }
+            guard count > 0 else {
+                Console.line("No timer of \(service) is lost.")
+                return Console.error("Timers that were purged from \(service).dead cannot be found.")
+            }
             Console.line("\(counted(count, "timer")) sent to \(service) again.")
             if count == QueuedTimers.limit { Console.line("More may be lost; run the command again.") }
         }
