@@ -36,8 +36,13 @@ struct TracingTests {
                     try await eventually("the message was sent with the third request") {
                         try webhook.events("request").count == 3
                     }
-                    try await eventually("all spans have arrived") { try spans(of: receiver).count == 10 }
-                    try check(spans(of: receiver))
+                    var arrived: [Span] = []
+                    try await eventually("all spans have arrived: \(arrived.map(\.name))") {
+                        // The dashboard's first check has traces of its own, if the order service is ready before it.
+                        arrived = try spans(of: receiver).filter { !$0.name.hasPrefix("GET ") }
+                        return arrived.count == 10
+                    }
+                    try check(arrived)
                 }
             }
         }
