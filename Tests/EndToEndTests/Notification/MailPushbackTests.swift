@@ -79,7 +79,10 @@ struct MailPushbackTests {
                 #expect(warnings.max() == 1)
                 guard workers.count == 1 else { return }
                 #expect(!workers[0].transcript.contains("Circuit breaker opened"))
-                #expect(try server.events("declined").count + server.events("connection").count <= 16)
+                // A refusal counts twice, because it ends its connection. Six are usual, but an email that is accepted
+                // between two of them causes a further one; see `CallWindow`.
+                let attempts = try server.events("declined").count + server.events("connection").count
+                #expect(attempts <= addresses.count)
             }
         }
     }
