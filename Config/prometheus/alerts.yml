@@ -40,6 +40,10 @@ groups:
         labels:
           severity: '{{ if match "^(inventory|notification)$" $labels.service }}critical{{ else }}warning{{ end }}'
         annotations: { summary: '{{ $labels.service }}: missing events: {{ $value }}' }
+      - alert: TimersLost
+        expr: max by (service) (last_over_time(timers_lost[10m])) > 0
+        labels: { severity: critical }
+        annotations: { summary: '{{ $labels.service }}: lost timers: {{ $value }}' }
       - alert: EventsHandledLate
         expr: max by (service) (worker_oldest_event_seconds) > 60
         for: 5m

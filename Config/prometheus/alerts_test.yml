@@ -181,7 +181,15 @@ tests:
       - { series: 'events_missing{service="notification"}', values: '0x9 7x4 stale _x4 7x4 0x20' }
       - { series: 'events_missing{service="analytics"}', values: '0x9 2x4 stale' }
       - { series: 'events_missing{service="inventory"}', values: '0x45' }
+      - { series: 'timers_lost{service="fulfillment"}', values: '0x9 3x4 stale _x4 3x4 0x20' }
     alert_rule_test:
+      - { eval_time: 5m, alertname: TimersLost, exp_alerts: [] }
+      - eval_time: 18m
+        alertname: TimersLost
+        exp_alerts:
+          - exp_labels: { severity: critical, service: fulfillment }
+            exp_annotations: { summary: 'fulfillment: lost timers: 3' }
+      - { eval_time: 26m, alertname: TimersLost, exp_alerts: [] }
       - { eval_time: 5m, alertname: EventsMissing, exp_alerts: [] }
       - eval_time: 18m
         alertname: EventsMissing

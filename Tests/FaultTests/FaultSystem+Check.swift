@@ -32,6 +32,7 @@ extension FaultSystem {
         }
         await dashboard.stop()
         #expect(dashboard.count("has missed events") == 0, "\(dashboard.lines.filter { $0.contains("has missed") })")
+        #expect(dashboard.count("has lost timers") == 0)
         FaultSettings.report("\(dashboard.count(" events from ")) checks have compared events with receipts")
     }
 }

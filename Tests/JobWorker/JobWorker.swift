@@ -14,6 +14,13 @@ enum JobWorker {
         static let eventType = "jobs.invoiced"
     }
 
+    /// With `JOBS_AS_TIMERS`, the SKU `timer-hold` only sets this timer, which then does the job `hold`.
+    struct Timer: EventPayload, Codable {
+        static let eventType = "jobs.timer"
+        var orderID: String
+        var sku: String
+    }
+
     struct PaperJam: LocalizedError {
         var errorDescription: String? { "the printer is jammed" }
     }
@@ -40,8 +47,26 @@ enum JobWorker {
                 case .external, .limited:
                     let limit = handler == .limited ? worker.rateLimit("printer", perSecond: 1) : nil
                     let timeout = ProcessInfo.processInfo.environment["JOBS_SECONDS"].flatMap { Int($0) } ?? 600
+                    let usesTimers = ProcessInfo.processInfo.environment["JOBS_AS_TIMERS"] != nil
                     worker.onExternal(Order.Created.self, timeout: .seconds(timeout), limit: limit) { order, context in
-                        try await run(order, attempt: context.attempt)
+                        let item = order.items[0]
+                        guard usesTimers, item.sku.hasPrefix("timer-") else {
+                            return try await run(
+                                item.sku,
+                                for: Int(item.quantity),
+                                of: order.id,
+                                attempt: context.attempt
+                            )
+                        }
+                        let timer = Timer(orderID: order.id, sku: String(item.sku.trimmingPrefix("timer-")))
+                        let delay: Duration = timer.sku == "later" ? .seconds(86_400) : .zero
+                        context.store { try $0.schedule(timer, at: .now + delay, key: timer.orderID) }
+                        return .done
+                    }
+                    if usesTimers {
+                        worker.onExternal(Timer.self, timeout: .seconds(timeout)) { timer, context in
+                            try await run(timer.sku, for: 0, of: timer.orderID, attempt: context.attempt)
+                        }
                     }
                 case .database: worker.on(Order.Created.self) { try store($0, in: $1) }
                 case .unrecorded: worker.onExternalWithoutReceipt(Order.Created.self) { _, _ in .done }
@@ -59,18 +84,22 @@ enum JobWorker {
         ProcessInfo.processInfo.environment[variable].map(FileManager.default.fileExists) ?? false
     }
 
-    private static func run(_ order: Order.Created, attempt: Int) async throws -> HandlerResult {
-        let job = order.items[0]
-        report("begins \(order.id)")
-        switch job.sku {
-        case "sleep": try await Task.sleep(for: .milliseconds(job.quantity))
+    private static func run(
+        _ job: String,
+        for milliseconds: Int,
+        of order: String,
+        attempt: Int
+    ) async throws -> HandlerResult {
+        report("begins \(order)")
+        switch job {
+        case "sleep": try await Task.sleep(for: .milliseconds(milliseconds))
         case "hold": while exists("JOBS_HOLD_WHILE") { try await Task.sleep(for: .milliseconds(50)) }
-        case "block" where attempt == 1: try block(seconds: Double(job.quantity) / 1_000)
+        case "block" where attempt == 1: try block(seconds: Double(milliseconds) / 1_000)
         case "retry": return .retry("the printer is out of paper")
         case "down": throw CallFailure("the printer is off", hint: .busy)
         default: break
         }
-        report("ends \(order.id)")
+        report("ends \(order)")
         return .done
     }
 

@@ -108,9 +108,10 @@ struct Soak: AsyncParsableCommand {
             print("\(summary); \(differences.count) differences in statuses, stock and revenue")
             await up.teardown(using: options.teardownSequence)
             let alarms = try String(contentsOfFile: directory.appending("up.log").string, encoding: .utf8)
-                .split(separator: "\n").filter { $0.contains("A service has missed events") }
+                .split(separator: "\n")
+                .filter { $0.contains("A service has missed events") || $0.contains("A service has lost timers") }
             for alarm in alarms.prefix(20) { print(alarm) }
-            print("\(alarms.count) reports of missing events")
+            print("\(alarms.count) reports of missing events or lost timers")
             return audit.clean && deadLetters == 0 && differences.isEmpty && alarms.isEmpty
         }
         return result.closureResult

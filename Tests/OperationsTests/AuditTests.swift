@@ -122,10 +122,10 @@ struct AuditTests {
         var report = AuditReport()
         report.count(.waiting, "inventory", "w", "in a queue")
         report.count(.dead, "inventory", "d", "why")
-        #expect(report.clean && report.text(unchecked: []).contains("w  inventory: waiting: in a queue"))
-        #expect(report.text(unchecked: []).hasSuffix("\nCLEAN: 0 missing, 0 double"))
+        #expect(report.clean && report.text.contains("w  inventory: waiting: in a queue"))
+        #expect(report.text.hasSuffix("\nCLEAN: 0 missing, 0 double"))
         for number in 1...150 { report.add(.missing, "inventory", "m\(number)", "gone") }
-        #expect(report.text(unchecked: []).contains("… 150 in total"))
-        #expect(report.text(unchecked: []).hasSuffix("\nNOT CLEAN: 150 missing, 0 double"))
+        #expect(report.text.contains("… 150 in total"))
+        #expect(report.text.hasSuffix("\nNOT CLEAN: 150 missing, 0 double"))
     }
 }

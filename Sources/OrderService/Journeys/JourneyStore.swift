@@ -209,6 +209,14 @@ extension JourneyStore {
         sql: "CREATE INDEX journey_numbers ON journey (order_id, number) WHERE number > 32"
     )
 
+    /// The ids of orders for which an event of this type was dead-lettered. The first condition selects the index.
+    static func orders(withDeadLetterOf type: String) -> SQLStatement {
+        """
+        SELECT order_id FROM journey
+        WHERE state IN ('retrying', 'dead-lettered') AND state <> 'retrying' AND event_type = \(type)
+        """
+    }
+
     /// The ids of orders with an event that failed and has not been handled since.
     static let failingOrders: SQLStatement = """
         SELECT order_id FROM journey WHERE state IN ('retrying', 'dead-lettered') AND NOT EXISTS (

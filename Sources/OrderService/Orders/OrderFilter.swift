@@ -7,6 +7,8 @@ struct OrderFilter: Sendable {
     var payment: OrderPayment.Status?
     /// Only orders with an event that failed and has not been handled since.
     var isFailing: Bool = false
+    /// Only orders whose journey has a dead letter of this event type.
+    var deadLetteredType: String?
     var customerID: String?
     var reference: String?
     /// Only orders that were accepted at or after this time.
@@ -34,7 +36,10 @@ struct OrderFilter: Sendable {
         if let payment {
             conditions.append(Payments.condition(payment, usingIndex: !isByTime && (reference ?? customerID) == nil))
         }
-        var hasIndex = isByTime
+        if let deadLetteredType {
+            conditions.append("orders.id IN (\(sql: JourneyStore.orders(withDeadLetterOf: deadLetteredType)))")
+        }
+        var hasIndex = isByTime || deadLetteredType != nil
         let columns = [("reference", reference), ("customer_id", customerID), ("status", status?.rawValue)]
         for case (let column, let value?) in columns {
             conditions.append("\(unescaped: column)\(sql: hasIndex ? " || ''" : "") = \(value)")

@@ -23,6 +23,7 @@ extension OrderRoutes {
             payment: eventTypes.countsPayments
                 ? query.value("payment", OrderPayment.Status.rule) { OrderPayment.Status(rawValue: $0) } : nil,
             isFailing: status == "failing",
+            deadLetteredType: query.text("dead_lettered"),
             customerID: query.text("customer_id")?.withoutOuterSpaces ?? userID,
             reference: query.text("reference")?.withoutOuterSpaces,
             since: query.time("since"),

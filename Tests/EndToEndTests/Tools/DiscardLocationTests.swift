@@ -11,7 +11,7 @@ struct DiscardLocationTests {
             let inventory = try await shop.startReady("inventory-worker")
             try await shop.startReady("notification-worker")
             try await shop.waitForOutcome("dead-lettered", of: shop.order("99"), at: "inventory")
-            try await shop.paste("orderctl dead-letters discard inventory --all")
+            #expect(try await shop.paste("orderctl dead-letters discard inventory --all").error.isEmpty)
             try await shop.finding("no loss found at inventory, notification: 1 event")
 
             let addresses = try await shop.addresses(of: ["ORDER_SERVICE_URL": orders, "INVENTORY_URL": inventory])
@@ -50,6 +50,41 @@ struct DiscardLocationTests {
             let setting = "DASHBOARD_DATABASE=sqlite:.run/dashboard.db"
             #expect(try await shop.paste("cd other; \(restore)").error.contains(setting))
             #expect(try await shop.paste("cd other; \(setting) \(restore)").output == "1 message restored.")
+        }
+    }
+
+    @Test(
+        "with addresses only, the dashboard reports a purged dead letter, --missing says how to send it, and repairs warn"
+    )
+    func addressesOnly() async throws {
+        try await Terminals.run { shop in
+            let orders = try await shop.startReady("order-service")
+            let inventory = try await shop.startReady("inventory-worker")
+            try await shop.waitForOutcome("dead-lettered", of: shop.order("99"), at: "inventory")
+            try await shop.purge("inventory.dead")
+            var settings = try await shop.addresses(of: ["ORDER_SERVICE_URL": orders, "INVENTORY_URL": inventory])
+            settings["DASHBOARD_CHECK_INTERVAL"] = "2s"
+            let remote = "cd laptop; export \(settings.map { "\($0)='\($1)'" }.joined(separator: " "));"
+            let dashboard = try await shop.launch(
+                "orderctl",
+                settings,
+                arguments: ["dashboard", "--port", "0"],
+                in: "laptop"
+            )
+            await #expect(throws: Never.self) {
+                try await dashboard.line(containing: "inventory: 1 event is missing", within: .seconds(90))
+            }
+
+            let replay = try await shop.paste("\(remote) orderctl events replay --to inventory --missing")
+            let command = replay.error.firstMatch(of: /as unknown.*run: (.*)/)?.1 ?? ""
+            #expect(try await shop.paste("\(remote) \(command)").output.hasPrefix("1 event replayed"), "\(replay)")
+
+            try await shop.waitForOutcome("dead-lettered", of: shop.order("98"), at: "inventory")
+            let id = try await shop.rows("SELECT MAX(id) AS x FROM events", of: "order-service")[0]
+            for repair in ["edit inventory --id \(id)", "discard inventory --all"] {
+                let result = try await shop.paste("\(remote) echo {} | orderctl dead-letters \(repair)")
+                #expect(result.error.contains(/Warning: .*DASHBOARD_DATABASE/), "\(result)")
+            }
         }
     }
 

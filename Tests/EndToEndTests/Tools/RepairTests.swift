@@ -101,12 +101,35 @@ struct RepairTests {
         try await Terminals.run { shop in
             let orders = try await shop.startReady("order-service", ["EVENT_TYPES": "order.reserved,payment.completed"])
             try await lose(1, at: "fulfillment", ["ORDER_SERVICE_URL": orders.address()], in: shop)
+            try await shop.startReady("inventory-worker")
+            let canceled = try await shop.order("8")
+            try await shop.paste("orderctl cancel \(canceled)")
+            try await eventually("the others are reserved") {
+                try await shop.count("orders WHERE status = 'reserved'", of: "order-service") == 2
+            }
             let replay = try await shop.paste("orderctl events replay --to fulfillment --missing").output
             let command = try #require(replay.firstMatch(of: /no payment deadline.*run: (.*)/)).1
             let list = try await shop.paste(String(command) + " --json").output
             for id in try await shop.rows("SELECT id AS x FROM orders", of: "order-service") {
-                #expect(list.contains(id))
+                #expect(list.contains(id) == (id != canceled))
             }
+        }
+    }
+
+    @Test("with a worker on another machine, the printed command repairs the loss, and says that a job can repeat")
+    func unknownWorker() async throws {
+        try await Terminals.run { shop in
+            let orders = try await shop.startReady("order-service")
+            let known = try await lose(2, at: "notification", in: shop)
+            try await shop.startReady("notification-worker")
+            let remedy = try #require(try await shop.finding("notification: 2 events are missing").remedy)
+            #expect(remedy.contains("let a backlog drain first"))
+            let replay = try await ProgramUnderTest.runOrderctl(
+                remedy.prefix { $0 != "#" }.split(separator: " ").dropFirst().map(String.init),
+                environment: shop.addresses(of: ["ORDER_SERVICE_URL": orders, "NOTIFICATION_URL": known])
+            )
+            try #require(replay.exit == .code(0) && replay.error.contains(/no known address.*can repeat/), "\(replay)")
+            try await eventually("all are sent") { try await shop.count("event_receipts", of: "notification") == 3 }
         }
     }
 

@@ -1,7 +1,7 @@
 import Logging
 import Operations
 
-/// Checks regularly for missing events, also while no page is open.
+/// Checks regularly for missing events and lost timers, also while no page is open.
 actor MissingEventsMonitor {
     /// While there is a finding, or the order service does not respond.
     private static let shortInterval: Duration = .seconds(60)
@@ -9,10 +9,12 @@ actor MissingEventsMonitor {
     private let locate: @Sendable () async throws -> SystemLocation
     private let interval: Duration
     private let logger: Logger
-    private let deadLetters: DeadLetterCache = DeadLetterCache()
+    private let deadLetters: DeadLetterCache = DeadLetterCache(isInBackground: true)
     private(set) var report: MissingEventsReport = MissingEventsReport()
     /// The command of each service's last finding. It stays while the service cannot be checked, so that it is logged only once.
     private var commands: [String: String] = [:]
+    /// The same for the lost timers of each service.
+    private var lostTimers: [String: Finding] = [:]
 
     init(
         locate: @escaping @Sendable () async throws -> SystemLocation,
@@ -27,19 +29,37 @@ actor MissingEventsMonitor {
     func run() async throws {
         while true {
             // The pages report a system that is not found, for example because `orderctl up` is still starting it.
-            guard let location = try? await locate() else {
+            guard var location = try? await locate() else {
                 try await Task.sleep(for: .seconds(1))
                 continue
             }
+            location.dashboard.trustDatabase()
             let start: ContinuousClock.Instant = .now
             let known: KnownServices = await KnownServices(ServiceClient(location), timeout: .seconds(5))
             let new: MissingEventsReport = await MissingEventsCheck(location, deadLetters: deadLetters).run(known)
             try Task.checkCancellation()
             if new.failure == nil { commands = commands.filter { known.names.contains($0.key) } }
+            lostTimers = lostTimers.filter { known.names.contains($0.key) }
+            record(new.timers)
             record(new)
-            let isUrgent: Bool = !commands.isEmpty || new.failure != nil || new.lostDecisions != nil
+            let isUrgent: Bool =
+                !commands.isEmpty || new.failure != nil || new.lostDecisions != nil || !lostTimers.isEmpty
+                || !new.timers.abandonedBookings.isEmpty
             let next: ContinuousClock.Instant = start + (isUrgent ? min(interval, Self.shortInterval) : interval)
             try await Task.sleep(until: max(next, .now + .seconds(1)))
+        }
+    }
+
+    private func record(_ new: TimerReport) {
+        func metadata(_ finding: Finding) -> Logger.Metadata {
+            ["service": "\(finding.check)", "detail": "\(finding.detail)", "remedy": "\(finding.remedy ?? "")"]
+        }
+        lostTimers = lostTimers.filter { new.counts[$0.key] != 0 }
+        for loss in new.losses where lostTimers.updateValue(loss, forKey: loss.check) != loss {
+            logger.error("A service has lost timers", metadata: metadata(loss))
+        }
+        for booking in new.abandonedBookings where !report.timers.abandonedBookings.contains(booking) {
+            logger.warning("A paid order will not be shipped", metadata: metadata(booking))
         }
     }
 
@@ -70,9 +90,12 @@ actor MissingEventsMonitor {
 
     /// The response to `/metrics`. A service that was not checked has no series, because its number is unknown.
     var metrics: String {
-        let name = "events_missing"
-        let series: [String] = report.counts.filter(\.service.isServiceName)
-            .map { "\(name){service=\"\($0.service)\"} \($0.missing)\n" }
-        return "# HELP \(name) Events that a service has missed.\n# TYPE \(name) gauge\n" + series.joined()
+        Self.gauge("events_missing", help: "Events that a service has missed.", report.counts)
+            + Self.gauge("timers_lost", help: "Due timers that the broker has lost.", report.timers.counts)
+    }
+
+    private static func gauge(_ name: String, help: String, _ counts: [String: Int]) -> String {
+        let series: [String] = counts.filter(\.key.isServiceName).map { "\(name){service=\"\($0)\"} \($1)\n" }
+        return "# HELP \(name) \(help)\n# TYPE \(name) gauge\n" + series.sorted().joined()
     }
 }

@@ -59,6 +59,7 @@ struct Problems {
             let text: String = "\(missing.text). To send them again, run: \(missing.remedy)"
             problems.append(Problem(text, isError: missing.isProblem))
         }
+        problems += Self.problems(in: state.missingEvents.timers)
         problems += state.missingEvents.unexplained.map { Problem($0.detail, isError: false) }
         if let lost = state.missingEvents.lostDecisions {
             problems.append(Problem("\(lost.detail). `orderctl doctor` prints the repair.", isError: false))
@@ -125,5 +126,14 @@ struct Problems {
         // The page that a problem links to shows it in more detail.
         problems.removeAll { $0.link == page.section }
         hasProblems = !problems.isEmpty
+    }
+
+    private static func problems(in timers: TimerReport) -> [Problem] {
+        let bookings: ArraySlice<Finding> = timers.abandonedBookings.prefix(5)
+        let shown: [Problem] = (timers.losses + bookings)
+            .map { Problem("\($0.check): \($0.detail). Run: \($0.remedy ?? "")", isError: $0.state == .problem) }
+        guard timers.abandonedBookings.count > bookings.count else { return shown }
+        let text = "\(timers.abandonedBookings.count) paid orders will not be shipped; `orderctl doctor` lists all"
+        return shown + [Problem(text, isError: false)]
     }
 }

@@ -41,8 +41,6 @@ package struct Audit {
     private var oldRejections: Int = 0
     /// The services that were left out although they have an address, and the queues that are unavailable.
     package private(set) var unresponsive: [String] = []
-    /// What the result does not cover.
-    package private(set) var unchecked: [String] = []
 
     /// Whether retention has deleted data. The sums of the remaining events are then too small.
     private var isPruned: Bool { period.start != nil }
@@ -62,7 +60,8 @@ package struct Audit {
     }
 
     package mutating func run() async throws -> AuditReport {
-        await selectServices()
+        let known = await KnownServices(client)
+        await selectServices(known)
         // Analytics also reports since when it handles rejections.
         sums = try await AuditSums.read(
             client,
@@ -76,12 +75,13 @@ package struct Audit {
             try await unlessUnavailable("the unhandled events of \(service)") {
                 try await $0.searchOpenEvents(of: service)
             }
-            let count: Int? = await LostTimers(of: service, at: client.location).queuedCount()
+            let count: Int? = await LostTimers(of: service, client).queuedCount()
             let hasTimers: Bool = handledTypes[service]?.since.keys.contains { $0.hasPrefix("\(service).") } == true
             guard count.map({ $0 > 0 }) ?? hasTimers else { continue }
             let timers: String = count.map { counted($0, "due timer") } ?? "the timers"
-            unchecked.append("\(timers) of \(service) (`orderctl doctor` finds lost ones)")
+            report.notChecked.append("\(timers) of \(service) (`orderctl doctor` finds lost ones)")
         }
+        if readsQueues { await checkBookings(known) }
         for order in accepted.sorted() where !period.hasDeleted(order: order) {
             if RetentionHorizon(since).covers(order) { continue }
             if isPruned || since != nil, try await client.json("/orders/\(order)") != nil { continue }
@@ -90,7 +90,7 @@ package struct Audit {
         if since == nil {
             try await checkEffects()
         } else {
-            unchecked += ["sums", "statuses", "payments", "receipts without an event"]
+            report.notChecked += ["sums", "statuses", "payments", "receipts without an event"]
         }
         if oldRejections > 0 {
             report.hints.append(
@@ -99,6 +99,14 @@ package struct Audit {
             )
         }
         return report
+    }
+
+    private mutating func checkBookings(_ known: KnownServices) async {
+        let bookings = await AbandonedBookings(client: client, deadLetters: DeadLetterCache()).check(known)
+        report.hints += bookings.warnings.map { "\($0.check): \($0.detail). Run: \($0.remedy ?? "")" }
+        guard let gap = bookings.gap else { return }
+        report.notJudged.append("\(AbandonedBookings.subject), because \(gap)")
+        report.notChecked.append(AbandonedBookings.subject)
     }
 
     private mutating func checkEffects() async throws {
@@ -116,16 +124,15 @@ package struct Audit {
         } catch let error as QueueReader.Unavailable {
             report.notJudged.append("\(subject). \(error)")
             unresponsive.append("the queue \(error.queue)")
-            unchecked.append(subject)
+            report.notChecked.append(subject)
         }
     }
 
     /// A standard service that does not respond at its address still ends the audit with an error.
-    private mutating func selectServices() async {
-        let known: KnownServices = await KnownServices(client)
+    private mutating func selectServices(_ known: KnownServices) async {
         if let warning = known.warning, known.errors.records != nil {
             report.leftOut.append(warning)
-            unchecked.append("services without an address")
+            report.notChecked.append("services without an address")
         }
         for service in known.names {
             let isLive: Bool = (try? await client.checkLiveness(of: service)) != nil
@@ -135,7 +142,7 @@ package struct Audit {
                 let retire: String =
                     "or, if it is no longer used, delete its queues: orderctl services retire \(service.shellQuoted)"
                 report.leftOut.append("\(service), because \(KnownServices.unreachable(service)), \(retire)")
-                unchecked.append(service)
+                report.notChecked.append(service)
                 if known.addressed.contains(service) { unresponsive.append(service) }
             }
         }
@@ -391,7 +398,7 @@ package struct Audit {
                 events = rest
             }
             if !queues.skipped.isEmpty {
-                unchecked.append("some queues of \(service)")
+                report.notChecked.append("some queues of \(service)")
                 report.notJudged.append(
                     "\(service), because the broker login cannot read \(queues.skipped.joined(separator: " or ")); "
                         + "events that are there count as missing"

@@ -29,7 +29,7 @@ package struct AuditReport: Encodable {
     }
 
     private enum CodingKeys: CodingKey {
-        case services, findings, unfinished, period, notJudged, leftOut, hints, clean
+        case services, findings, unfinished, period, notJudged, leftOut, notChecked, hints, clean
     }
 
     package static let maxListed = 100
@@ -45,6 +45,8 @@ package struct AuditReport: Encodable {
     package var notJudged: [String] = []
     /// The known services that were not checked, each with the reason.
     package var leftOut: [String] = []
+    /// What the result does not cover.
+    package var notChecked: [String] = []
     /// Repairs, and steps that remain after an upgrade. They do not affect ``clean``.
     package var hints: [String] = []
     package private(set) var clean = true

@@ -14,7 +14,9 @@ package struct MissingEvents: Sendable {
     package let cancellation: String?
 
     /// A line that can be pasted into a shell.
-    package var remedy: String { command + (cancellation.map { "  # or, if the loss was intended: \($0)" } ?? "") }
+    package var remedy: String {
+        "\(command)  # let a backlog drain first" + (cancellation.map { "; or, if the loss was intended: \($0)" } ?? "")
+    }
 
     /// Another service may have been retired for a while.
     package var isProblem: Bool { [.inventory, .notification].contains(StandardService(rawValue: service)) }

@@ -5,7 +5,8 @@ import ServiceKit
 /// Compares the newest events with the receipts of each service, for `orderctl doctor` and the dashboard.
 ///
 /// A purge, a deleted binding, a policy and another program's consumer all have one symptom: an event has no receipt, and is in no
-/// queue. ``MissingEventsSearch`` looks for it in one service. The check changes nothing, because a purge can be intended.
+/// queue. ``MissingEventsSearch`` looks for it in one service. Timers are not in the event log, so ``TimerReport`` covers them.
+/// The check changes nothing, because a purge can be intended.
 package struct MissingEventsCheck: Sendable {
     private static let maxEvents: Int = 10_000
     private static let maxAge: Duration = .seconds(7 * 86_400)
@@ -30,6 +31,16 @@ package struct MissingEventsCheck: Sendable {
     @concurrent func run(
         _ known: KnownServices,
         on newest: Result<[EventSummary], CommandError>
+    ) async -> MissingEventsReport {
+        async let timers = TimerReport.read(known, client, deadLetters)
+        var report: MissingEventsReport = await search(known, for: newest)
+        report.timers = await timers
+        return report
+    }
+
+    private func search(
+        _ known: KnownServices,
+        for newest: Result<[EventSummary], CommandError>
     ) async -> MissingEventsReport {
         let events: [EventSummary]
         do {

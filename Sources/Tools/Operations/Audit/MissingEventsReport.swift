@@ -5,6 +5,7 @@ package struct MissingEventsReport: Sendable {
     /// Why the events could not be read.
     package private(set) var failure: String?
     var results: [String: MissingEventsSearch.Result] = [:]
+    package internal(set) var timers: TimerReport = TimerReport()
     private var scope: String = ""
 
     /// Before the first check.
@@ -45,20 +46,22 @@ package struct MissingEventsReport: Sendable {
     }
 
     /// The number of missing events of each service that was checked.
-    package var counts: [(service: String, missing: Int)] {
-        sorted.filter(\.value.isChecked).map { ($0.key, $0.value.missing?.count ?? 0) }
+    package var counts: [String: Int] {
+        results.filter(\.value.isChecked).mapValues { $0.missing?.count ?? 0 }
     }
 
     /// What was left out, each with the reason.
     package var notChecked: [String] {
-        if let failure { return ["all services, because the events cannot be read. \(failure)"] }
+        if let failure { return ["all services, because the events cannot be read. \(failure)"] + timers.notChecked }
         return sorted.compactMap { service, result in result.gap.map { "\(service), because \($0)" } }
+            + timers.notChecked
     }
 
     /// What was compared for the services without a finding; nil if there is no such service.
     package var coverage: String? {
         let clean: [String] =
             sorted.filter { $0.value.isChecked && $0.value.missing == nil && $0.value.unexplained == 0 }
+            .filter { timers.counts[$0.key, default: 0] == 0 }
             .map { $0.value.waiting > 0 ? "\($0.key) (\($0.value.waiting) may still be in its queues)" : $0.key }
         return clean.isEmpty ? nil : "no loss found at \(clean.joined(separator: ", ")): \(scope)"
     }

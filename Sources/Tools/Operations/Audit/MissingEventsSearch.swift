@@ -48,16 +48,13 @@ struct MissingEventsSearch: Sendable {
                 result.lostDecisions = try await LostDecisions(client: client, worker: workers[0].address)
                     .warning(among: events, receipts: reader.facts.receipts)
             } catch {
-                result.gap = "\(Self.reason(for: error)); its events were checked, but not whether a decision is lost"
+                result.gap =
+                    "\(JobPlaceReader.Unreadable.reason(for: error)); its events were checked, but not whether a decision is lost"
             }
             return result
         } catch {
-            return .notChecked(Self.reason(for: error))
+            return .notChecked(JobPlaceReader.Unreadable.reason(for: error))
         }
-    }
-
-    private static func reason(for error: any Error) -> String {
-        (error as? JobPlaceReader.Unreadable)?.reason ?? "of an error: \(error)"
     }
 
     private static func needingReceipt(

@@ -11,25 +11,40 @@ package final class DeadLetterCache: Sendable {
         let lastOutcome: Timestamp?
     }
 
-    let creation: Timestamp = .now
-    private let readings: Mutex<[String: (ids: Set<String>, count: Int, questions: Set<Question>)]> = Mutex([:])
+    /// What a check looks for.
+    enum Subject {
+        case events, timers, bookings
+    }
 
-    package init() {}
+    private struct Reading {
+        let ids: Set<String>
+        let count: Int
+        let answered: [Subject: Set<Question>]
+    }
+
+    let creation: Timestamp = .now
+    /// Whether the checks run without an operator, as those of the dashboard do.
+    let isInBackground: Bool
+    private let readings: Mutex<[String: Reading]> = Mutex([:])
+
+    package init(isInBackground: Bool = false) {
+        self.isInBackground = isInBackground
+    }
 
     /// Calls `read` only if the number of dead letters has changed, or if one of the questions is new.
     func ids(
+        for subject: Subject,
         of service: String,
         count: Int,
         answering questions: Set<Question>,
         read: () async throws -> Set<String>
     ) async rethrows -> Set<String> {
-        if let last = readings.withLock({ $0[service] }), last.count == count,
-            questions.isSubset(of: last.questions)
-        {
-            return last.ids
-        }
+        let last: Reading? = readings.withLock { $0[service] }
+        var answered: [Subject: Set<Question>] = last?.answered ?? [:]
+        if let last, last.count == count, questions.isSubset(of: answered[subject] ?? []) { return last.ids }
         let ids: Set<String> = try await read()
-        readings.withLock { $0[service] = (ids, count, questions) }
+        answered[subject] = questions
+        readings.withLock { $0[service] = Reading(ids: ids, count: count, answered: answered) }
         return ids
     }
 }

@@ -26,9 +26,24 @@ extension SystemLocation {
     ///
     /// Many commands create the default file in the current folder, so on another machine, an empty one shows nothing.
     func isComplete(_ history: RepairHistory?) -> Bool {
-        let process: ProcessInfo = .processInfo
         guard let history else { return dashboard.source == .systemDirectory }
-        return !history.isEmpty || dashboard.source != .currentFolder || process.isContainer || process.isDebianPackage
+        return !history.isEmpty || !mayHaveOwnRepairs
+    }
+
+    /// Whether the database of repairs is only the default of a folder in which the system does not run.
+    private var mayHaveOwnRepairs: Bool {
+        let process: ProcessInfo = .processInfo
+        return dashboard.source == .currentFolder && !process.isContainer && !process.isDebianPackage
+    }
+
+    /// Call this before a discard or an edit.
+    package func warnOfOwnRepairs() {
+        guard mayHaveOwnRepairs else { return }
+        Progress.note(
+            "Warning: no program of the system runs in this folder, and DASHBOARD_DATABASE is not set, so discards and edits are "
+                + "recorded in \(dashboard.database). If the dashboard has another database, it reports these events as "
+                + "missing, and a replay sends them. Set DASHBOARD_DATABASE to the dashboard's database."
+        )
     }
 
     /// Nil unless ``DashboardSettings/earlierDatabase`` has messages that can be restored.

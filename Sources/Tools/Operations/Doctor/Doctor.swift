@@ -37,7 +37,6 @@ package struct Doctor {
         findings += await AwaitedTypes(at: location)
             .findings(for: known.addressed, records: known.records, consumers: consumers)
         for service in known.addressed {
-            findings += await LostTimers(of: service, at: location).findings()
             if let wait = await client.runningJobs(of: service, within: .seconds(2)).waitForRoom(of: service) {
                 let remedy: String =
                     "orderctl dead-letters list \(service)  # replay or discard some, or raise the queue's limit"

@@ -6,6 +6,7 @@ extension MissingEventsReport {
             Finding(check: check, state: $0.isProblem ? .problem : .warning, detail: $0.text, remedy: $0.remedy)
         }
         let details: [String] = [coverage].compactMap(\.self) + notChecked.map { "not checked: \($0)" }
-        return losses + unexplained + [lostDecisions].compactMap(\.self) + details.map { .ok(check, $0) }
+        let warnings: [Finding] = timers.abandonedBookings + unexplained + [lostDecisions].compactMap(\.self)
+        return timers.losses + losses + warnings + details.map { .ok(check, $0) }
     }
 }

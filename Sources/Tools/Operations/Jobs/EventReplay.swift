@@ -320,6 +320,6 @@ extension EventReplay.Report {
         guard service == "fulfillment", events.contains(where: { $0.type == Order.Created.eventType }) else { return }
         note =
             "An order that fulfillment first receives in a replay gets no payment deadline, so it is not canceled if it stays "
-            + "unpaid. To list the unpaid orders, run: orderctl orders --payment unpaid"
+            + "unpaid. To list the unpaid orders, run: orderctl orders --payment unpaid --status reserved"
     }
 }

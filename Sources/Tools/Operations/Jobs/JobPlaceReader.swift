@@ -11,6 +11,10 @@ struct JobPlaceReader {
     /// A fact cannot be read. The reason continues a sentence about the service after "because".
     struct Unreadable: Error {
         let reason: String
+
+        static func reason(for error: any Error) -> String {
+            (error as? Unreadable)?.reason ?? "of an error: \(error)"
+        }
     }
 
     private let client: ServiceClient
@@ -27,6 +31,9 @@ struct JobPlaceReader {
             }
         }
     }
+
+    /// Whether the service's queue has a consumer without a known address, whose jobs count as queued or missing.
+    private(set) var hasUnknownWorker: Bool = false
 
     private var service: String { facts.service }
     private var location: SystemLocation { client.location }
@@ -88,14 +95,7 @@ struct JobPlaceReader {
                     "one of its workers does not list its running jobs; `orderctl doctor` shows whether it is frozen"
             )
         }
-        guard running.covers(consumers: queue?.workers ?? 0) else {
-            throw Unreadable(
-                reason:
-                    "not all of its workers list their running jobs (\(running.workers.count) of \(queue?.workers ?? 0) responded). "
-                    + "Set \(ServiceClient.setting(of: service)) to a host name that has the addresses of all, or stop the others for now. "
-                    + "Without --missing, a replay needs no worker, but also sends running, retrying and dead jobs"
-            )
-        }
+        if !running.covers(consumers: queue?.workers ?? 0) { hasUnknownWorker = true }
         facts.running.formUnion(running.held)
         return queue?.ready ?? 0 > 0 || (!running.listsPrefetched && !running.jobs.isEmpty)
     }
@@ -155,11 +155,13 @@ struct JobPlaceReader {
         let (ids, count): (Set<String>, Int) = try await reading("its dead letters") {
             try await DeadLetterQueue.withLock(of: service, at: location, timeout: timeout) { queue, _ in
                 let count: Int = try await queue.count() ?? 0
-                if isCheck, count > 1_000 { throw Unreadable(reason: "it has more than 1,000 dead letters") }
-                if isCheck, queue.hasUnknownLimit {
-                    throw Unreadable(reason: "the delivery limit of its dead letters is unknown")
-                }
-                let ids: Set<String> = try await cache.ids(of: service, count: count, answering: questions) {
+                if isCheck { try queue.refuseCostlyCheck(count: count) }
+                let ids: Set<String> = try await cache.ids(
+                    for: .events,
+                    of: service,
+                    count: count,
+                    answering: questions
+                ) {
                     try await queue.eventIDs(with: location.broker)
                 }
                 return (ids, count)

@@ -1,3 +1,4 @@
+import BrokerNode
 import OrderEvents
 import ServiceKit
 
@@ -8,6 +9,7 @@ final class MissingJobs {
     private let deadLetters: DeadLetterCache = DeadLetterCache()
     /// Only the first batch with candidates shows a backlog, because the replay creates one itself.
     private var hasSelected: Bool = false
+    private var hasNotedUnknownWorker: Bool = false
 
     init(of service: String, _ client: ServiceClient) {
         self.service = service
@@ -43,13 +45,16 @@ final class MissingJobs {
         for event in expected {
             let place: JobPlace = facts.place(of: event.id)
             if place == .queuedOrMissing { selected.append(event) } else { leftAlone[place.rawValue, default: 0] += 1 }
-            guard place == .unknown else { continue }
-            Progress.note(
-                "Event \(event.id) is left alone: it was dead-lettered, and may have been discarded. To find out, set "
-                    + "DASHBOARD_DATABASE to the dashboard's database."
-            )
+            if place == .unknown { Progress.note(note(onUnknown: event)) }
         }
         return selected
+    }
+
+    private func note(onUnknown event: LoggedEvent) -> String {
+        let subject: String = event.subject.isEmpty ? "" : " --order=\(event.subject.shellQuoted)"
+        return "Event \(event.id) is left alone as unknown: it was dead-lettered, and may have been discarded. To find "
+            + "out, set DASHBOARD_DATABASE to the dashboard's database. To send it anyway, run: orderctl events replay "
+            + "--to \(service)\(subject) --type \(event.type.shellQuoted) --since \(event.time) --until \(event.time)"
     }
 
     private func typesWithoutReceipts(_ report: EventTypesReport) throws -> [String] {
@@ -75,7 +80,14 @@ final class MissingJobs {
         // A queued job may have begun, or finished, in the meantime.
         _ = try await reader.readRunningJobs()
         try await reader.readReceipts()
-        if !reader.open.isEmpty, !exchange(&hasSelected, with: true), hasBacklog {
+        guard !reader.open.isEmpty else { return reader.facts }
+        if reader.hasUnknownWorker, !exchange(&hasNotedUnknownWorker, with: true) {
+            Progress.note(
+                "A worker of \(service) has no known address, so a job that it holds is sent again, and its external call can "
+                    + "repeat. To prevent that, set \(ServiceClient.setting(of: service)) to a host name that has the addresses of all."
+            )
+        }
+        if !exchange(&hasSelected, with: true), hasBacklog {
             Progress.note(
                 "\(service) has a backlog, so some of these events may still be queued. Each takes effect once in its database, "
                     + "but an external call can repeat."

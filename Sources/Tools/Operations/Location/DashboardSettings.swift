@@ -52,6 +52,9 @@ package struct DashboardSettings: Sendable {
         ) { text throws(InvalidValue) in try WebAddress(text).url.replacing(/\/$/, with: "") }
     }
 
+    /// For the dashboard itself, whose database has its discards wherever it is.
+    package mutating func trustDatabase() { source = .setting }
+
     /// Call this if `dashboard.database` is not set.
     mutating func useDefaultDatabase(in directory: FilePath) {
         let earlier: DatabaseLocation = database

@@ -54,7 +54,7 @@ struct AuditCommand: AsyncParsableCommand {
         if self.location.json {
             try Console.json(report)
         } else {
-            Console.line(report.text(unchecked: audit.unchecked))
+            Console.line(report.text)
         }
         guard audit.unresponsive.isEmpty else {
             let names: String = audit.unresponsive.joined(separator: ", ")

@@ -148,7 +148,10 @@ struct DeadLettersCommand: AsyncParsableCommand {
             guard let letter = try await options.read().first else {
                 throw CommandError.negativeResult("\(options.service) has no dead letter \(options.id ?? "").")
             }
-            let copy: String = try await options.location.locate()
+            let location: SystemLocation = try await options.location.locate()
+            location.warnOfOwnRepairs()
+            let copy: String =
+                try await location
                 .withRepair { try await $0.replay(letter, of: options.service, withBody: body) }
             if letter.orderID == nil {
                 Console.error("The copy is a new event; its result: orderctl events show \(copy)")
@@ -192,6 +195,7 @@ struct DeadLettersCommand: AsyncParsableCommand {
         }
 
         func run() async throws {
+            try await options.location.locate().warnOfOwnRepairs()
             try await options.settle(as: "discarded", dryRun: dryRun) { letters, queue, location in
                 try await location.withRepair { try await $0.discard(letters, in: queue, of: options.service) }
             }

@@ -2,7 +2,7 @@ import Operations
 import ServiceKit
 
 extension AuditReport {
-    func text(unchecked: [String]) -> String {
+    var text: String {
         let states = State.allCases.filter { state in
             state != .repeated && (state != .discarded || services.values.contains { $0[state.rawValue] != nil })
         }
@@ -19,7 +19,7 @@ extension AuditReport {
         let result =
             "\(clean ? "" : "NOT ")CLEAN: \(total(.missing)) missing, \(total(.double)) double"
             + (total(.repeated) > 0 ? ", \(total(.repeated)) repeated" : "")
-            + (unchecked.isEmpty ? "" : "; not checked: \(unchecked.joined(separator: ", "))")
+            + (notChecked.isEmpty ? "" : "; not checked: \(notChecked.joined(separator: ", "))")
         let summary = [period?.text, result].compactMap(\.self)
         let gaps: [String] = leftOut.map { "Left out: \($0)" } + notJudged.map { "Inconclusive: \($0)" }
         let lines = [gaps, hints.map { "Hint: \($0)" }, unfinishedLines, list, summary]

@@ -1,0 +1,118 @@
+import OrderEvents
+import ServiceKit
+
+/// Finds the paid orders that fulfillment will never ship, because the dead letter of their booking is gone.
+///
+/// A timer loses its row when it becomes a dead letter, so only the order's journey still shows the booking.
+struct AbandonedBookings: Sendable {
+    struct Result: Sendable {
+        var warnings: [Finding] = []
+        /// Why there may be further such orders.
+        var gap: String?
+    }
+
+    private struct Booking {
+        let order: String
+        /// That of the last edited copy, if there is one.
+        let id: String
+        let lastOutcome: Timestamp
+    }
+
+    static let service: String = "fulfillment"
+    static let subject: String = "the failed bookings of \(service)"
+    private static let type: String = "fulfillment.booking"
+    private static let maxOrders: Int = 10_000
+
+    let client: ServiceClient
+    let deadLetters: DeadLetterCache
+
+    func check(_ known: KnownServices) async -> Result {
+        var result = Result()
+        guard known.names.contains(Self.service) else { return result }
+        guard known.errors.records == nil else { return Result(gap: "the order service cannot be read") }
+        do {
+            let orders: [ListedOrder] = try await readOrders()
+            guard !orders.isEmpty else { return result }
+            let repairs: RepairHistory? = try await client.location.repairHistory()
+            var others: [Booking] = []
+            for booking in orders.compactMap({ Self.failedBooking(of: $0, repairs) }) {
+                if repairs?.isSetAside(booking.id, for: Self.service) == true {
+                    result.warnings.append(Self.warning(about: booking, isDiscarded: true))
+                } else {
+                    others.append(booking)
+                }
+            }
+            result.warnings += try await lost(among: others).map { Self.warning(about: $0, isDiscarded: false) }
+        } catch {
+            result.gap = JobPlaceReader.Unreadable.reason(for: error)
+        }
+        return result
+    }
+
+    /// A booking that is no longer a dead letter may have been replayed or edited, and still wait.
+    private func lost(among bookings: [Booking]) async throws -> [Booking] {
+        guard !bookings.isEmpty else { return [] }
+        let questions = Set(bookings.map { DeadLetterCache.Question(event: $0.id, lastOutcome: $0.lastOutcome) })
+        func withoutDeadLetters(_ ids: Set<String>) async throws -> Set<String> {
+            ids.subtracting(
+                try await deadLetters.check(.bookings, of: Self.service, answering: questions, at: client.location)
+            )
+        }
+        let gone: Set<String> = try await withoutDeadLetters(Set(bookings.map(\.id)))
+        let verdict: TimerVerdict = try await TimerWatch(service: Self.service, client: client)
+            .verdict(on: gone, unfinished: { gone }, withoutDeadLetters: withoutDeadLetters)
+        switch verdict {
+        case .notChecked(let reason): throw JobPlaceReader.Unreadable(reason: reason)
+        case .lost([]): return []
+        case .lost(let ids):
+            // The id of an edited copy is unknown if the edit is in another database of repairs.
+            let running = Set(await client.runningJobs(of: Self.service).jobs.compactMap(\.subject))
+            let repairs: RepairHistory? = try await client.location.repairHistory()
+            return try await readOrders().compactMap { Self.failedBooking(of: $0, repairs) }
+                .filter { ids.contains($0.id) && !running.contains($0.order) }
+                .filter { questions.contains(DeadLetterCache.Question(event: $0.id, lastOutcome: $0.lastOutcome)) }
+        }
+    }
+
+    private func readOrders() async throws -> [ListedOrder] {
+        // An order service before 1.8.0 ignores `dead_lettered`, and would list all reserved orders.
+        let selection = "status=reserved&dead_lettered=\(Self.type)"
+        let isSupported: Bool = try await client.json("/orders?limit=1&\(selection)")?.object?["ignored"] == nil
+        let query = "\(isSupported ? selection : "status=failing")&journey=true&limit=500"
+        var orders: [ListedOrder] = []
+        var next: String?
+        repeat {
+            guard orders.count < Self.maxOrders else {
+                throw JobPlaceReader.Unreadable(reason: "more than 10,000 orders are failing")
+            }
+            let page = try await client.orders(query, after: next)
+            orders += page.orders
+            next = page.next
+        } while next != nil
+        return orders.filter { $0.status == .reserved }
+    }
+
+    /// Nil unless the order's booking was dead-lettered, and has not finished since. Only a paid order gets a booking.
+    private static func failedBooking(of order: ListedOrder, _ repairs: RepairHistory?) -> Booking? {
+        guard order.payment?.status != .refunded else { return nil }
+        let entries = Journey(order.json).entries.filter { $0.service == service && $0.eventType == type }
+        let failures = entries.reversed().prefix(while: \.isFailure)
+        guard failures.contains(where: { $0.state == .deadLettered }), let last = failures.first, let id = last.eventId
+        else { return nil }
+        return Booking(order: order.order.id, id: repairs?.lastCopy(of: id, for: service) ?? id, lastOutcome: last.at)
+    }
+
+    private static func warning(about booking: Booking, isDiscarded: Bool) -> Finding {
+        let order: String = booking.order
+        let restore = "orderctl dead-letters restore \(service)"
+        let byHand = "book the parcel yourself and run `orderctl ship \(order)`, or run `orderctl cancel \(order)`"
+        return .warning(
+            service,
+            "order \(order) is reserved and paid, but will not be shipped: its booking has failed, and "
+                + (isDiscarded ? "the dead letter was discarded" : "is no longer a dead letter"),
+            isDiscarded
+                ? "\(restore)  # restores all discards of the past week; then replay --id \(booking.id). Or \(byHand)"
+                : "orderctl show \(order)  # then \(byHand). Only a discard can be undone, with `\(restore)`"
+        )
+    }
+}

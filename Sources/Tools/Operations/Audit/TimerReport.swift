@@ -1,0 +1,42 @@
+import ServiceKit
+
+/// The results of ``LostTimers`` for all services, and of ``AbandonedBookings``.
+package struct TimerReport: Sendable {
+    private var lost: [String: [LostTimers.Timer]] = [:]
+    /// One warning per order.
+    package private(set) var abandonedBookings: [Finding] = []
+    /// What was left out, each with the reason.
+    private(set) var notChecked: [String] = []
+
+    /// The number of lost timers of each service that was checked.
+    package var counts: [String: Int] { lost.mapValues(\.count) }
+
+    package var losses: [Finding] { lost.sorted { $0.key < $1.key }.compactMap { .lost($0.value, of: $0.key) } }
+
+    @concurrent static func read(
+        _ known: KnownServices,
+        _ client: ServiceClient,
+        _ deadLetters: DeadLetterCache
+    ) async -> TimerReport {
+        var report = TimerReport()
+        async let bookings = AbandonedBookings(client: client, deadLetters: deadLetters).check(known)
+        await withTaskGroup(of: (String, LostTimers.Result?).self) { group in
+            for service in known.names {
+                group.addTask { (service, await LostTimers(of: service, client).check(deadLetters)) }
+            }
+            for await (service, result) in group {
+                switch result {
+                case .checked(let lost): report.lost[service] = lost
+                case .notChecked(let reason): report.notChecked.append("the timers of \(service), because \(reason)")
+                case nil where known.records[service]?.hasTimers == true:
+                    report.notChecked.append("the timers of \(service), because none of its workers lists them")
+                case nil: break
+                }
+            }
+        }
+        report.abandonedBookings = await bookings.warnings
+        if let gap = await bookings.gap { report.notChecked.append("\(AbandonedBookings.subject), because \(gap)") }
+        report.notChecked.sort()
+        return report
+    }
+}
