@@ -11,6 +11,9 @@ import Testing
 )
 struct AbandonedBookingTests {
     private func refusedOrder(_ shop: ShippingShop) async throws -> String {
+        // Otherwise, several refusals in a row count as an outage.
+        try shop.carrier.control("{}")
+        try await shop.waitUntilShipped([shop.paidOrder()])
         try shop.carrier.control(#"{"status":422}"#)
         let order = try await shop.paidOrder()
         try await shop.terminals.waitForOutcome("dead-lettered", of: order, at: "fulfillment")
@@ -25,7 +28,7 @@ struct AbandonedBookingTests {
     func abandoned() async throws {
         try await ShippingShop.run { shop in
             let system = shop.terminals
-            try await shop.startWorker()
+            try await shop.startWorker(["RETRY_DELAYS": "100ms"])
             let discarded = try await refusedOrder(shop)
             try await system.paste("orderctl dead-letters discard fulfillment --all")
             let purged = try await refusedOrder(shop)
@@ -63,7 +66,7 @@ struct AbandonedBookingTests {
     func waiting() async throws {
         try await ShippingShop.run { shop in
             let system = shop.terminals
-            let worker = try await shop.startWorker()
+            let worker = try await shop.startWorker(["RETRY_DELAYS": "100ms"])
             let edited = try await refusedOrder(shop)
             let id =
                 try await
@@ -79,7 +82,7 @@ struct AbandonedBookingTests {
 
             try shop.carrier.control(#"{"delay":100}"#)
             let holding = try await shop.startWorker(["CARRIER_TIMEOUT": "200s"])
-            try await eventually("both are running") { try shop.carrier.deliveries().count == 4 }
+            try await eventually("both are running") { try [edited, replayed].map(shop.parcels) == [1, 1] }
             let running = try await system.orderctl("doctor").output
             #expect(reported(in: running).isEmpty && !running.contains("failed bookings"), "\(running)")
 

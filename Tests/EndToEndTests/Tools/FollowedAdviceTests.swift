@@ -36,7 +36,9 @@ struct FollowedAdviceTests {
                 return false
             }
 
-            try await shop.finding("jobs: \(lost.subtracting(jobs.timers).count) events are missing")
+            // For events, the retry queues are only counted, so each timer in them can stand for a lost event.
+            let retryingTimers = jobs.timers.count { jobs.steps[$0] == .retrying }
+            try await shop.finding("jobs: \(lost.subtracting(jobs.timers).count - retryingTimers) events are missing")
             async let audit = shop.orderctl("audit").output
             let findings = try await shop.doctor()
             let details = findings.map(\.detail).joined(separator: "\n")
@@ -179,7 +181,10 @@ private final class History {
             try await shop.waitForOutcome("skipped", of: order, at: "jobs")
             await workers.removeLast().stop()
         case .canceled: try await shop.paste("orderctl jobs cancel jobs --type order.created --subject \(order) --yes")
-        default: try await purge("jobs", losing: [.running])
+        default:
+            // The audit finds only a loss that exceeds the other messages in the queues.
+            for _ in 1...6 { steps[try await shop.order("8")] = .lost }
+            try await purge("jobs", losing: [.running])
         }
         try await startWorker()
         return order
