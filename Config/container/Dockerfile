@@ -28,7 +28,7 @@ FROM debian:trixie-slim
 RUN apt-get update \
     && apt-get install -y --no-install-recommends \
         librabbitmq4 libsqlite3-0 libcurl4t64 libssl3t64 libpq5 libstdc++6 \
-        ca-certificates curl postgresql-client tzdata \
+        ca-certificates curl postgresql-client tzdata tzdata-legacy \
     && rm -rf /var/lib/apt/lists/* \
     && useradd --system --uid 10001 --home-dir /var/lib/order-events --create-home orders \
     && chmod 755 /var/lib/order-events \

@@ -77,8 +77,11 @@ struct CatalogRuleTests {
     }
 
     @Test(
-        "a TZ that names no zone gives a warning",
-        arguments: [("Europe/Berln", true), ("Europe", true), ("CET-1CEST", false), ("", false)]
+        "a TZ that names no zone, or whose sign is misleading, gives a warning",
+        arguments: [
+            ("Europe/Berln", true), ("Europe", true), ("CET-1CEST", false), ("", false), ("UTC+01:00", true),
+            ("gmt-5", true), ("UTC+00:00", false), ("UTC0", false),
+        ]
     )
     func zone(name: String, warns: Bool) {
         #expect((Timestamp.zoneWarning(environment: ["TZ": name]) != nil) == warns)

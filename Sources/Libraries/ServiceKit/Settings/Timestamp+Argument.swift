@@ -53,9 +53,14 @@ extension Timestamp {
         return "UTC\(offset < 0 ? "-" : "+")\(hoursAndMinutes)"
     }
 
-    /// The C library silently uses UTC if `TZ` is neither a file nor a POSIX rule such as `CET-1CEST`.
+    /// The C library silently uses UTC if `TZ` is neither a file nor a POSIX rule such as `CET-1CEST`. In such a rule,
+    /// the sign is the opposite of that in ``localZoneText``.
     package static func zoneWarning(environment: [String: String]) -> String? {
         let zone: Substring = (environment["TZ"] ?? "").trimmingPrefix(":")
+        if let match = zone.wholeMatch(of: /(?i)(?:UTC|GMT)([+-])[0:]*[1-9][0-9:]*/) {
+            let side: String = match.1 == "+" ? "west of Greenwich, behind UTC" : "east of Greenwich, ahead of UTC"
+            return "TZ is \(zone), which in this variable means \(side); use a name such as Europe/Berlin"
+        }
         guard !["", "UTC", "GMT", "Etc/UTC"].contains(zone),
             zone.prefixMatch(of: /([A-Za-z]{3,}|<[^>]+>)[+-]?[0-9]/) == nil
         else { return nil }
