@@ -4,8 +4,13 @@ import OrderEvents
 ///
 /// Each instance stores the next occurrence as an ordinary timer. Its time and id follow from the clock, so all instances
 /// store the same row, and need no leader.
+///
+/// An instance cannot distinguish an earlier schedule from that of another running instance, and removes the occurrences of
+/// both. So each instance stores its own again shortly before it is due, when no other one removes it.
 package struct RepeatingTimer: Sendable {
     static let keyPrefix: String = "repeating timer at "
+    /// How long before its time an occurrence is stored again. It allows for a slow database, and for clocks that differ.
+    static let leadTime: Duration = .seconds(30)
 
     let event: any EventPayload
     /// The first occurrence after a time.
@@ -13,24 +18,37 @@ package struct RepeatingTimer: Sendable {
 
     var type: String { Swift.type(of: event).eventType }
 
-    /// Also removes the waiting occurrence of an earlier schedule.
+    /// Also removes the waiting occurrence of another schedule, unless it is due soon.
     ///
     /// - Parameter skipped: The milliseconds by which a test has advanced the time.
     func storeNext(after now: Timestamp, skipped: Int64 = 0, in tx: Transaction) throws {
         let time: Timestamp = next(now + .milliseconds(skipped))
-        let (key, due): (String, Int64) = (Self.keyPrefix + time.text, time.milliseconds - skipped)
-        let id: UUIDv7 = UUIDv7(derivedFrom: UUIDv7(firstAt: time).description, for: type)
         try tx.enqueue(
             sql: """
-                DELETE FROM event_timers
-                WHERE type = \(type) AND key LIKE \(Self.keyPrefix + "%") AND key <> \(key) AND due_ms > \(now)
+                DELETE FROM event_timers WHERE type = \(type) AND key LIKE \(Self.keyPrefix + "%")
+                    AND key <> \(key(at: time)) AND due_ms > \(now + Self.leadTime * 2)
                 """
         )
+        try insert(time, due: time.milliseconds - skipped, in: tx)
+    }
+
+    /// Does nothing once the occurrence is due: it may have fired, and a dead letter leaves neither a row nor a receipt.
+    func storeAgain(_ time: Timestamp, in tx: Transaction) throws {
+        guard try EventReceipts.results(of: [id(at: time).description], in: tx).isEmpty, time > .now else { return }
+        try insert(time, due: time.milliseconds, in: tx)
+    }
+
+    private func key(at time: Timestamp) -> String { Self.keyPrefix + time.text }
+
+    private func id(at time: Timestamp) -> UUIDv7 { UUIDv7(derivedFrom: UUIDv7(firstAt: time).description, for: type) }
+
+    private func insert(_ time: Timestamp, due: Int64, in tx: Transaction) throws {
         try tx.enqueue(
             sql: """
                 INSERT INTO event_timers (id, type, key, version, subject, body, due_ms, send_ms)
-                VALUES (\(id), \(type), \(key), \(event.encodedEventVersion), \(event.subject.singleLine(limit: 255)),
-                    \(String(decoding: try event.json(), as: UTF8.self)), \(due), \(due))
+                VALUES (\(id(at: time)), \(type), \(key(at: time)), \(event.encodedEventVersion),
+                    \(event.subject.singleLine(limit: 255)), \(String(decoding: try event.json(), as: UTF8.self)),
+                    \(due), \(due))
                 ON CONFLICT DO NOTHING
                 """
         )

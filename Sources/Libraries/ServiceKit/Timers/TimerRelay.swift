@@ -48,19 +48,16 @@ struct TimerRelay: Sendable {
             help: "Due timers that were put into the queue.",
             labels: ["service": service]
         )
-        var stored: [Timestamp] = []
+        var storedAt: Timestamp?
         while !Task.isCancelled {
             // The health checks report a database that cannot be read, and a broker that is unavailable.
             let due: [(type: String, delay: Int64)] = (try? await dueTypes()) ?? []
             overdue.set(Double(due.first?.delay ?? 0) / 1_000)
             var (hasMore, congested): (Bool, [CircuitBreaker]) = (false, [])
             do {
-                if case let now = Timestamp.now, case let next = repeating.map({ $0.next(now) }), next != stored {
-                    try await database.write(timeout: Self.timeout) {
-                        for timer in repeating { try timer.storeNext(after: now, in: $0) }
-                    }
-                    stored = next
-                }
+                let now = Timestamp.now
+                try await storeOccurrences(at: now, previous: storedAt)
+                storedAt = now
                 for (type, _) in due where publisher.status.isOpen {
                     let limit: Int = min(servers[type]?.capacity.room ?? .max, Self.batchSize)
                     let (count, failure) = limit > 0 ? try await sendBatch(of: type, limit: limit) : (0, nil)
@@ -73,6 +70,20 @@ struct TimerRelay: Sendable {
                 if !Task.isCancelled { log.failed(["error": "\(error)"]) }
             }
             if !hasMore { try? await pause(untilACallEndsAt: congested) }
+        }
+    }
+
+    /// Writes only if an occurrence has passed, or has come within its lead time, since the previous successful call.
+    private func storeOccurrences(at now: Timestamp, previous: Timestamp?) async throws {
+        for timer in repeating {
+            let time: Timestamp = timer.next(now)
+            guard let previous, timer.next(previous) == time else {
+                try await database.write(timeout: Self.timeout) { try timer.storeNext(after: now, in: $0) }
+                continue
+            }
+            if previous + RepeatingTimer.leadTime < time, time <= now + RepeatingTimer.leadTime {
+                try await database.write(timeout: Self.timeout) { try timer.storeAgain(time, in: $0) }
+            }
         }
     }
 

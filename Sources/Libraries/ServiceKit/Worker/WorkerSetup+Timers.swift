@@ -13,7 +13,8 @@ extension WorkerSetup {
             return mistakes.append("the interval of a repeating timer must be 1 second to 3,650 days")
         }
         let step: Int64 = interval.milliseconds
-        add(RepeatingTimer(event: event) { Timestamp(milliseconds: ($0.milliseconds / step + 1) * step) })
+        let timer = RepeatingTimer(event: event) { Timestamp(milliseconds: ($0.milliseconds / step + 1) * step) }
+        add(timer, schedule: "every \(step) ms")
     }
 
     /// Like ``schedule(_:every:)``, but once per day, at a time such as `07:30` in the zone of the variable `TZ`.
@@ -27,10 +28,13 @@ extension WorkerSetup {
             let today: Timestamp = Timestamp(localDay: now.localDay, minute: hour * 60 + minute)
             return today > now ? today : Timestamp(localDay: now.localDay + 1, minute: hour * 60 + minute)
         }
-        add(timer)
+        // Offsets are compared, because zones with different names can have the same times.
+        let year: Substring = Timestamp.now.text.prefix(4)
+        let offsets: [String] = ["01", "07"].compactMap { Timestamp("\(year)-\($0)-15T00:00:00Z")?.localZoneText }
+        add(timer, schedule: "daily at \(hour):\(match.2) \(offsets.joined(separator: "/"))")
     }
 
-    private func add(_ timer: RepeatingTimer) {
+    private func add(_ timer: RepeatingTimer, schedule: String) {
         if repeatingTimers.contains(where: { $0.type == timer.type }) {
             mistakes.append("\(timer.type) has two schedules")
         }
@@ -38,5 +42,7 @@ extension WorkerSetup {
             mistakes.append("the repeating timer \(timer.type) must be encodable as at most 256 KiB of JSON")
         }
         repeatingTimers.append(timer)
+        // AMQP limits the name of a client property to 255 bytes.
+        compareWithOtherWorkers("schedule.\(timer.type.singleLine(limit: 200))", schedule)
     }
 }
