@@ -75,19 +75,42 @@ struct TimerTests {
         #expect(try await worker.number("SELECT COUNT(*) FROM event_receipts") == 1)
     }
 
-    @Test("a timer that is canceled while its external handler runs reports that the handler ran")
-    func canceledWhileRunning() async throws {
+    @Test(
+        "a timer that is canceled while its external handler runs has the handler's result, and reports discarded writes",
+        arguments: [false, true]
+    )
+    func canceledWhileRunning(hasWrites: Bool) async throws {
         let worker = try await WorkerFixture("clock", migrations: []) { worker in
-            worker.onExternal(Reminder.self, timeout: .seconds(30)) { [database = worker.database] _, _ in
+            worker.onExternal(Reminder.self, timeout: .seconds(30)) { [database = worker.database] _, context in
                 _ = try await database.write { try $0.cancelScheduled(Reminder.self, key: "a") }
-                return .done("Called")
+                if hasWrites { context.publish(Reminder(text: "discarded")) }
+                return .rejected("Called")
             }
         }
         try await schedule(Reminder(text: "call"), in: 0, worker)
         try await worker.database.write { try $0.enqueue(sql: "UPDATE event_timers SET id = 'a', send_ms = NULL") }
         let text = "The handler ran, but a cancellation of its timer discarded its writes. Its result: Called"
+        let expected: HandlerResult = hasWrites ? .done(text) : .rejected("Called")
         // The second result is that of the receipt.
-        for _ in 1...2 { #expect(try await worker.handle(Reminder(text: "call"), id: "a") == .done(text)) }
+        for _ in 1...2 { #expect(try await worker.handle(Reminder(text: "call"), id: "a") == expected) }
+    }
+
+    @Test(
+        "a removed occurrence is stored again, unless it is due or was canceled",
+        arguments: [(20, false, 1), (-1, false, 0), (20, true, 0)]
+    )
+    func storedAgain(seconds: Int, isCanceled: Bool, rows: Int) async throws {
+        let worker = try await worker()
+        let time = Timestamp.now + .seconds(seconds)
+        let timer = RepeatingTimer(event: Reminder(text: "daily")) { _ in time }
+        let stored = try await worker.database.write { tx in
+            try timer.storeNext(after: .now, in: tx)
+            let id = try tx.query(sql: "DELETE FROM event_timers RETURNING id")[0].text("id")
+            if isCanceled { try EventReceipts.insert(id, JobCancellation.result, in: tx) }
+            for _ in 1...2 { try timer.storeAgain(time, in: tx) }
+            return try tx.query(sql: "SELECT id FROM event_timers").count
+        }
+        #expect(stored == rows)
     }
 
     @Test("a failed timer stays, unless it is a dead letter")

@@ -90,7 +90,12 @@ struct ExternalHandlers: Sendable {
             }
             CrashPoint.reached(.effectCommitted)
             guard stored == Timers.canceled, result != stored else { return stored }
-            return await Timers.recordRun(ofCanceled: context.eventID, returning: result, in: transactional.database)
+            return await Timers.recordRun(
+                ofCanceled: context.eventID,
+                returning: result,
+                hadWrites: !writes.isEmpty,
+                in: transactional.database
+            )
         } catch {
             return .failure(error)
         }

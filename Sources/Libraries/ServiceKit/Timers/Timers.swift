@@ -88,17 +88,17 @@ enum Timers {
     static func recordRun(
         ofCanceled id: String,
         returning result: HandlerResult,
+        hadWrites: Bool,
         in database: Database
     ) async -> HandlerResult {
         let own: String = result.finalOutcome?.detail.map { ". Its result: \($0)" } ?? ""
-        let detail: String = "The handler ran, but a cancellation of its timer discarded its writes\(own)"
+        let recorded: HandlerResult =
+            hadWrites ? .done("The handler ran, but a cancellation of its timer discarded its writes\(own)") : result
         try? await database.write(lock: .none, timeout: .seconds(5)) {
-            try $0.enqueue(
-                sql:
-                    "UPDATE event_receipts SET detail = \(detail) WHERE event_id = \(id) AND detail = \(canceledDetail)"
-            )
+            try $0.enqueue(sql: "DELETE FROM event_receipts WHERE event_id = \(id) AND detail = \(canceledDetail)")
+            try EventReceipts.insert(id, recorded, mayExist: true, in: $0)
         }
-        return .done(detail)
+        return recorded
     }
 
     /// For an event that has left the queue without a receipt from the worker. If this fails, a restore sends it again.
