@@ -50,4 +50,9 @@ public struct ColumnNames: Sendable {
 
     /// Whether the user has named a column of a row, or has declared that the file lacks it.
     public func contains(_ column: Int) -> Bool { headers[column + 1] != nil }
+
+    /// Leaves a column of a row unread, unless the user has named it.
+    package mutating func ignore(_ column: Int) {
+        if !contains(column) { headers[column + 1] = ("", "") }
+    }
 }

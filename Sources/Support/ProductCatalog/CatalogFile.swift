@@ -44,13 +44,17 @@ public struct CatalogFile: Sendable {
     public init(path: String, setting: String, options: Options = Options()) throws(SettingsError) {
         let file: TextFile = try TextFile(table: path, setting: setting)
         var reader: CatalogRowReader = CatalogRowReader(options: options)
-        func read(skipsBadRows: Bool) -> Result<Table<CatalogRow>, SettingsError> {
+        var withoutStockOnHand: ColumnNames = options.columns
+        withoutStockOnHand.ignore(CatalogColumn.stockOnHand.rawValue)
+        let names: ColumnNames =
+            options.columns.contains(CatalogColumn.stock.rawValue) ? withoutStockOnHand : options.columns
+        func read(_ names: ColumnNames, skipsBadRows: Bool) -> Result<Table<CatalogRow>, SettingsError> {
             reader = CatalogRowReader(options: options, seenMarks: reader.seenMarks)
             return Result { () throws(SettingsError) in
                 try Table<CatalogRow>(
                     file,
                     path: path,
-                    layout: Self.layout.with(options.columns),
+                    layout: Self.layout.with(names),
                     skipsBadRows: skipsBadRows,
                     parse: { row throws(InvalidValue) in try reader.read(&row) },
                     include: { reader.include(&$0) },
@@ -58,11 +62,21 @@ public struct CatalogFile: Sendable {
                 )
             }
         }
-        var table: Result<Table<CatalogRow>, SettingsError> = read(skipsBadRows: options.skipsBadRows)
+        var table: Result<Table<CatalogRow>, SettingsError> = read(names, skipsBadRows: options.skipsBadRows)
         // Only the whole column shows what `12.000` means.
-        if reader.hasAmbiguousCounts { table = read(skipsBadRows: options.skipsBadRows) }
+        if reader.hasAmbiguousCounts { table = read(names, skipsBadRows: options.skipsBadRows) }
+        // Releases before 1.7.0 ignored this column, so a file that is valid without it must still load.
+        if case .failure(let error) = table, !options.skipsBadRows,
+            case .success(let rest) = read(withoutStockOnHand, skipsBadRows: false)
+        {
+            try self.init(rest, reader)
+            let alternative: String = options.skipFlag.map { ", or add \($0)" } ?? ""
+            let advice: String = "The column stockOnHand is not used. To use it, correct these rows\(alternative):"
+            warnings = [advice] + error.problems + warnings
+            return
+        }
         if case .failure(let error) = table, let flag = options.skipFlag,
-            let rest = try? read(skipsBadRows: true).get(),
+            let rest = try? read(names, skipsBadRows: true).get(),
             rest.values.count >= rest.skipped.count
         {
             throw SettingsError(problems: error.problems + ["To import the other rows, add \(flag)."])
