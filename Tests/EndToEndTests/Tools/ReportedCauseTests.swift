@@ -27,7 +27,7 @@ struct ReportedCauseTests {
             for _ in 1...2 {
                 let order = try await shop.order("8")
                 try await shop.paste(
-                    #"orderctl events publish payment.completed --subject \#(order) --data '{"currency":"Euro"}'"#
+                    #"orderctl events publish payment.completed --subject \#(order) --data '{"amount":"n/a"}'"#
                 )
             }
             try await eventually("both are dead letters") { try await shop.messages(in: "order-service.dead") == 2 }

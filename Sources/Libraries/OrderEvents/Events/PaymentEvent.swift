@@ -38,11 +38,6 @@ package struct PaymentEvent: Sendable {
         }
         let unit: String = self.currency ?? currency
         let meanings: [Substring]? = isLenient ? nil : StatedAmount.currencies(ofSymbol: unit)
-        // ISO 4217 also has numeric codes, and those of stablecoins, such as USDT and EURC, have a fourth letter.
-        let isCode: Bool = unit.isCurrencyCode || unit.wholeMatch(of: /[0-9]{3}|[A-Z]{3}[CT]/) != nil
-        guard meanings != nil || isCode || isRefund || isLenient else {
-            return zero("its currency is neither a code such as \(currency) nor a symbol", isUnclear: true)
-        }
         guard meanings?.contains(currency[...]) ?? (unit == currency), amount?.fits(currency) != false else {
             return zero("the order's currency is \(currency)", isUnclear: false)
         }
