@@ -56,6 +56,7 @@ indirect enum CustomerEvent: Sendable {
         // The customer directory may still have an address, which must not be used.
         if order.isErased { return "the customer's data was erased" }
         if case .shipped(let event) = self, !event.notify { return "the shipment has notify: false" }
+        if case .canceled(let event) = self, !event.notify { return "the cancellation has notify: false" }
         return nil
     }
 }

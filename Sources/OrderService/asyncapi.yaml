@@ -1,7 +1,7 @@
 asyncapi: 3.0.0
 info:
   title: Order events
-  version: 1.7.0
+  version: 1.8.0
   description: >-
     The messages of the order system. Every event is published to one fanout exchange; each service consumes its
     own durable queue, which is bound to it. Messages are persistent, delivered at least once, and identified by
@@ -473,6 +473,7 @@ components:
         order_id: { type: string, format: uuid, description: The same as id. }
         created_event_id: { type: string, description: The id of the event order.created of this order. }
         reason: { type: string, description: Free text from the shop. }
+        notify: { type: boolean, description: 'Only present if it is false: the customer gets no message.' }
         canceled_at: { type: string, format: date-time, description: The time of the cancellation. }
     order.reserved:
       description: The whole order. A short order has items, too, but no shipping, tax or discount.

@@ -1,7 +1,7 @@
 openapi: 3.1.0
 info:
   title: Order service
-  version: 1.7.0
+  version: 1.8.0
   description: >-
     Accepts orders, stores them and publishes an event for each. `201` means that the order and its event are on
     disk. Errors are RFC 9457 problem documents. HEAD is supported wherever GET is, and OPTIONS everywhere. Ids
@@ -95,6 +95,10 @@ paths:
           in: query
           description: With `failing`, only orders with an event that failed and has not been handled since.
           schema: { enum: [accepted, reserved, rejected, canceled, unknown, shipped, failing] }
+        - name: dead_lettered
+          in: query
+          description: Only orders whose journey shows that an event of this type was dead-lettered, even if it was handled later.
+          schema: { type: string, pattern: '^[^\x00]*$' }
         - name: payment
           in: query
           description: Listed under `ignored` unless `event.types` has `payment.completed`.
@@ -199,6 +203,9 @@ paths:
                 unless:
                   description: A type in `event.types`. If the order has had such an event, the response is 409.
                   type: [string, 'null']
+                notify:
+                  description: Whether to send a message; true by default.
+                  anyOf: [{ type: boolean }, { enum: [null, ''] }]
       responses:
         '200':
           description: The canceled order.

@@ -85,7 +85,9 @@ struct OrderSchemaDescriptionTests {
             .map { try JSONValue(Order.Rejected($0, shortages: shortages, rejectedAt: .now).json()) }
         let canceled = try [order, guest, short]
             .map {
-                try JSONValue(Order.Canceled($0, createdEventID: "", reason: $0.name, canceledAt: .now).json())
+                var event = Order.Canceled($0, createdEventID: "", reason: $0.name, canceledAt: .now)
+                event.notify = $0.name == nil
+                return try JSONValue(event.json())
             }
         let reserved = try [order, guest, short]
             .map { try JSONValue(Order.Reserved($0, createdEventID: "", reservedAt: .now).json()) }

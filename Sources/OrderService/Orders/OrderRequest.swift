@@ -121,10 +121,7 @@ extension OrderDraft {
         }
         order.shipping = reader.amount("shipping", currency) ?? Self.zero
         order.tax = reader.amount("tax", currency) ?? Self.zero
-        let isTaxIncluded = reader.value("tax_included", "must be true or false") { value -> Bool? in
-            if case .bool(let flag) = value { flag } else { nil }
-        }
-        order.isTaxIncluded = isTaxIncluded ?? false
+        order.isTaxIncluded = reader.boolean("tax_included") ?? false
         order.discount = reader.amount("discount", currency) ?? Self.zero
         let statedTotal = reader.amount("total", currency, upTo: Order.maxTotal)
         // Only the sum of valid amounts is meaningful, and certain to fit 64 bits.

@@ -136,10 +136,11 @@ struct OrderRoutes: Sendable {
             "must be listed in the order service's setting event.types",
             eventTypes.isLogged
         )
+        let notify: Bool = reader.boolean("notify") ?? true
         reader.rejectUnknownMembers()
         try reader.finish()
         let change = try await OTLPTracer.withSpan("create \(Order.Canceled.eventType)", ofKind: .producer) { _ in
-            try await store.cancel(id, reason: reason, unless: unless, traceParent: request.traceParent)
+            try await store.cancel(id, reason: reason, unless: unless, notify: notify, traceParent: request.traceParent)
         }
         return try await response(to: change, toward: .canceled, counter: canceled)
     }

@@ -34,7 +34,7 @@ struct OrderStore: Sendable {
     private typealias ChangeRequest = (id: String, action: Action, traceParent: String?, hasPlace: Bool)
 
     private enum Action {
-        case cancel(reason: String?, unless: String?)
+        case cancel(reason: String?, unless: String?, notify: Bool)
         case ship(Shipment)
     }
 
@@ -109,8 +109,14 @@ struct OrderStore: Sendable {
     ///
     /// - Parameter unless: The type of an event that prevents the cancellation.
     /// - Throws: `DatabaseError`, as for ``place(_:key:traceParent:)``. Repeating the call is safe.
-    func cancel(_ id: UUIDv7, reason: String?, unless: String? = nil, traceParent: String?) async throws -> Change {
-        try await change(id, .cancel(reason: reason, unless: unless), traceParent)
+    func cancel(
+        _ id: UUIDv7,
+        reason: String?,
+        unless: String? = nil,
+        notify: Bool = true,
+        traceParent: String?
+    ) async throws -> Change {
+        try await change(id, .cancel(reason: reason, unless: unless, notify: notify), traceParent)
     }
 
     /// Stores the status `shipped` and the event `order.shipped` in one transaction. Throws as a cancellation does.
@@ -129,19 +135,26 @@ struct OrderStore: Sendable {
 
     private static func change(_ requests: [ChangeRequest], _ outbox: Outbox, in tx: Transaction) throws -> [Change] {
         var orders = try StoredOrder.find(requests.map(\.id), in: tx)
-        let conditional = requests.filter { if case .cancel(_, _?) = $0.action { true } else { false } }
+        let conditional = requests.filter { if case .cancel(_, _?, _) = $0.action { true } else { false } }
         let types = try EventLog.types(ofOrders: conditional.map(\.id), in: tx)
         return try requests.map { id, action, traceParent, hasPlace in
             guard var stored = orders[id] else { return .notFound }
             let now = Timestamp.now
             let payload: any EventPayload
             switch action {
-            case .cancel(let reason, let unless):
+            case .cancel(let reason, let unless, let notify):
                 guard ![.canceled, .rejected, .shipped].contains(stored.status) else { return .unchanged(stored) }
                 if let unless, types[id]?.contains(unless) == true { return .prevented(stored) }
                 stored.status = .canceled
                 stored.statusReason = reason
-                payload = Order.Canceled(stored.order, createdEventID: stored.eventID, reason: reason, canceledAt: now)
+                var event = Order.Canceled(
+                    stored.order,
+                    createdEventID: stored.eventID,
+                    reason: reason,
+                    canceledAt: now
+                )
+                event.notify = notify
+                payload = event
             case .ship(let shipment):
                 guard stored.status == .reserved else { return .unchanged(stored) }
                 stored.status = .shipped

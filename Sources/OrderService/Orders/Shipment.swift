@@ -16,8 +16,7 @@ struct Shipment: Sendable {
         trackingURL = reader.text("tracking_url", rule) {
             $0.isOneLine(limit: 2_000) && $0.wholeMatch(of: /(?i)https?:\/\/[^\s\/?#]\S*/) != nil
         }
-        notify =
-            reader.value("notify", "must be true or false") { if case .bool(let value) = $0 { value } else { nil } }
+        notify = reader.boolean("notify")
     }
 
     /// The names of the given members that differ from the event of an earlier shipment.

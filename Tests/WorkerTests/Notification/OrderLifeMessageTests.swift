@@ -145,6 +145,19 @@ struct OrderLifeMessageTests {
         #expect(screen.shown.isEmpty)
     }
 
+    @Test("after a cancellation with notify: false, a late confirmation is not sent either")
+    func silentCancellation() async throws {
+        var quiet = Order.Canceled(.lamps(id: "a"), createdEventID: "created-a", canceledAt: .now)
+        quiet.notify = false
+        let worker = try await worker("created")
+        #expect(try await worker.deliver(quiet) == .done("No message: the cancellation has notify: false"))
+        #expect(
+            try await deliver(.created, "a", to: worker)
+                == .done("No message: the order was already rejected or canceled")
+        )
+        #expect(screen.shown.isEmpty)
+    }
+
     @Test("the log has no tracking number and no link")
     func log() async throws {
         try await deliver(.shipped, "a", to: worker("created"))

@@ -13,6 +13,8 @@ extension Order {
         public var reason: String?
         /// The time of the cancellation, as RFC 3339 in UTC with milliseconds.
         public var canceledAt: String
+        /// Whether the customer gets a message. The body has this member only if it is false.
+        public var notify: Bool = true
 
         /// Creates the event for an order.
         public init(_ order: Order, createdEventID: String, reason: String? = nil, canceledAt: Timestamp) {
@@ -35,6 +37,7 @@ extension Order {
             createdEventID = try fields.string("created_event_id")
             reason = try fields.optionalString("reason")
             canceledAt = try fields.string("canceled_at")
+            notify = fields["notify"] != .bool(false)
         }
 
         /// The body of the event; the same cancellation always gives the same bytes.
@@ -44,6 +47,7 @@ extension Order {
                 writer.member("order_id", order.id)
                 writer.member("created_event_id", createdEventID)
                 writer.member("reason", reason)
+                writer.member("notify", notify ? nil : false)
                 writer.member("canceled_at", canceledAt)
             }
         }

@@ -60,6 +60,10 @@ public struct FieldReader {
         }
     }
 
+    package mutating func boolean(_ name: String) -> Bool? {
+        value(name, "must be true or false") { if case .bool(let value) = $0 { value } else { nil } }
+    }
+
     /// Reads an optional string that follows a rule.
     public mutating func text(
         _ name: String,

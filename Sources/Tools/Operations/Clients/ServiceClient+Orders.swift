@@ -16,11 +16,13 @@ extension ServiceClient {
     package func cancelOrder(
         _ id: UUIDv7,
         reason: String?,
-        unless: String? = nil
+        unless: String? = nil,
+        notify: Bool = true
     ) async throws(CommandError) -> JSONValue {
         let body = JSONWriter.object { writer in
             writer.member("reason", reason == "" ? nil : reason)
             writer.member("unless", unless)
+            writer.member("notify", notify ? nil : false)
         }
         return try await changeOrder(body, "/orders/\(id)/cancel")
     }

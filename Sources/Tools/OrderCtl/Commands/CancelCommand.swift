@@ -17,6 +17,7 @@ struct CancelCommand: AsyncParsableCommand {
     @Option(help: "The reason, one line of at most 500 characters.") var reason: String?
     @Option(help: "Do not cancel if the order has an event of this type, such as payment.completed.")
     var unless: String?
+    @Flag(inversion: .prefixedNo, help: "Whether the customer gets a message.") var notify: Bool = true
     @OptionGroup var location: LocationOptions
 
     func validate() throws {
@@ -28,7 +29,7 @@ struct CancelCommand: AsyncParsableCommand {
         let id = try orderID(order)
         let client = ServiceClient(try await location.locate())
         try await client.checkLiveness()
-        let canceled = try await client.cancelOrder(id, reason: reason, unless: unless)
+        let canceled = try await client.cancelOrder(id, reason: reason, unless: unless, notify: notify)
         Console.line(location.json ? LogText.escapedJSON(canceled.bytes) : "Order \(id) is canceled.")
     }
 }
