@@ -6,6 +6,8 @@ import Testing
 
 @Suite("Payments and shipping in a running system", .serialized, .broker, .tags(.postgreSQL))
 struct PaymentAndShippingTests {
+    private static let types = ["EVENT_TYPES": "order.reserved,payment.completed,payment.refunded"]
+
     @Test("orderctl publishes, cancels, ships and erases, and the log keeps what a worker publishes")
     func commands() async throws {
         let environment = ["EVENT_TYPES": "payment.completed,order.reserved"]
@@ -80,6 +82,108 @@ struct PaymentAndShippingTests {
             )
             #expect(try await system.count("events WHERE LOWER(body) LIKE '%mira%'", of: "order-service") == 0)
             #expect(try await system.count("event_timers WHERE body NOT LIKE '%Mira%'", of: "loyalty") == 1)
+        }
+    }
+
+    @Test("cancel --no-notify sends no message, also after a replay, and only its event has the member")
+    func silentCancellation() async throws {
+        try await PythonServer.run("smtp_server") { server in
+            try await Terminals.run { shop in
+                for program in ["order-service", "inventory-worker", "analytics-worker"] {
+                    try await shop.startReady(program)
+                }
+                try await shop.startReady("notification-worker", server.mailSettings)
+                let quiet = try await shop.order()
+                let ordinary = try await shop.order()
+                try await eventually("both are confirmed") { try server.mails().count == 2 }
+                try await shop.paste(
+                    "orderctl cancel \(quiet) --no-notify; orderctl cancel \(quiet); orderctl cancel \(ordinary)"
+                )
+                try await wait(for: "the cancellation has notify: false", of: quiet, in: shop)
+                try await shop.paste("orderctl events replay --to notification")
+                let resend = try await shop.orderctl("message", "resend", quiet, "--kind", "order-canceled")
+                #expect(resend.error.contains("notify: false"), "\(resend)")
+                try await shop.waitUntilIdle(["order-service"])
+                #expect(try server.mails().count == 3)
+                let select = "SELECT subject AS x FROM events WHERE body LIKE '%notify%'"
+                #expect(try await shop.rows(select, of: "order-service") == [quiet])
+                try await shop.waitForStatistics()
+                try await shop.paste("orderctl audit")
+            }
+        }
+    }
+
+    @Test("a payment in an unknown currency counts as 0, and is not a dead letter")
+    func unknownCurrency() async throws {
+        try await Terminals.run { shop in
+            try await shop.startReady("order-service", Self.types)
+            let order = try await shop.order()
+            for currency in ["DOGE", "points", "Fr.", "$"] {
+                try await pay(order, #"{"amount":1,"currency":"\#(currency)"}"#, in: shop)
+            }
+            let shown = try await shop.orderctl("show", order).output
+            #expect(shown.ranges(of: "the order's currency is USD").count == 3, "\(shown)")
+            #expect(try await shop.number("SELECT paid_minor AS x FROM orders", of: "order-service") == 100)
+            for program in ["inventory", "analytics", "notification"] { try await shop.startReady("\(program)-worker") }
+            try await shop.waitUntilIdle(["order-service"])
+            #expect(try await shop.messages(in: "order-service.dead") == 0)
+        }
+    }
+
+    @Test("with the guide's filter, cash on delivery has no deadline, and a payment books only an unshipped order")
+    func cashOnDelivery() async throws {
+        let guide = try DocumentationPage.read("Sources/Manual/Guides/Fulfillment.md")
+        let settings = try #require(guide.firstMatch(of: /worker:\n  filter: .*/)).0
+        try await Terminals.run { shop in
+            try await shop.paste("mkdir -p Config; cat >Config/fulfillment-worker.yaml <<'END'\n\(settings)\nEND")
+            let address = try await shop.startReady("order-service", Self.types).address()
+            try await startFulfillment(calling: address, in: shop)
+            let body = #"{"metadata":{"payment_method":"cod"},"items":[{"sku":"1","quantity":1,"price":1}]}"#
+            let sent = try await shop.place(body, at: address).accepted()
+            let unsent = try await shop.place(body, at: address).accepted()
+            try await wait(for: "Not paid in time", of: shop.order(), in: shop)
+            try await eventually("both stay reserved") {
+                try await shop.count("orders WHERE status = 'reserved'", of: "order-service") == 2
+            }
+            try await shop.paste("orderctl ship \(sent)")
+            for order in [sent, unsent] { try await pay(order, "{}", in: shop) }
+            try await wait(for: "Not booked: the order is shipped", of: sent, in: shop)
+            try await eventually("the other one is shipped, too") {
+                try await shop.count("orders WHERE status = 'shipped'", of: "order-service") == 2
+            }
+        }
+    }
+
+    @Test("a deadline has its own result if order.canceled arrives before the response to its request")
+    func overtakenDeadline() async throws {
+        try await Terminals.run { shop in
+            let address = try await shop.startReady("order-service", Self.types).address()
+            let port = try #require(address.firstMatch(of: /:([0-9]+)/)).1
+            try await FaultProxy.with(upstream: #require(UInt16(port))) { proxy in
+                await proxy.apply(.delay(.seconds(2)), to: [.toClient])
+                try await startFulfillment(calling: "http://127.0.0.1:\(proxy.port)", in: shop)
+                let order = try await shop.order()
+                try await wait(for: "Canceled", of: order, in: shop)
+                let shown = try await shop.orderctl("show", order).output
+                #expect(!shown.contains("timer"), "\(shown)")
+            }
+        }
+    }
+
+    private func startFulfillment(calling address: String, in shop: Terminals) async throws {
+        try await shop.startReady("inventory-worker")
+        try await shop.startReady("fulfillment-worker", ["ORDER_SERVICE_URL": address, "PAYMENT_DEADLINE": "1s"])
+    }
+
+    private func pay(_ order: String, _ data: String, in shop: Terminals) async throws {
+        try await shop.paste("orderctl events publish payment.completed --subject \(order) --data '\(data)'")
+    }
+
+    private func wait(for text: String, of order: String, in shop: Terminals) async throws {
+        var shown = ""
+        try await eventually(every: .milliseconds(300), "the order shows \(text): \(shown)") {
+            shown = try await shop.orderctl("show", order).output
+            return shown.contains(text)
         }
     }
 }
