@@ -72,7 +72,8 @@ public struct CatalogFile: Sendable {
             try self.init(rest, reader)
             let alternative: String = options.skipFlag.map { ", or add \($0)" } ?? ""
             let advice: String = "The column stockOnHand is not used. To use it, correct these rows\(alternative):"
-            warnings = [advice] + error.problems + warnings
+            // Naming the column, as the warning about a missing count advises, would only get the file refused.
+            warnings = [advice] + error.problems + warnings.filter { !$0.contains("no column for stock;") }
             return
         }
         if case .failure(let error) = table, let flag = options.skipFlag,

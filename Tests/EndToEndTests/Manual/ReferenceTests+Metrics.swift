@@ -34,7 +34,7 @@ extension ReferenceTests {
         let dashboard = try #require(state.dashboard?.split(separator: "/?").first)
         for address in [state.order_service, String(dashboard)] + workers {
             let text = try await system.http.send(HTTPRequest("GET", "\(address)/metrics")).text
-            for family in text.matches(of: /# TYPE (\S+) (\S+)\n([^\n]+)/) {
+            for family in text.matches(of: /# TYPE (\S+) (\S+)\n([^#\n][^\n]*)/) {
                 let labels = family.3.matches(of: /([a-z_]+)="/).map(\.1).filter { $0 != "le" }
                 metrics[String(family.1)] = "\(family.2) \(labels.sorted())"
             }

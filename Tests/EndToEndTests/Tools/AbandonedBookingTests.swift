@@ -50,8 +50,8 @@ struct AbandonedBookingTests {
             try shop.carrier.control("{}")
             let remedy = try #require(try await system.finding(discarded).remedy)
             try await system.paste(remedy)
-            let selection = try #require(remedy.firstMatch(of: /--id [0-9a-f-]+/)).0
-            try await system.paste("orderctl dead-letters replay fulfillment \(selection)")
+            let replay = try #require(remedy.firstMatch(of: /orderctl dead-letters replay [^`]+/)).0
+            try await system.paste(String(replay))
             try await system.paste("orderctl ship \(purged); orderctl cancel \(taken)")
             try await shop.waitUntilShipped([discarded, purged])
             #expect(try await reported(in: system.paste("orderctl doctor").output).isEmpty)

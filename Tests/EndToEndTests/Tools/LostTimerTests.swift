@@ -103,7 +103,7 @@ struct LostTimerTests {
         try await ShippingShop.run { shop in
             let system = shop.terminals
             _ = try await loseBookings(shop)
-            try await shop.startWorker()
+            let worker = try await shop.startWorker()
             let (dashboard, url) = try await system.startDashboard(["DASHBOARD_CHECK_INTERVAL": "2s"])
             func shows(_ count: Double) async throws -> Bool {
                 let metric = try await system.metric(
@@ -114,6 +114,11 @@ struct LostTimerTests {
                 return metric == count && page.contains("orderctl timers resend fulfillment") == (count > 0)
             }
             try await eventually(within: .seconds(60), "they are reported") { try await shows(3) }
+            await worker.stop()
+            try await eventually("the banner stays without a worker") {
+                try await system.http.send(HTTPRequest("GET", url)).text.contains("an earlier check found")
+            }
+            try await shop.startWorker()
             try await system.paste("orderctl timers resend fulfillment")
             try await eventually(within: .seconds(60), "the report is gone") { try await shows(0) }
             #expect(dashboard.count("A service has lost timers") == 1)

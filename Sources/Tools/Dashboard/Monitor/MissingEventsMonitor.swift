@@ -13,8 +13,6 @@ actor MissingEventsMonitor {
     private(set) var report: MissingEventsReport = MissingEventsReport()
     /// The command of each service's last finding. It stays while the service cannot be checked, so that it is logged only once.
     private var commands: [String: String] = [:]
-    /// The same for the lost timers of each service.
-    private var lostTimers: [String: Finding] = [:]
 
     init(
         locate: @escaping @Sendable () async throws -> SystemLocation,
@@ -36,15 +34,14 @@ actor MissingEventsMonitor {
             location.dashboard.trustDatabase()
             let start: ContinuousClock.Instant = .now
             let known: KnownServices = await KnownServices(ServiceClient(location), timeout: .seconds(5))
-            let new: MissingEventsReport = await MissingEventsCheck(location, deadLetters: deadLetters).run(known)
+            var new: MissingEventsReport = await MissingEventsCheck(location, deadLetters: deadLetters).run(known)
             try Task.checkCancellation()
             if new.failure == nil { commands = commands.filter { known.names.contains($0.key) } }
-            lostTimers = lostTimers.filter { known.names.contains($0.key) }
+            new.timers.keepFindings(of: report.timers, services: known.names)
             record(new.timers)
             record(new)
             let isUrgent: Bool =
-                !commands.isEmpty || new.failure != nil || new.lostDecisions != nil || !lostTimers.isEmpty
-                || !new.timers.abandonedBookings.isEmpty
+                !commands.isEmpty || new.failure != nil || new.lostDecisions != nil || !new.timers.findings.isEmpty
             let next: ContinuousClock.Instant = start + (isUrgent ? min(interval, Self.shortInterval) : interval)
             try await Task.sleep(until: max(next, .now + .seconds(1)))
         }
@@ -54,11 +51,11 @@ actor MissingEventsMonitor {
         func metadata(_ finding: Finding) -> Logger.Metadata {
             ["service": "\(finding.check)", "detail": "\(finding.detail)", "remedy": "\(finding.remedy ?? "")"]
         }
-        lostTimers = lostTimers.filter { new.counts[$0.key] != 0 }
-        for loss in new.losses where lostTimers.updateValue(loss, forKey: loss.check) != loss {
+        let logged: [Finding] = report.timers.findings
+        for loss in new.losses where !logged.contains(loss) {
             logger.error("A service has lost timers", metadata: metadata(loss))
         }
-        for booking in new.abandonedBookings where !report.timers.abandonedBookings.contains(booking) {
+        for booking in new.abandonedBookings where !logged.contains(booking) {
             logger.warning("A paid order will not be shipped", metadata: metadata(booking))
         }
     }

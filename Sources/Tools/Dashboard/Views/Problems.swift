@@ -130,8 +130,13 @@ struct Problems {
 
     private static func problems(in timers: TimerReport) -> [Problem] {
         let bookings: ArraySlice<Finding> = timers.abandonedBookings.prefix(5)
-        let shown: [Problem] = (timers.losses + bookings)
+        var shown: [Problem] = (timers.losses + bookings)
             .map { Problem("\($0.check): \($0.detail). Run: \($0.remedy ?? "")", isError: $0.state == .problem) }
+        shown += timers.earlierLosses.map {
+            Problem(
+                "\($0.check): an earlier check found that \($0.detail). Unless that is repaired, run: \($0.remedy ?? "")"
+            )
+        }
         guard timers.abandonedBookings.count > bookings.count else { return shown }
         let text = "\(timers.abandonedBookings.count) paid orders will not be shipped; `orderctl doctor` lists all"
         return shown + [Problem(text, isError: false)]

@@ -9,6 +9,8 @@ struct AbandonedBookings: Sendable {
         var warnings: [Finding] = []
         /// Why there may be further such orders.
         var gap: String?
+        /// The warnings that were neither confirmed nor ruled out.
+        var undecided: [Finding] = []
     }
 
     private struct Booking {
@@ -36,13 +38,17 @@ struct AbandonedBookings: Sendable {
             let repairs: RepairHistory? = try await client.location.repairHistory()
             var others: [Booking] = []
             for booking in orders.compactMap({ Self.failedBooking(of: $0, repairs) }) {
-                if repairs?.isSetAside(booking.id, for: Self.service) == true {
-                    result.warnings.append(Self.warning(about: booking, isDiscarded: true))
+                if let time = repairs?.timeOfDiscard(of: booking.id, for: Self.service) {
+                    result.warnings.append(
+                        Self.warning(about: booking, canRestore: time + RepairStore.retention > .now)
+                    )
                 } else {
                     others.append(booking)
                 }
             }
-            result.warnings += try await lost(among: others).map { Self.warning(about: $0, isDiscarded: false) }
+            result.undecided = others.map { Self.warning(about: $0, canRestore: false) }
+            result.warnings += try await lost(among: others).map { Self.warning(about: $0, canRestore: false) }
+            result.undecided = []
         } catch {
             result.gap = JobPlaceReader.Unreadable.reason(for: error)
         }
@@ -102,17 +108,21 @@ struct AbandonedBookings: Sendable {
         return Booking(order: order.order.id, id: repairs?.lastCopy(of: id, for: service) ?? id, lastOutcome: last.at)
     }
 
-    private static func warning(about booking: Booking, isDiscarded: Bool) -> Finding {
+    private static func warning(about booking: Booking, canRestore: Bool) -> Finding {
         let order: String = booking.order
         let restore = "orderctl dead-letters restore \(service)"
-        let byHand = "book the parcel yourself and run `orderctl ship \(order)`, or run `orderctl cancel \(order)`"
+        let replay = "orderctl dead-letters replay \(service) --id \(booking.id)"
+        // After a timeout or a server error, the carrier may have booked the parcel.
+        let byHand: String =
+            "book the parcel yourself unless the carrier has it, and run `orderctl ship \(order)`; "
+            + "or run `orderctl cancel \(order)`"
         return .warning(
             service,
             "order \(order) is reserved and paid, but will not be shipped: its booking has failed, and "
-                + (isDiscarded ? "the dead letter was discarded" : "is no longer a dead letter"),
-            isDiscarded
-                ? "\(restore)  # restores all discards of the past week; then replay --id \(booking.id). Or \(byHand)"
-                : "orderctl show \(order)  # then \(byHand). Only a discard can be undone, with `\(restore)`"
+                + (canRestore ? "the dead letter was discarded" : "is no longer a dead letter"),
+            canRestore
+                ? "\(restore)  # restores all discards of the past week; then run `\(replay)`. Or \(byHand)"
+                : "orderctl show \(order)  # shows the error. Then \(byHand). `\(restore)` undoes only a discard of the past week"
         )
     }
 }

@@ -5,7 +5,7 @@ package struct MissingEventsReport: Sendable {
     /// Why the events could not be read.
     package private(set) var failure: String?
     var results: [String: MissingEventsSearch.Result] = [:]
-    package internal(set) var timers: TimerReport = TimerReport()
+    package var timers = TimerReport()
     private var scope: String = ""
 
     /// Before the first check.

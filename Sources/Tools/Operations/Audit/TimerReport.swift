@@ -5,6 +5,9 @@ package struct TimerReport: Sendable {
     private var lost: [String: [LostTimers.Timer]] = [:]
     /// One warning per order.
     package private(set) var abandonedBookings: [Finding] = []
+    private var undecidedBookings: [Finding] = []
+    /// The last findings of services that could not be checked again.
+    package private(set) var earlierLosses: [Finding] = []
     /// What was left out, each with the reason.
     private(set) var notChecked: [String] = []
 
@@ -12,6 +15,15 @@ package struct TimerReport: Sendable {
     package var counts: [String: Int] { lost.mapValues(\.count) }
 
     package var losses: [Finding] { lost.sorted { $0.key < $1.key }.compactMap { .lost($0.value, of: $0.key) } }
+
+    package var findings: [Finding] { losses + earlierLosses + abandonedBookings }
+
+    /// Keeps the findings that this check could not repeat, so that a backlog or a stopped worker does not hide them.
+    package mutating func keepFindings(of previous: TimerReport, services: [String]) {
+        earlierLosses = (previous.losses + previous.earlierLosses)
+            .filter { lost[$0.check] == nil && services.contains($0.check) }
+        abandonedBookings += undecidedBookings.filter(previous.abandonedBookings.contains)
+    }
 
     @concurrent static func read(
         _ known: KnownServices,
@@ -35,6 +47,7 @@ package struct TimerReport: Sendable {
             }
         }
         report.abandonedBookings = await bookings.warnings
+        report.undecidedBookings = await bookings.undecided
         if let gap = await bookings.gap { report.notChecked.append("\(AbandonedBookings.subject), because \(gap)") }
         report.notChecked.sort()
         return report

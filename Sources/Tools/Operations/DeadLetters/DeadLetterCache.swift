@@ -19,6 +19,7 @@ package final class DeadLetterCache: Sendable {
     private struct Reading {
         let ids: Set<String>
         let count: Int
+        let time: ContinuousClock.Instant = .now
         let answered: [Subject: Set<Question>]
     }
 
@@ -32,6 +33,9 @@ package final class DeadLetterCache: Sendable {
     }
 
     /// Calls `read` only if the number of dead letters has changed, or if one of the questions is new.
+    ///
+    /// For bookings, it also does so once per hour. A new dead letter can take the place of a deleted booking, and unlike a new
+    /// event, it raises no question.
     func ids(
         for subject: Subject,
         of service: String,
@@ -41,6 +45,7 @@ package final class DeadLetterCache: Sendable {
     ) async rethrows -> Set<String> {
         let last: Reading? = readings.withLock { $0[service] }
         var answered: [Subject: Set<Question>] = last?.answered ?? [:]
+        if subject == .bookings, let last, last.time + .seconds(3_600) < .now { answered[subject] = nil }
         if let last, last.count == count, questions.isSubset(of: answered[subject] ?? []) { return last.ids }
         let ids: Set<String> = try await read()
         answered[subject] = questions

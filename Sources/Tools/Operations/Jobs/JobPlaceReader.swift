@@ -13,7 +13,8 @@ struct JobPlaceReader {
         let reason: String
 
         static func reason(for error: any Error) -> String {
-            (error as? Unreadable)?.reason ?? "of an error: \(error)"
+            if error is DeadLettersInUse { return "another client is using its dead letters" }
+            return (error as? Unreadable)?.reason ?? "of an error: \(error)"
         }
     }
 

@@ -59,7 +59,7 @@ package struct LostTimers: Sendable {
             case .notChecked(let reason):
                 throw CommandError.negativeResult(
                     "The queues of \(service) may contain its timers, because \(reason). Nothing was sent. Try again "
-                        + "when its workers have handled all events."
+                        + "when that has changed, or when its queues are empty."
                 )
             }
         }
