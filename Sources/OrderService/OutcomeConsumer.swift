@@ -15,9 +15,14 @@ struct OutcomeConsumer: Sendable {
     let journeys: JourneyStore
 
     func worker(_ settings: OrderServiceSettings, _ context: ProgramContext) -> Worker {
-        Worker(
+        var definition = WorkerDefinition(
             service: Topology.orderServiceName,
-            handlers: handlers(settings.eventTypes, DatabaseGuard(logger: context.logger, metrics: context.metrics)),
+            handlers: handlers(settings.eventTypes, DatabaseGuard(logger: context.logger, metrics: context.metrics))
+        )
+        definition.topology = .orderService(retry: settings.retry, types: settings.eventTypes.external)
+        definition.origins = ForgedEvents(database: database).check
+        return Worker(
+            definition,
             settings: WorkerSettings(
                 // Each message contains up to 256 outcomes.
                 prefetch: 32,
@@ -29,8 +34,6 @@ struct OutcomeConsumer: Sendable {
             ),
             broker: settings.broker.named("outcomes").identifying(settings.database),
             database: database,
-            topology: .orderService(retry: settings.retry, types: settings.eventTypes.external),
-            origins: ForgedEvents(database: database).check,
             metrics: context.metrics,
             logger: context.logger
         )

@@ -29,8 +29,7 @@ struct LeastPrivilegeTests {
         logger: Logger = quiet
     ) throws -> Worker {
         Worker(
-            service: service,
-            handlers: [handler.handler],
+            WorkerDefinition(service: service, handlers: [handler.handler]),
             settings: WorkerSettings(concurrency: 2, retry: try RetrySchedule(delays: delays)),
             broker: try PermissionRig().settings(service),
             database: try Database.open(

@@ -19,13 +19,13 @@ struct TimerRelayTests {
 
     private func worker(_ rig: WorkerRig, _ database: Database, handlers: [EventHandler]) throws -> Worker {
         let filter = try EventFilter("false")
+        var definition = WorkerDefinition(service: rig.service, handlers: handlers)
+        definition.hasTimers = true
         return Worker(
-            service: rig.service,
-            handlers: handlers,
+            definition,
             settings: WorkerSettings(retry: rig.retry, exchange: rig.exchange, outcomesExchange: nil, filter: filter),
             broker: try .suite(),
             database: database,
-            hasTimers: true,
             metrics: PrometheusRegistry(),
             logger: quiet
         )

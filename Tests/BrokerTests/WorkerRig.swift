@@ -79,8 +79,7 @@ struct WorkerRig: Sendable {
         logger: Logger = quiet
     ) throws -> Worker {
         Worker(
-            service: service,
-            handlers: handlers ?? [handler.handler],
+            WorkerDefinition(service: service, handlers: handlers ?? [handler.handler]),
             settings: WorkerSettings(
                 prefetch: prefetch,
                 concurrency: 4,

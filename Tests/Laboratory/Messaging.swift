@@ -133,8 +133,7 @@ struct Consume: AsyncParsableCommand {
             defer { try? FileManager.default.removeItem(at: directory) }
             let location = DatabaseLocation.sqlite(path: directory.appending(path: "worker.db").path)
             let worker = Worker(
-                service: name,
-                handlers: [counter.handler],
+                WorkerDefinition(service: name, handlers: [counter.handler]),
                 settings: WorkerSettings(prefetch: prefetch, retry: retry, exchange: "\(name).events"),
                 broker: try brokerSettings(),
                 database: try Database.open(location, migrations: [PoisonMessages.migration]),

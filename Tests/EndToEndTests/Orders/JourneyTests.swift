@@ -47,8 +47,7 @@ struct JourneyTests {
     /// Runs the courier on the system's broker.
     private func withCourier(_ system: OrderSystem, _ body: () async throws -> Void) async throws {
         let worker = Worker(
-            service: "courier",
-            handlers: [courier],
+            WorkerDefinition(service: "courier", handlers: [courier]),
             settings: WorkerSettings(retry: try RetrySchedule(delays: [.milliseconds(300)])),
             broker: BrokerSettings(
                 endpoints: try Endpoint.parseList(try system.state().rabbitmq),

@@ -52,7 +52,8 @@ public final class CircuitBreaker: Sendable {
     public let name: String
     private let state: Mutex<State>
     /// What each event waits for, by its id, unless its call is running.
-    let waits: Mutex<[String: Wait]> = Mutex([:])
+    private let waits: Mutex<[String: Wait]> = Mutex([:])
+    var waitingEvents: [String: Wait] { waits.withLock { $0 } }
     /// The longest time that an event waits in the worker. After that, it waits in a retry queue, which does not use up
     /// an attempt.
     ///

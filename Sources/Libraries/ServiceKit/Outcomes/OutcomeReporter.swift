@@ -46,6 +46,30 @@ final class OutcomeReporter: Sendable {
         )
     }
 
+    /// Reports how the event's current attempt has ended.
+    ///
+    /// - Parameter delay: The time until its next attempt.
+    func report(
+        _ event: EventEnvelope,
+        _ state: JobState,
+        at now: Timestamp = .now,
+        after delay: Duration? = nil,
+        detail: String? = nil
+    ) {
+        report(
+            Outcome(
+                eventID: event.id,
+                eventType: event.type,
+                subject: event.subject,
+                state: state,
+                attempt: event.attempts + 1,
+                at: now,
+                nextAt: delay.map { now + $0 },
+                detail: detail
+            )
+        )
+    }
+
     func report(_ outcome: Outcome) {
         let count: Int = buffer.withLock { buffer in
             if buffer.count >= Self.bufferLimit {

@@ -1,7 +1,6 @@
 import Hummingbird
 import OrderEvents
 import RabbitMQ
-import Synchronization
 
 /// The routes with which `orderctl jobs` lists and changes the running jobs of this worker, and the timers of its service.
 ///
@@ -58,15 +57,11 @@ struct LiveJobRoutes: Sendable {
         // First, because an event moves from here to a handler.
         let prefetched: [String]? =
             withPrefetched ? worker.consumer.prefetched.compactMap { try? EventEnvelope($0).id } : nil
-        // A message that cannot be decoded never reaches a handler; the worker makes it a dead letter.
-        let jobs: [(event: EventEnvelope, start: ContinuousClock.Instant, tag: DeliveryTag)] = worker.inProgress
-            .withLock { Array($0.values) }
-            .compactMap { delivery, start in (try? EventEnvelope(delivery)).map { ($0, start, delivery.tag) } }
-            .filter { event, _, _ in subject == nil || event.subject == subject }
-        let refused: Set<DeliveryTag> = worker.refusedDeadLetters.withLock { $0 }
+        let jobs = worker.inProgress.jobs.filter { subject == nil || $0.event.subject == subject }
+        let refused: Set<DeliveryTag> = worker.copies.refusedDeadLetters
         let stoppable: Set<String> = attempts.stoppableEvents
         let waits: [String: CircuitBreaker.Wait] = breakers.reduce(into: [:]) { all, breaker in
-            all.merge(breaker.waits.withLock { $0 }) { $1 }
+            all.merge(breaker.waitingEvents) { $1 }
         }
         return Response.json { json in
             json.member("worker", name)
@@ -83,7 +78,7 @@ struct LiveJobRoutes: Sendable {
                 json.member("attempt", job.event.attempts + 1)
                 json.member("running_ms", job.start.duration(to: .now).milliseconds)
                 let cause: CircuitBreaker.Wait.Cause? =
-                    refused.contains(job.tag) ? .deadLetterQueue : waits[job.event.id]?.cause
+                    refused.contains(job.delivery.tag) ? .deadLetterQueue : waits[job.event.id]?.cause
                 json.member("waits_for", cause?.rawValue)
                 json.member("rate_limit", waits[job.event.id]?.rateLimit)
                 json.member("can_stop", stoppable.contains(job.event.id))
@@ -95,13 +90,10 @@ struct LiveJobRoutes: Sendable {
 
     /// Returns the job's state afterwards; nil if it has no handler that can be stopped.
     private func stop(_ id: String) async throws -> JobState? {
-        func tags() -> [DeliveryTag] {
-            worker.inProgress.withLock { $0 }.filter { (try? EventEnvelope($0.value.delivery))?.id == id }.map(\.key)
-        }
-        let stopped: [DeliveryTag] = tags()
+        let stopped: [DeliveryTag] = worker.inProgress.jobs.filter { $0.event.id == id }.map(\.delivery.tag)
         guard attempts.stop(id) else { return try await result(of: id) }
         let deadline: ContinuousClock.Instant = .now + Self.timeout
-        while worker.inProgress.withLock({ all in stopped.contains { all[$0] != nil } }) {
+        while stopped.contains(where: worker.inProgress.contains) {
             guard .now < deadline else { return .unknown }
             try await Task.sleep(for: .milliseconds(20))
         }

@@ -40,6 +40,11 @@ package final class PoisonMessages: Sendable {
         returns(of: delivery) >= suspiciousReturns || delivery.headers[RetryHeaders.crashes] != nil
     }
 
+    /// Whether its handler has exceeded `worker.deadline` before, and it was not returned often enough to suggest a crash.
+    static func hasOnlyHung(_ delivery: Delivery) -> Bool {
+        delivery.headers[RetryHeaders.hung] != nil && returns(of: delivery) < suspiciousReturns
+    }
+
     private struct State {
         var running = 0
         var isExclusive = false

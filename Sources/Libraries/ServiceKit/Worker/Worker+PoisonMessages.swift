@@ -1,6 +1,5 @@
 import Logging
 import RabbitMQ
-import Synchronization
 
 /// Messages that may crash or hang their worker. `PoisonMessages` explains how they are recognized.
 extension Worker {
@@ -50,12 +49,13 @@ extension Worker {
 
     /// Publishes a copy in place of a message that was returned often, before the broker dead-letters the original.
     private func republish(_ delivery: Delivery, _ event: EventEnvelope) async {
-        guard await replace(delivery, event, with: freshCopy(of: delivery)) else { return }
-        metrics.count(.republished)
-        logger.warning(
-            "High redelivery count, no crash recorded: republished with a fresh count",
-            metadata: ["event": "\(event.id)"]
-        )
+        await replace(delivery, event, with: copies.freshCopy(of: delivery)) {
+            metrics.count(.republished)
+            logger.warning(
+                "High redelivery count, no crash recorded: republished with a fresh count",
+                metadata: ["event": "\(event.id)"]
+            )
+        }
     }
 
     /// Counts a crash of the worker as a failed attempt.
@@ -70,12 +70,13 @@ extension Worker {
         }
         var delivery = delivery
         delivery.properties.headers[RetryHeaders.crashes] = .int64(Int64(crashes))
-        guard await scheduleRetry(delivery, event, error, after: delay) else { return }
-        metrics.count(.crashed)
-        logger.warning(
-            "Event crashed its worker and is scheduled for retry",
-            metadata: metadata(event.id, attempts, error)
-        )
+        await retry(delivery, event, error, after: delay) {
+            metrics.count(.crashed)
+            logger.warning(
+                "Event crashed its worker and is scheduled for retry",
+                metadata: metadata(event.id, attempts, error)
+            )
+        }
     }
 
     // MARK: - Hung handlers
@@ -86,17 +87,16 @@ extension Worker {
         consumer.cancel()
         let ids: Set<String> = Set(events.map(\.eventID))
         await withTaskGroup { group in
-            for var delivery in inProgress.withLock({ $0.values.map(\.delivery) }) {
-                guard let event = try? EventEnvelope(delivery), ids.contains(event.id) else { continue }
+            for job in inProgress.jobs where ids.contains(job.event.id) {
+                var delivery = job.delivery
                 delivery.properties.headers[RetryHeaders.hung] = .bool(true)
                 group.addTask { [self, delivery] in
                     // It is unknown which event of a batch is the cause, so none uses up an attempt.
                     guard ids.count == 1 else {
-                        _ = await replace(delivery, event, with: freshCopy(of: delivery))
-                        return
+                        return await replace(delivery, job.event, with: copies.freshCopy(of: delivery))
                     }
-                    let error: String = "the handler did not return within \(deadline.text) (worker.deadline)"
-                    await retry(delivery, event, error, after: nil)
+                    let error = "the handler did not return within \(deadline.text) (worker.deadline)"
+                    await settle(delivery, job.event, after: .returned(.retry(error)))
                 }
             }
         }

@@ -1,11 +1,24 @@
 import Logging
 import OrderEvents
-import RabbitMQ
+package import RabbitMQ
 import ServiceLifecycle
-import Synchronization
 
 /// The lifetime of a worker: its connections, the tasks that take deliveries, and the drain.
 extension Worker {
+    /// The state of the connections: that of the consumer, or that of the publisher if the consumer is connected.
+    package var status: ConnectionStatus { consumer.status.isOpen ? publisher.status : consumer.status }
+
+    /// The reason if this worker never consumes, because the others use another database.
+    var databaseConflict: String? { consumer.hasConflict ? definition.databaseID?.conflict : nil }
+
+    var brokerHealth: HealthCheck {
+        // While a queue refuses messages, the publisher reconnects from time to time.
+        if consumer.status.isOpen, !copies.refusedDeadLetters.isEmpty {
+            return .failing("waiting for room in \(service.deadLetters)")
+        }
+        return status.isOpen ? .ok : .failing("\(status)")
+    }
+
     /// Runs until a graceful shutdown or cancellation.
     ///
     /// On shutdown, the worker stops consuming, finishes the events in progress within `worker.drain`, acks them and
@@ -20,7 +33,7 @@ extension Worker {
             }
             await withTaskGroup(of: Void.self) { reporting in
                 reporting.addTask { [reporter] in await reporter?.run() }
-                if let record, let reporter {
+                if let record = definition.record, let reporter {
                     reporting.addTask {
                         await reporter.announce(record, database: self.database) { self.status.isOpen }
                     }
@@ -53,8 +66,9 @@ extension Worker {
                 group.addTask { [self] in
                     // After the drain timeout, the consumer still has events that were prefetched.
                     while !Task.isCancelled, let delivery = await consumer.next() {
+                        metrics.countResubscriptions(consumer.resubscriptions)
                         await process(delivery.restartingRetries())
-                        while let kept = keptEvents.withLock({ $0.removeValue(forKey: delivery.tag) }),
+                        while let kept = copies.takeKeptEvent(delivery.tag),
                             !Task.isShuttingDownGracefully, !Task.isCancelled
                         {
                             await process(kept)
@@ -84,36 +98,19 @@ extension Worker {
         while !Task.isCancelled, let delivery = await consumer.next() {
             prefetched.append(delivery.restartingRetries())
         }
-        // A copy would hide the exchange of its original. The broker returns the others, also those that cannot be decoded.
-        await returnToQueue(prefetched.filter { (try? needsOriginCheck($0, EventEnvelope($0))) == false })
+        // The broker requeues the others. An event whose origin must be checked needs its exchange, which a copy does not have.
+        let copyable: [Delivery] = prefetched.filter { delivery in
+            guard let event = try? EventEnvelope(delivery) else { return false }
+            return definition.originCheck(for: event, from: delivery.exchange) == nil
+        }
+        await copies.returnToQueue(copyable)
     }
 
     private func logDrainTimeout() {
-        let ids: [String] = inProgress.withLock { $0.values.map(\.delivery) }.compactMap { try? EventEnvelope($0).id }
-            .sorted()
+        let ids: [String] = inProgress.jobs.map(\.event.id).sorted()
         logger.warning(
             "Drain timeout: unfinished events return to the queue",
             metadata: ["count": "\(ids.count)", "events": "\(ids.prefix(100).joined(separator: ","))"]
         )
-    }
-
-    /// Replaces messages with copies while the worker stops. The broker would count a requeued message as returned, like
-    /// one of a worker that has crashed. If it does not confirm a copy, the original is requeued nevertheless.
-    func returnToQueue(_ deliveries: [Delivery]) async {
-        let deliveries: [Delivery] = deliveries.filter { !consumer.isStale($0.tag) }
-        var outcomes: [PublishOutcome] = []
-        if !deliveries.isEmpty, publisher.status.isOpen, returnsCopies.load(ordering: .relaxed) {
-            let copies: [OutgoingMessage] = deliveries.map(freshCopy)
-            // Unstructured because the drain timeout has canceled this task.
-            outcomes = await Task { await publisher.publish(contentsOf: copies, within: .seconds(3)) }.value
-            if !outcomes.allSatisfy(\.isConfirmed) { returnsCopies.store(false, ordering: .relaxed) }
-        }
-        for (index, delivery) in deliveries.enumerated() {
-            consumer.settle(
-                delivery.tag,
-                index < outcomes.count && outcomes[index].isConfirmed ? .acknowledge : .requeue
-            )
-            metrics.count(.requeued)
-        }
     }
 }

@@ -208,17 +208,10 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
             .string(setup.subscriptions.awaited.joined(separator: ","))
         setup.shareHandlers(settings.worker(for: setup).concurrency)
         let worker = Worker(
-            service: service,
-            handlers: setup.handlers,
+            WorkerDefinition(service: service, setup, leases: leases),
             settings: settings.worker(for: setup),
             broker: broker,
             database: database,
-            durableOutcomes: setup.durableOutcomes,
-            hasTimers: true,
-            repeatingTimers: setup.repeatingTimers,
-            record: setup.record,
-            databaseID: setup.databaseID,
-            isHandledElsewhere: { await leases.isHandled($0) },
             metrics: context.metrics,
             logger: logger
         )

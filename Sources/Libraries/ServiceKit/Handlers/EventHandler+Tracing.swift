@@ -1,0 +1,33 @@
+import OrderEvents
+import Tracing
+
+extension EventHandler {
+    /// Calls the handler in a span that continues the trace of the event.
+    func call(
+        _ event: EventEnvelope,
+        from queue: String,
+        isTraced: Bool
+    ) async throws(UndecodableEvent) -> HandlerReport {
+        let context = EventContext(envelope: event)
+        guard OTLPTracer.isEnabled, isTraced else { return try await handle(context) }
+        let result = await OTLPTracer.withSpan(
+            "process \(queue)",
+            ofKind: .consumer,
+            in: event.traceContext
+        ) { span -> Result<HandlerReport, UndecodableEvent> in
+            if let span { event.describe(span, queue: queue) }
+            do throws(UndecodableEvent) {
+                let report: HandlerReport = try await handle(context)
+                var error: String? = report.result.error
+                // A failed call is an error even if it does not count as an attempt.
+                if case .postpone(let reason, _) = report.result, report.note?.failure != nil { error = reason }
+                if let error { span?.setStatus(SpanStatus(code: .error, message: error)) }
+                return .success(report)
+            } catch {
+                span?.setStatus(SpanStatus(code: .error, message: error.description))
+                return .failure(error)
+            }
+        }
+        return try result.get()
+    }
+}

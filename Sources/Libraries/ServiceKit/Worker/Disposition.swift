@@ -1,0 +1,76 @@
+import ServiceLifecycle
+
+/// How a worker settles a delivery: the decision between ack, retry and dead letter.
+///
+/// A `delay` is that of a retry queue. If it is nil, there is none, and the copy goes to the end of the service's queue. A `pause`
+/// is a wait in the worker, without which the event would circulate as fast as the broker delivers it.
+enum Disposition: Equatable {
+    case acknowledge(JobState, detail: String?)
+    /// Acks the message, and reports that the filter has skipped it.
+    case skip
+    /// Acks a message for which no worker has a handler.
+    case ignore
+    case retry(error: String, delay: Duration)
+    /// Retries without counting the attempt. The reason is for the log, and the detail for the journey.
+    case postpone(reason: String, detail: String, pause: Duration, delay: Duration?)
+    /// Leaves the event to another worker. This reports no outcome, because none would follow if the handler has been removed.
+    case passOn(pause: Duration, delay: Duration?)
+    /// Lets other events go first. During an outage, the detail reports that the event waits for its server.
+    case moveToEndOfQueue(detail: String?)
+    case deadLetter(DeadLetterReason, error: String)
+    /// Publishes a copy, because the broker counts a requeued message like one of a worker that has crashed.
+    case returnBeforeStopping
+    case requeue
+    case leaveUnsettled
+
+    enum Shutdown {
+        case notBegun, graceful, canceled
+
+        /// That of the current task. A graceful shutdown stays graceful when the drain timeout cancels the task.
+        static var current: Shutdown {
+            if Task.isShuttingDownGracefully { .graceful } else if Task.isCancelled { .canceled } else { .notBegun }
+        }
+    }
+
+    /// - Parameter attempt: The number of this attempt, starting at 1.
+    init(after run: HandlerRun, attempt: Int, schedule: RetrySchedule, shutdown: Shutdown) {
+        switch run {
+        case .returned(.done(let detail), _): self = .acknowledge(.done, detail: detail)
+        case .returned(.rejected(let detail), _): self = .acknowledge(.rejected, detail: detail)
+        case .returned(.retry(let error, var requested), let note):
+            // A server's `Retry-After` only extends the delay, whereas a handler may shorten it.
+            if note?.failure?.isDeclaredOutage == false {
+                requested = requested.map { max($0, schedule.delay(afterAttempts: attempt) ?? .zero) }
+            }
+            let delay: Duration? = schedule.delay(afterAttempts: attempt, requested: requested)
+            self = delay.map { .retry(error: error, delay: $0) } ?? .deadLetter(.exhausted, error: error)
+        case .returned(.postpone(let reason, let requested), let note):
+            let delay: Duration? = schedule.delay(roundingUp: requested)
+            let detail: String = note == nil ? reason : Outcome.detail(waitingForServer: reason)
+            let pause: Duration = Self.pause(requested: requested, delay: delay, note)
+            self = .postpone(reason: reason, detail: detail, pause: pause, delay: delay)
+        case .returned(.deadLetter(let error), _): self = .deadLetter(.permanent, error: error)
+        case .returned(.release, _) where shutdown == .graceful: self = .returnBeforeStopping
+        case .returned(.release, let note?) where shutdown == .notBegun:
+            self = .moveToEndOfQueue(detail: note.outage.map(Outcome.detail(waitingForServer:)))
+        case .returned(.release, _): self = .requeue
+        case .undecodable(let error): self = .deadLetter(.undecodable, error: error)
+        case .filtered: self = .skip
+        case .unknownType: self = .ignore
+        case .otherWorker:
+            let delay: Duration? = schedule.delay(roundingUp: .zero)
+            self = .passOn(pause: delay == nil ? .milliseconds(100) : .zero, delay: delay)
+        case .stale: self = .leaveUnsettled
+        }
+    }
+
+    /// Makes up for a retry queue that is missing or too short.
+    private static func pause(requested: Duration, delay: Duration?, _ note: CallNote?) -> Duration {
+        // After a single failure, the pause would only occupy a handler.
+        if note?.history.failures == 1, note?.failure?.kind == .server, note?.failure?.retryAfter == nil {
+            return .zero
+        }
+        let minimum: Duration = min(max(requested, .milliseconds(10)), delay == nil ? .seconds(5) : .seconds(1))
+        return max(.zero, minimum - (delay ?? .zero))
+    }
+}

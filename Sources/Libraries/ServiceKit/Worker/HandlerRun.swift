@@ -1,0 +1,12 @@
+/// The result of an event's handler, or the reason why none was called.
+enum HandlerRun {
+    case returned(HandlerResult, CallNote? = nil)
+    case undecodable(String)
+    /// `worker.filter` does not select the event.
+    case filtered
+    case unknownType
+    /// A worker of another version may have the handler.
+    case otherWorker
+    /// The connection was lost while the event waited. The broker delivers it again.
+    case stale
+}

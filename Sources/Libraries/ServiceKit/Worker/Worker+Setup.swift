@@ -1,0 +1,62 @@
+package import Logging
+package import RabbitMQ
+
+extension Worker {
+    /// Creates the parts of a worker; ``run()`` connects them.
+    ///
+    /// - Parameter database: The service's database, which records the possible poison message that is being handled.
+    package init(
+        _ definition: WorkerDefinition,
+        settings: WorkerSettings,
+        broker: BrokerSettings,
+        database: Database,
+        metrics registry: PrometheusRegistry,
+        logger: Logger
+    ) {
+        self.definition = definition
+        self.settings = settings
+        self.database = database
+        self.logger = logger
+        service = ServiceTopology(definition.service)
+        let topology = service.topology(exchange: settings.exchange, retry: settings.retry) + definition.topology
+        var consuming = broker
+        consuming.sharedValue = definition.databaseID
+        consumer = Consumer(
+            settings: consuming,
+            queue: service.queue,
+            prefetch: max(settings.prefetch, settings.concurrency),
+            topology: topology,
+            logger: logger
+        )
+        publisher = Publisher(settings: broker, topology: topology, logger: logger)
+        reporter = settings.outcomesExchange.map { [publisher] in
+            OutcomeReporter(
+                service: definition.service,
+                exchange: $0,
+                publisher: publisher,
+                durable: definition.durableOutcomes,
+                metrics: registry
+            )
+        }
+        poisonMessages = PoisonMessages(database, logger: logger)
+        let relay = TimerRelay(
+            service: definition.service,
+            repeating: definition.repeatingTimers,
+            servers: definition.handlers.compactMapValues { $0.server?.isDeclared == true ? $0.server?.breaker : nil },
+            database: database,
+            publisher: publisher,
+            metrics: registry,
+            logger: logger
+        )
+        timers = definition.hasTimers ? relay : nil
+        metrics = WorkerMetrics(service: definition.service, concurrency: settings.concurrency, metrics: registry)
+        inProgress = DeliveriesInProgress(metrics: metrics)
+        copies = CopyPublisher(
+            service: service,
+            consumer: consumer,
+            publisher: publisher,
+            metrics: metrics,
+            logger: logger
+        )
+    }
+}

@@ -1,0 +1,44 @@
+package import RabbitMQ
+
+/// What a ``Worker`` does for its service, apart from the settings. Set the optional parts after creating it.
+package struct WorkerDefinition: Sendable {
+    /// Names the queue.
+    let service: String
+    /// By the type of event. The worker acks events of types that no worker handles.
+    let handlers: [String: EventHandler]
+    /// Declared together with the service's own exchanges and queues.
+    package var topology = Topology()
+    package var origins: OriginCheck?
+    /// Whether the database has their table.
+    package var hasTimers: Bool = false
+    var repeatingTimers: [RepeatingTimer] = []
+    var durableOutcomes: DurableOutcomes?
+    var record: ServiceRecord?
+    /// If the running workers have another one, this worker never consumes.
+    var databaseID: SharedValue?
+    /// Whether another worker has a handler for a type; nil if that is unknown.
+    var isHandledElsewhere: @Sendable (_ type: String) async -> Bool? = { _ in false }
+
+    package init(service: String, handlers: [EventHandler]) {
+        self.service = service
+        self.handlers = Dictionary(uniqueKeysWithValues: handlers.map { ($0.eventType, $0) })
+    }
+
+    /// Nil if the event needs no check.
+    func originCheck(for event: EventEnvelope, from exchange: String) -> OriginCheck? {
+        origins?.applies(event.type, exchange) == true && handlers[event.type] != nil ? origins : nil
+    }
+}
+
+extension WorkerDefinition {
+    /// That of a ``WorkerProgram``.
+    init(service: String, _ setup: WorkerSetup, leases: HandlerLeases) {
+        self.init(service: service, handlers: setup.handlers)
+        hasTimers = true
+        repeatingTimers = setup.repeatingTimers
+        durableOutcomes = setup.durableOutcomes
+        record = setup.record
+        databaseID = setup.databaseID
+        isHandledElsewhere = { await leases.isHandled($0) }
+    }
+}
