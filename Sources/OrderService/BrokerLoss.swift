@@ -19,7 +19,7 @@ struct BrokerLoss: Sendable {
     init(database: Database, hasPublished: Bool, logger: Logger) {
         self.database = database
         self.logger = logger
-        let objects: [TopologyWatch.Object] = [.queue(Topology.orderServiceName), .exchange(OrderEvents.exchange)]
+        let objects: [TopologyWatch.Object] = [.queue(OrderEvents.orderService), .exchange(OrderEvents.exchange)]
         watch = TopologyWatch(objects, isUsed: hasPublished) { object in
             let loss: String =
                 switch object {

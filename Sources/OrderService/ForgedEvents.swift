@@ -7,7 +7,7 @@ import ServiceKit
 /// Every worker's login can write to the outcomes exchange, also through an exchange of its own that it binds to it.
 struct ForgedEvents: Sendable {
     private static let trustedExchanges: [String] = [
-        "", OrderEvents.exchange, ServiceTopology(Topology.orderServiceName).failures,
+        "", OrderEvents.exchange, ServiceTopology(OrderEvents.orderService).failures,
     ]
 
     let database: Database
@@ -25,8 +25,7 @@ struct ForgedEvents: Sendable {
     /// Tries 30 times while the database is unavailable, because each error costs the event one of its redeliveries.
     private func belongsToWorker(_ exchange: String) async throws -> Bool {
         let service: String = String(exchange.prefix { $0 != "." })
-        let shipped: [String] = StandardService.names + ["fulfillment", "webhooks", "loyalty"]
-        if exchange == OrderEvents.outcomesExchange || shipped.contains(service) { return true }
+        if exchange == OrderEvents.outcomesExchange || OrderEvents.shippedServices.contains(service) { return true }
         func isAnnounced() async throws -> Bool {
             try await database.read(timeout: .seconds(10)) {
                 try $0.queryOne(sql: "SELECT 1 FROM services WHERE name = \(service)") != nil

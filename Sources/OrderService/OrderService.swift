@@ -97,7 +97,7 @@ enum OrderService {
             limits: settings.limits,
             logger: logger,
             onListening: { [host = settings.host] in
-                folder?.register(Topology.orderServiceName, host: host, port: $0, logger: logger)
+                folder?.register(OrderEvents.orderService, host: host, port: $0, logger: logger)
             }
         )
         let consumer: Worker = OutcomeConsumer(database: database, outbox: outbox, journeys: journeys)

@@ -16,7 +16,7 @@ struct OutcomeConsumer: Sendable {
 
     func worker(_ settings: OrderServiceSettings, _ context: ProgramContext) -> Worker {
         var definition = WorkerDefinition(
-            service: Topology.orderServiceName,
+            service: OrderEvents.orderService,
             handlers: handlers(settings.eventTypes, DatabaseGuard(logger: context.logger, metrics: context.metrics))
         )
         definition.topology = .orderService(retry: settings.retry, types: settings.eventTypes.external)

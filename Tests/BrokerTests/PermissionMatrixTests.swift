@@ -77,7 +77,7 @@ struct PermissionMatrixTests {
     /// - Returns: `nil` if it depends on the broker's version.
     private static func isAllowed(_ action: BrokerAction, to user: String) -> Bool? {
         let names = Array(action.words.dropFirst())
-        let ownsShared = user == Topology.orderServiceName
+        let ownsShared = user == OrderEvents.orderService
         func isOwn(_ name: String) -> Bool { name == user || name.hasPrefix("\(user).") }
         func configures(_ name: String) -> Bool {
             isOwn(name) || (ownsShared && ["orders.events", "orders.outcomes"].contains(name))

@@ -9,7 +9,7 @@ import TestSupport
 /// The order system's logins on the suite's broker.
 struct PermissionRig {
     static let workers = ["notification", "inventory", "analytics", "loyalty"]
-    static let services = workers + [Topology.orderServiceName]
+    static let services = workers + [OrderEvents.orderService]
 
     /// A service that the shipped definitions do not contain. Its permissions come from ``ServiceTopology``.
     static let loyalty = "loyalty"

@@ -79,9 +79,15 @@ struct AuditTests {
             let event = try LoggedEvent(try JSONValue(Array(json.utf8)))
             for service in ["inventory", "analytics", "notification"] { expected.add(event, service) }
         }
-        #expect(expected == AuditSums(sold: [Array("7".utf8): 5], counted: ["USD": [2, 5, 1_250]]))
+        #expect(
+            expected
+                == AuditSums(sold: [Array("7".utf8): 5], counted: ["USD": .init(orders: 2, items: 5, cents: 1_250)])
+        )
         #expect(expected.differences(from: expected).isEmpty)
-        let found = AuditSums(sold: [Array("7".utf8): 8, Array("8".utf8): 0], counted: ["USD": [1, 2, 250]])
+        let found = AuditSums(
+            sold: [Array("7".utf8): 8, Array("8".utf8): 0],
+            counted: ["USD": .init(orders: 1, items: 2, cents: 250)]
+        )
         let differences = found.differences(from: expected)
         #expect(differences.map(\.0) == [.double, .missing])
         #expect(differences[0].detail == "items of product 7 deducted: 8; items in the receipts: 5")
@@ -113,7 +119,7 @@ struct AuditTests {
             orders.recordReceipt(for: event, of: service, isDone: receipt != "refused")
         }
         let stock = AuditSums(sold: [Array(skus[0].utf8): 4 * count, Array(skus[1].utf8): 2 * count])
-        let revenue = AuditSums(counted: ["EUR": [count, 6 * count, 700 * count]])
+        let revenue = AuditSums(counted: ["EUR": .init(orders: count, items: 6 * count, cents: 700 * count)])
         #expect(orders.sums.differences(from: service == "inventory" ? stock : revenue).isEmpty)
     }
 

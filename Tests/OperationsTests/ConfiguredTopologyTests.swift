@@ -1,4 +1,5 @@
 import FoundationEssentials
+import OrderEvents
 import RabbitMQ
 import ServiceKit
 import TestSupport
@@ -20,7 +21,7 @@ struct ConfiguredTopologyTests {
         _ environment: [String: String] = [:],
         _ flags: [String] = []
     ) throws -> Topology {
-        let program = service == Topology.orderServiceName ? service : "\(service)-worker"
+        let program = service == OrderEvents.orderService ? service : "\(service)-worker"
         try Data(file.utf8).write(to: URL(filePath: directory.text(of: "\(program).yaml")))
         let all = environment.merging(["CONFIG_DIRECTORY": directory.text]) { $1 }
         return ConfiguredTopology(of: service, environment: all, flags: flags).topology
@@ -39,7 +40,7 @@ struct ConfiguredTopologyTests {
         #expect(try retryQueues(topology("inventory", file, environment)) == ["inventory.retry.3s"])
         let flags = ["--retry-delays=4s"]
         #expect(try retryQueues(topology("inventory", file, environment, flags)) == ["inventory.retry.4s"])
-        let own = try topology(Topology.orderServiceName, file)
+        let own = try topology(OrderEvents.orderService, file)
         #expect(retryQueues(own) == ["order-service.retry.2s"])
     }
 

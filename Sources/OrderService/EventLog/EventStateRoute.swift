@@ -52,7 +52,7 @@ struct EventStateRoute: Sendable {
         let entries: [JourneyEntry] = try JobOutcomes.entries(of: event.id, orders: "\(event.subject)", in: tx)
         let last: [String: JourneyEntry] = Dictionary(entries.map { ($0.service, $0) }) { $1 }
         if let service { return [Result(service: service, last: last[service])] }
-        var services: Set<String> = Set(last.keys).subtracting([Topology.orderServiceName])
+        var services: Set<String> = Set(last.keys).subtracting([OrderEvents.orderService])
         for (service, text) in try ServiceRecords.all(in: tx) {
             guard let text else {
                 // A retired service reports nothing more.

@@ -483,7 +483,8 @@ package actor Supervisor {
         do {
             // The directory may have been deleted.
             try PrivateFile.createDirectory(plan.directory)
-            try file.save(in: plan.directory, prometheusPort: node?.settings.ports.prometheus)
+            try file.save(in: plan.directory)
+            try PrometheusTargets.save(file, brokerPort: node?.settings.ports.prometheus, in: plan.directory)
             if isFileOutdated { printer.print("\(UpFile.path(in: plan.directory)) is up to date again.") }
             isFileOutdated = false
         } catch {

@@ -1,6 +1,7 @@
 package import BrokerNode
 import Curl
 package import Operations
+import OrderEvents
 import ProductCatalog
 import RabbitMQ
 import ServiceKit
@@ -76,7 +77,7 @@ package struct UpPlan: Sendable {
 
         let brokerFiles = environment["RABBITMQ_URL"] == nil ? configuration.appending("rabbitmq") : nil
         let users =
-            try [Topology.orderServiceName] + services
+            try [OrderEvents.orderService] + services
             + (brokerFiles.map(BrokerDefinitions.init(inFolder:))?.users ?? [])
         logins = try BrokerLogins.loadOrCreate(in: UpDirectory.logins(in: directory), for: users)
         if let brokerFiles {
@@ -197,7 +198,7 @@ package struct UpPlan: Sendable {
     }
 
     private func orderService(port: UInt16) throws -> Program {
-        let name = Topology.orderServiceName
+        let name = OrderEvents.orderService
         var variables = environment(of: name)
         variables["HTTP_KEYS"] = Self.keys(of: name, variables, adding: logins.operatorKeyEntry)
         variables["HTTP_PORT"] = "\(port)"
@@ -305,7 +306,7 @@ package struct UpPlan: Sendable {
     mutating func createDatabaseLogins() async throws {
         guard let url = postgreSQL else { return }
         var logins: [String: String] = [:]
-        for service in [Topology.orderServiceName] + services {
+        for service in [OrderEvents.orderService] + services {
             guard let password = self.logins.password(of: service) else { continue }
             do {
                 guard let own = try await Self.createLogin(of: service, password, at: url) else { return }
@@ -385,7 +386,7 @@ package struct UpPlan: Sendable {
         let host = reader.text("http.host", default: "127.0.0.1", "")
         let keys = reader.text("http.keys", default: "none", isSecret: true, "")
         if keys == "none" || keys == "open" {
-            let isRefused = keys == "none" && program == Topology.orderServiceName && !Loopback.contains(host)
+            let isRefused = keys == "none" && program == OrderEvents.orderService && !Loopback.contains(host)
             return isRefused ? nil : "open,\(entry)"
         }
         // The names of keys must differ.

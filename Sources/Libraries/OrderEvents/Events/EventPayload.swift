@@ -8,6 +8,10 @@ public enum OrderEvents {
     public static let outcomesExchange = "orders.outcomes"
     /// The CloudEvents source of the order service.
     public static let source = "/order-service"
+    /// The name of the order service, and of the queue that it consumes.
+    package static let orderService = "order-service"
+    /// The services whose workers are in this package. Each keeps receipts for all its types.
+    package static let shippedServices: [String] = StandardService.names + ["fulfillment", "loyalty", "webhooks"]
     /// The events that workers publish and that the order service stores.
     package static let typesFromWorkers: [String] = [Order.Rejected.eventType]
     /// The types that the log has even if `event.types` is empty.

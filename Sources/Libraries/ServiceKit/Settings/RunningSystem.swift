@@ -20,7 +20,8 @@ package struct RunningSystem: Sendable {
 
     /// Returns nil if no system is running in the directory.
     init?(in directory: String, service: String) throws(InvalidValue) {
-        struct UpFile: Decodable {
+        // A user's worker can be from another release than `up`, so it must not depend on the other members of `UpFile`.
+        struct WorkerMembers: Decodable {
             var key: String
             var settings: [String: String]
             var environments: [String: [String: String]]
@@ -32,7 +33,7 @@ package struct RunningSystem: Sendable {
                     + "wait until `orderctl up` reports that it is ready"
             )
         }
-        guard let file = try? JSONDecoder().decode(UpFile.self, from: data) else {
+        guard let file = try? JSONDecoder().decode(WorkerMembers.self, from: data) else {
             throw InvalidValue("is not set, and another version of `orderctl up` runs in \(directory); restart it")
         }
         self.directory = directory

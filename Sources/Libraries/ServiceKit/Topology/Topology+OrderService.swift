@@ -2,9 +2,6 @@ import OrderEvents
 package import RabbitMQ
 
 extension Topology {
-    /// The service name of the order service, which also consumes a queue.
-    package static let orderServiceName = "order-service"
-
     /// The exchanges that all services share. The order service declares them.
     ///
     /// The outcomes exchange is declared first, so that a worker that can bind its queue to the events can also publish
@@ -25,7 +22,7 @@ extension Topology {
     /// - Parameter types: The setting `event.types`.
     package static func orderService(retry: RetrySchedule, types: [String] = []) -> Topology {
         let own = OrderEvents.builtInTypes + [Order.Reserved.eventType]
-        let service = ServiceTopology(orderServiceName)
+        let service = ServiceTopology(OrderEvents.orderService)
         let filter = "\(service.name).filter"
         return sharedExchanges
             + service.topology(exchange: OrderEvents.outcomesExchange, retry: retry)

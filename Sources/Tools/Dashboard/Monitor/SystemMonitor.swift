@@ -1,5 +1,6 @@
 import Curl
 import Operations
+import OrderEvents
 import RabbitMQ
 import ServiceKit
 
@@ -143,7 +144,7 @@ actor SystemMonitor {
             new.brokerProblem = if case .waiting(let error) = self.broker?.status { "\(error)" } else { "no response" }
         }
         let client = ServiceClient(location, http: http)
-        async let orders = metrics(of: Topology.orderServiceName, client)
+        async let orders = metrics(of: OrderEvents.orderService, client)
         let api: ManagementAPI = ManagementAPI(location, isOptional: true)
         let reader: QueueReader? = if let broker { await QueueReader(broker, api, withStatistics: true) } else { nil }
         (new.offlineNodes, new.isManagementSilent) = (reader?.offlineNodes ?? [], api.isSilent && isCluster)
@@ -170,7 +171,7 @@ actor SystemMonitor {
         if services.at.duration(to: .now) > .seconds(5) {
             let known: KnownServices = await KnownServices(ServiceClient(location, http: http), timeout: .seconds(2))
             (queues, records) = (known.queues, known.records)
-            services = (known.names + [Topology.orderServiceName].filter { queues.contains("\($0).dead") }, .now)
+            services = (known.names + [OrderEvents.orderService].filter { queues.contains("\($0).dead") }, .now)
         }
         return services.names
     }
@@ -217,7 +218,7 @@ actor SystemMonitor {
     private func service(_ name: String, _ client: ServiceClient, _ reader: QueueReader?) async -> Service {
         var service = Service(name: name, types: records[name]?.types)
         async let running: RunningJobs =
-            name == Topology.orderServiceName ? RunningJobs() : client.runningJobs(of: name, within: .seconds(2))
+            name == OrderEvents.orderService ? RunningJobs() : client.runningJobs(of: name, within: .seconds(2))
         service.hasTimers = records[name]?.hasTimers ?? !client.addresses(of: name).isEmpty
         service.isQueueMissing = reader != nil && !queues.isEmpty && !queues.contains(name)
         do {

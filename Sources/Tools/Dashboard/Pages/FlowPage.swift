@@ -1,4 +1,5 @@
 import Operations
+import OrderEvents
 import RabbitMQ
 import ServiceKit
 
@@ -48,7 +49,7 @@ struct Flow {
         rate = state.orderRate.shortText
         responseTime = state.responseTime.map { "99% within \(Duration.seconds($0).shortText)" }
         outbox = state.outbox
-        services = state.services.filter { $0.name != Topology.orderServiceName }
+        services = state.services.filter { $0.name != OrderEvents.orderService }
             .map { service in
                 Service(
                     name: service.name,

@@ -1,7 +1,6 @@
 import HTTPTypes
 import Operations
 import OrderEvents
-import RabbitMQ
 import ServiceKit
 
 extension DashboardPages {
@@ -51,7 +50,7 @@ extension DashboardPages {
             services = Set(search.jobs.map(\.service))
         }
         services.formUnion(entries.map(\.service))
-        services.remove(Topology.orderServiceName)
+        services.remove(OrderEvents.orderService)
         let links: [Link] = services.sorted().map { Link(service: $0, link: PageAddress.job(id, at: $0, subject: nil)) }
         return Page(
             title: "Event \(id)",

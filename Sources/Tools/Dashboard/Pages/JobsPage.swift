@@ -1,6 +1,5 @@
 import Operations
 import OrderEvents
-import RabbitMQ
 import ServiceKit
 
 extension DashboardPages {
@@ -12,7 +11,7 @@ extension DashboardPages {
     func jobsPage(_ address: PageAddress, _ state: SystemMonitor.State) async throws -> Page {
         let client = ServiceClient(try await location(), http: monitor.http)
         let selected: String? = address.query["service"]
-        let all: [SystemMonitor.Service] = state.services.filter { $0.name != Topology.orderServiceName }
+        let all: [SystemMonitor.Service] = state.services.filter { $0.name != OrderEvents.orderService }
         let services: [JobList.Service] = all.filter { selected ?? $0.name == $0.name }
             .map {
                 let isKnown: Bool = $0.isCounted && $0.outage == nil

@@ -119,7 +119,7 @@ struct OrderSummary {
             "Its dead letter at inventory was discarded, so this order is neither reserved nor rejected. Cancel it."
         problem = obstacle ?? (isAbandoned ? remedy : nil)
         isStuck = obstacle != nil && isOpen
-        results = state.services.filter { $0.name != Topology.orderServiceName }
+        results = state.services.filter { $0.name != OrderEvents.orderService }
             .map { service in
                 if running.contains(where: { $0.service == service.name }) {
                     return Result(

@@ -1,5 +1,5 @@
 import Operations
-import RabbitMQ
+import OrderEvents
 import ServiceKit
 
 /// All problems, most important first, or one sentence that says that everything is working.
@@ -103,7 +103,7 @@ struct Problems {
                 )
             }
             let jobsOf: String? = page.section == "jobs" ? nil : service.name
-            if service.retrying >= JobList.manyRetries, service.name != Topology.orderServiceName {
+            if service.retrying >= JobList.manyRetries, service.name != OrderEvents.orderService {
                 let text: String = "\(service.name): \(service.retrying) jobs wait for a retry"
                 problems.append(Problem(text, isError: false, jobsOf: jobsOf))
             }

@@ -1,6 +1,5 @@
 import BrokerNode
 package import OrderEvents
-import RabbitMQ
 import ServiceKit
 
 /// Compares all events with all receipts, both in the order of their ids.
@@ -85,7 +84,7 @@ package struct Audit {
         for order in accepted.sorted() where !period.hasDeleted(order: order) {
             if RetentionHorizon(since).covers(order) { continue }
             if isPruned || since != nil, try await client.json("/orders/\(order)") != nil { continue }
-            report.add(.missing, Topology.orderServiceName, order, "accepted, but has no event")
+            report.add(.missing, OrderEvents.orderService, order, "accepted, but has no event")
         }
         if since == nil {
             try await checkEffects()
@@ -232,7 +231,7 @@ package struct Audit {
         }
         guard receipts.isEmpty || !hasBacklog else {
             return report.notJudged.append(
-                "\(Topology.orderServiceName), because its queue is not empty: "
+                "\(OrderEvents.orderService), because its queue is not empty: "
                     + "\(counted(receipts.count, "receipt")) without an event"
             )
         }
@@ -322,7 +321,7 @@ package struct Audit {
     }
 
     private mutating func recordOrder(_ event: LoggedEvent) {
-        let service = Topology.orderServiceName
+        let service = OrderEvents.orderService
         if event.isPending {
             report.count(.waiting, service, event.subject, "not published yet")
         } else {

@@ -20,10 +20,10 @@ struct AuditPeriod {
 
     /// Reads how far each service has deleted. They continue during the audit, so the start can move.
     mutating func update(_ client: ServiceClient, _ services: [String]) async throws {
-        for service in [Topology.orderServiceName] + services {
+        for service in [OrderEvents.orderService] + services {
             let retention = try await client.json("/retention", from: service)?.object
             var time = retention?["deleted_before"]?.string.flatMap { Timestamp($0) }
-            if service == Topology.orderServiceName {
+            if service == OrderEvents.orderService {
                 orders = RetentionHorizon(retention?["orders_deleted_before"]?.string.flatMap { Timestamp($0) })
                 // An older order service does not report what it has deleted.
                 if retention == nil {

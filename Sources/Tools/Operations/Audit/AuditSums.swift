@@ -3,12 +3,19 @@ import OrderEvents
 
 /// The items that inventory has reserved, and the orders that analytics has counted.
 struct AuditSums: Equatable {
+    /// What analytics has counted in one currency.
+    struct Sales: Equatable {
+        var orders: Int64 = 0
+        var items: Int64 = 0
+        var cents: Int64 = 0
+    }
+
     static let services: [String] = [StandardService.inventory.name, StandardService.analytics.name]
 
     /// Items by SKU. The keys are bytes, because `String` treats composed and decomposed characters as equal.
     var sold: [[UInt8]: Int64] = [:]
-    /// Orders, items and cents by currency.
-    var counted: [String: [Int64]] = [:]
+    /// By currency.
+    var counted: [String: Sales] = [:]
     /// Analytics has no receipts for earlier rejections, unless they were replayed.
     var rejectionsSince: String?
 
@@ -30,7 +37,11 @@ struct AuditSums: Equatable {
             sums.rejectionsSince = statistics.rejectionsSince
             for row in statistics.totals {
                 let revenue = try? Money.parse("\(row.revenue)")
-                sums.counted[row.currency] = [row.orders, row.units, revenue?.minorUnits ?? 0]
+                sums.counted[row.currency] = Sales(
+                    orders: row.orders,
+                    items: row.units,
+                    cents: revenue?.minorUnits ?? 0
+                )
             }
         }
         return sums
@@ -43,9 +54,9 @@ struct AuditSums: Equatable {
             for item in order.items { sold[Array(item.sku.utf8), default: 0] += sign * Int64(item.quantity) }
         }
         if service == StandardService.analytics.name {
-            let sums = counted[order.currency] ?? [0, 0, 0]
-            let figures: [Int64] = [1, Int64(order.units), order.total.minorUnits]
-            counted[order.currency] = zip(sums, figures).map { $0 &+ sign &* $1 }
+            counted[order.currency, default: Sales()].orders &+= sign
+            counted[order.currency, default: Sales()].items &+= sign &* Int64(order.units)
+            counted[order.currency, default: Sales()].cents &+= sign &* order.total.minorUnits
         }
     }
 
@@ -60,12 +71,12 @@ struct AuditSums: Equatable {
             }
         }
         for currency in Set(counted.keys).union(expected.counted.keys).sorted() {
-            let (found, due) = (counted[currency] ?? [0, 0, 0], expected.counted[currency] ?? [0, 0, 0])
-            let text = { (sums: [Int64]) in
-                "\(sums[0]), \(sums[1]), \(Money(minorUnits: sums[2]).decimalText(in: currency)) \(currency)"
+            let (found, due) = (counted[currency] ?? Sales(), expected.counted[currency] ?? Sales())
+            let text = { (sales: Sales) in
+                "\(sales.orders), \(sales.items), \(Money(minorUnits: sales.cents).decimalText(in: currency)) \(currency)"
             }
             let detail = "orders, items, revenue in the statistics: \(text(found)); in the receipts: \(text(due))"
-            let isMore = due.lexicographicallyPrecedes(found)
+            let isMore = (found.orders, found.items, found.cents) > (due.orders, due.items, due.cents)
             if found != due {
                 differences.append((isMore ? .double : .missing, StandardService.analytics.name, detail))
             }

@@ -1,6 +1,5 @@
 import Curl
 import OrderEvents
-import RabbitMQ
 import ServiceKit
 
 /// Finds the orders that stay `accepted` because inventory's decision was lost, for example to another consumer of the queue
@@ -28,7 +27,7 @@ struct LostDecisions {
         for second in 0...BrokerStatistics.secondsUntilCurrent where !orders.isEmpty {
             if second > 0 { try await Task.sleep(for: .seconds(1)) }
             guard try await !hasOverdueOutcomes() else { return nil }
-            let queues: ServiceQueues = try await ServiceQueues.count(of: Topology.orderServiceName, client.location)
+            let queues: ServiceQueues = try await ServiceQueues.count(of: OrderEvents.orderService, client.location)
             // New outcomes pass through the queue all the time, so it need not stay empty.
             if second > BrokerStatistics.secondsForReport, queues.hasStatistics, queues.atMost == 0 {
                 wasEmpty = queues.skipped.isEmpty

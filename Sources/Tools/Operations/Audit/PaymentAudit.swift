@@ -1,5 +1,4 @@
 import OrderEvents
-import RabbitMQ
 import ServiceKit
 
 /// Compares the sums of each order with its payments and refunds in the event log.
@@ -37,7 +36,7 @@ struct PaymentAudit {
             try await client.events(EventQuery(type: Order.Created.eventType, subject: id), after: nil, limit: 1).events
             .first
         // Without the order's first event, retention may have deleted payments, too.
-        if first != nil { report.add(kind, Topology.orderServiceName, id, detail) }
+        if first != nil { report.add(kind, OrderEvents.orderService, id, detail) }
     }
 
     private func difference(_ listed: ListedOrder) -> (AuditReport.State, String)? {

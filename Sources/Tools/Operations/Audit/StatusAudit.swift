@@ -1,5 +1,4 @@
 import OrderEvents
-import RabbitMQ
 import ServiceKit
 
 /// Compares the status of each order with inventory's receipt, and its sums with its events. Both were read earlier.
@@ -58,7 +57,7 @@ struct StatusAudit {
         }
         guard undecided.isEmpty || !hasBacklog else {
             return report.notJudged.append(
-                "\(Topology.orderServiceName), because it is catching up: the status of "
+                "\(OrderEvents.orderService), because it is catching up: the status of "
                     + "\(counted(undecided.count, "order")) does not show inventory's decision yet"
             )
         }
@@ -72,7 +71,7 @@ struct StatusAudit {
     static func remedy(forOrder id: String) -> String { "orderctl events replay --to inventory --order \(id)" }
 
     private func add(_ order: UUIDv7, _ detail: String, to report: inout AuditReport) {
-        report.add(.missing, Topology.orderServiceName, order.description, detail)
+        report.add(.missing, OrderEvents.orderService, order.description, detail)
     }
 
     private func forEachOrder(

@@ -51,7 +51,7 @@ package enum Backup {
         let built = ProgramFolder.own.builtServices()
         return try await QueueReader.with(system.location) { reader in
             var parts: [Part] = []
-            for name in workers + [StandardService.inventory.name, SystemData.dashboard, Topology.orderServiceName] {
+            for name in workers + [StandardService.inventory.name, SystemData.dashboard, OrderEvents.orderService] {
                 let database = try system.snapshot(of: name)
                 let hasData = try database.hasData()
                 var (hasQueues, consumers, queued): (Bool, Int, Int?) = (true, 0, nil)
@@ -63,7 +63,7 @@ package enum Backup {
                     // The databases are still saved, and the manifest shows what is missing.
                 }
                 let isRequired =
-                    name == Topology.orderServiceName || system.location.services.contains(name)
+                    name == OrderEvents.orderService || system.location.services.contains(name)
                     || (consumers > 0 && built.contains(name))
                 guard hasData || !isRequired else {
                     throw CommandError.settings(
@@ -94,7 +94,7 @@ package enum Backup {
 
     /// A restore needs the statuses of the orders.
     private static func checkRelease(of system: SystemData) async throws {
-        let orders = try Database.open(system.database(of: Topology.orderServiceName), migrations: [])
+        let orders = try Database.open(system.database(of: OrderEvents.orderService), migrations: [])
         defer { orders.close() }
         guard try await orders.read({ try $0.timeOfMigration("orders-2") }) != nil else {
             throw CommandError.negativeResult(
@@ -112,7 +112,7 @@ package enum Backup {
             services: parts.map { .init(name: $0.name, file: $0.database?.file, queued: $0.queued) }
         )
         let databases = parts.compactMap(\.database)
-        let workers = databases.prefix { ![SystemData.dashboard, Topology.orderServiceName].contains($0.service) }
+        let workers = databases.prefix { ![SystemData.dashboard, OrderEvents.orderService].contains($0.service) }
         for database in workers { try await database.save(in: folder) }
         for (index, part) in parts.enumerated() where part.hasQueues {
             try Task.checkCancellation()

@@ -29,7 +29,7 @@ package struct CatchUp: Sendable {
         var databases: [String: Database] = [:]
         defer { for database in databases.values { database.close() } }
         for snapshot in snapshots { databases[snapshot.service] = try Database.open(snapshot.location, migrations: []) }
-        guard let orders = databases.removeValue(forKey: Topology.orderServiceName) else {
+        guard let orders = databases.removeValue(forKey: OrderEvents.orderService) else {
             throw CommandError.negativeResult("The backup has no database of the order service.")
         }
         defer { orders.close() }
@@ -212,7 +212,7 @@ private struct Reconciliation {
             }
         guard !outcomes.isEmpty else { return }
         let event = try Self.event(OutcomeBatch(service: Self.inventory, outcomes: outcomes), id: .next())
-        try await send([event.message(exchange: "", routingKey: Topology.orderServiceName)])
+        try await send([event.message(exchange: "", routingKey: OrderEvents.orderService)])
     }
 
     private func sendLostRejections(
@@ -232,7 +232,7 @@ private struct Reconciliation {
             let reason = receipts[entry.id]?.finalOutcome?.detail ?? entry.statusReason ?? ""
             let shortages = try await inventory.shortages(of: order, reason: reason)
             let event = try Self.event(Order.Rejected(order, shortages: shortages, rejectedAt: .now), id: id)
-            var services = [Topology.orderServiceName]
+            var services = [OrderEvents.orderService]
             for service in workers.keys where service != Self.inventory && !repairs.isSetAside(event.id, for: service) {
                 guard expected[service]?.includes(event.type, at: entry.at) == true else { continue }
                 if try await self.receipts(for: [event.id], of: service).isEmpty { services.append(service) }

@@ -1,4 +1,5 @@
 import Glibc
+import OrderEvents
 import RabbitMQ
 import ServiceKit
 package import SystemPackage
@@ -31,7 +32,7 @@ package enum Restore {
         let lock: UpLock? = try directory?.lock()
         let queues = RestoredQueues(of: manifest.services, environment: system.environment)
         // A damaged database must not prevent its restore.
-        let newer = try? await databases.first { $0.service == Topology.orderServiceName }?
+        let newer = try? await databases.first { $0.service == OrderEvents.orderService }?
             .countOrders(newerThan: folder)
         try await check(databases, queues, of: system, from: folder, newerOrders: newer, force: force)
 
@@ -118,7 +119,7 @@ package enum Restore {
             )
         }
         for database in databases { try await database.checkBeforeRestore(from: folder) }
-        if let orders = databases.first(where: { $0.service == Topology.orderServiceName }) {
+        if let orders = databases.first(where: { $0.service == OrderEvents.orderService }) {
             try await Self.checkHeartbeat(of: orders)
         }
     }

@@ -18,9 +18,6 @@ extension String {
     /// At most 63 characters, because a service's schema in PostgreSQL has the same name.
     package var isServiceName: Bool { wholeMatch(of: /[a-z][a-z0-9-]{0,62}/) != nil }
 
-    /// Whether this package has the worker of the service with this name. Each of these keeps receipts for all its types.
-    var isShippedService: Bool { (StandardService.names + ["fulfillment", "loyalty", "webhooks"]).contains(self) }
-
     /// The text of a path segment; unchanged if it contains an invalid escape.
     package var percentDecoded: String {
         URLLogin.percentDecoded(self[...]).map { String(decoding: $0, as: UTF8.self) } ?? self

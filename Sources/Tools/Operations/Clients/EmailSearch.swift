@@ -1,6 +1,5 @@
 import Curl
 package import OrderEvents
-import RabbitMQ
 import ServiceKit
 
 /// Finds the orders that have an email address, with the part of the erasure's search that reads the orders.
@@ -57,7 +56,7 @@ package struct EmailSearch {
                 json.member("after", next)
             }
             let response: HTTPResponse = try await client.send("POST", path, body: body, timeout: .seconds(90))
-            let step: Step = try ServiceClient.decode(Step.self, response, to: path, from: Topology.orderServiceName)
+            let step: Step = try ServiceClient.decode(Step.self, response, to: path, from: OrderEvents.orderService)
             ids.formUnion(step.orders)
             next = step.next
         } while next?.hasPrefix("orders:") == true

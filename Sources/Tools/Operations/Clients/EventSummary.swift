@@ -1,5 +1,4 @@
 import OrderEvents
-import RabbitMQ
 import ServiceKit
 
 /// A logged event without its body.
@@ -31,6 +30,6 @@ extension ServiceClient {
     /// Newest first.
     func eventSummaries(before id: String, limit: Int) async throws(CommandError) -> EventSummary.Page {
         let path = "/events?data=false&sort=desc&limit=\(limit)&after=\(id.percentEncoded)"
-        return try await get(EventSummary.Page.self, path, from: Topology.orderServiceName)
+        return try await get(EventSummary.Page.self, path, from: OrderEvents.orderService)
     }
 }

@@ -1,13 +1,12 @@
 import Curl
 package import OrderEvents
-import RabbitMQ
 import ServiceKit
 
 extension ServiceClient {
     package func placeOrder(_ body: [UInt8]) async throws(CommandError) -> JSONValue {
         let response = try await post(body, "/orders")
         guard response.status == 201, let order = (try? JSONValue(response.body))?.object?["order"] else {
-            throw Self.error(response, from: Topology.orderServiceName)
+            throw Self.error(response, from: OrderEvents.orderService)
         }
         return order
     }
@@ -35,7 +34,7 @@ extension ServiceClient {
     private func changeOrder(_ body: [UInt8], _ path: String) async throws(CommandError) -> JSONValue {
         let response = try await post(body, path)
         guard response.status == 200, let order = try? JSONValue(response.body) else {
-            throw Self.error(response, from: Topology.orderServiceName)
+            throw Self.error(response, from: OrderEvents.orderService)
         }
         return order
     }

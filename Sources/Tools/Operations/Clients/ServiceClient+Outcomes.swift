@@ -1,5 +1,5 @@
 import Curl
-import RabbitMQ
+import OrderEvents
 import ServiceKit
 
 extension ServiceClient {
@@ -7,7 +7,7 @@ extension ServiceClient {
     func lastOutcome(of service: String, _ name: String, _ value: String) async throws(CommandError) -> Journey.Entry? {
         struct Last: Decodable { var outcome: Journey.Entry? }
         let path: String = "/jobs/\(service.percentEncoded)/last?\(name)=\(value.percentEncoded)"
-        return try await get(Last.self, path, from: Topology.orderServiceName, timeout: .seconds(5)).outcome
+        return try await get(Last.self, path, from: OrderEvents.orderService, timeout: .seconds(5)).outcome
     }
 
     /// The last outcome that a service has reported for each of these logged events, by the event's id.
@@ -25,7 +25,7 @@ extension ServiceClient {
                     outcomes[id] = try await eventWithJourney(id)?.journey.entries.last { $0.service == service }
                 }
             } else {
-                let list: List = try Self.decode(List.self, response, to: path, from: Topology.orderServiceName)
+                let list: List = try Self.decode(List.self, response, to: path, from: OrderEvents.orderService)
                 for outcome in list.outcomes { outcomes[outcome.eventId ?? ""] = outcome }
             }
         }

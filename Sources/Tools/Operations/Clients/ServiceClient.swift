@@ -62,7 +62,7 @@ package struct ServiceClient: Sendable {
     /// Sends a GET request and parses the response; nil if the status is 404.
     package func json(
         _ path: String,
-        from service: String = Topology.orderServiceName
+        from service: String = OrderEvents.orderService
     ) async throws(CommandError) -> JSONValue? {
         let response = try await send("GET", path, to: service)
         guard response.status != 404 else { return nil }
@@ -81,7 +81,7 @@ package struct ServiceClient: Sendable {
     package func post(
         _ body: [UInt8],
         _ path: String,
-        to service: String = Topology.orderServiceName,
+        to service: String = OrderEvents.orderService,
         key: String = UUIDv7.next().description,
         timeout: Duration = Self.timeout
     ) async throws(CommandError) -> HTTPResponse {
@@ -103,7 +103,7 @@ package struct ServiceClient: Sendable {
         }
     }
 
-    package func checkLiveness(of service: String = Topology.orderServiceName) async throws(CommandError) {
+    package func checkLiveness(of service: String = OrderEvents.orderService) async throws(CommandError) {
         _ = try await send("GET", "/health/live", to: service)
     }
 
@@ -111,7 +111,7 @@ package struct ServiceClient: Sendable {
     func send(
         _ method: String,
         _ path: String,
-        to service: String = Topology.orderServiceName,
+        to service: String = OrderEvents.orderService,
         key: String? = nil,
         body: [UInt8]? = nil,
         timeout: Duration = Self.timeout
@@ -170,7 +170,7 @@ package struct ServiceClient: Sendable {
 
     /// The base URLs of all instances.
     package func addresses(of service: String) -> [String] {
-        service == Topology.orderServiceName ? [location.orderService] : location.workers(of: service)
+        service == OrderEvents.orderService ? [location.orderService] : location.workers(of: service)
     }
 
     /// The environment variable with the address of a service.

@@ -185,7 +185,7 @@ package struct ReplayEngine: Sendable {
             try await Task.sleep(for: .milliseconds(200))
         }
         // The order service adds no outcome for an event that it has recorded already.
-        let isSilent: Bool = hasReadOrder && (!reportsOutcomes || service == Topology.orderServiceName)
+        let isSilent: Bool = hasReadOrder && (!reportsOutcomes || service == OrderEvents.orderService)
         let unreported = waiting.filter { isSilent || withoutOrder.contains($0) }
         if !unreported.isEmpty {
             let (letters, isIdle) = try await DeadLetterQueue.withLock(of: service, at: location) {

@@ -26,7 +26,7 @@ extension AwaitedTypes {
         guard !awaited.isEmpty else { return [] }
         let listed: [String]
         do {
-            listed = try await client.eventTypes(of: Topology.orderServiceName, timeout: .seconds(5)).listed ?? []
+            listed = try await client.eventTypes(of: OrderEvents.orderService, timeout: .seconds(5)).listed ?? []
         } catch {
             // Another check reports an order service that does not respond.
             guard error.code != ExitCode.unavailable.rawValue else { return [] }

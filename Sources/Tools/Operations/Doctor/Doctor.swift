@@ -58,8 +58,8 @@ package struct Doctor {
         let http = HTTPClient(connections: 1)
         var findings: [Finding] = []
         var workers = 0
-        for service in [Topology.orderServiceName] + services {
-            let isOrderService = service == Topology.orderServiceName
+        for service in [OrderEvents.orderService] + services {
+            let isOrderService = service == OrderEvents.orderService
             let check = isOrderService ? "order service" : service
             for address in client.addresses(of: service) {
                 let request = HTTPRequest("GET", "\(address)/health/ready", timeout: .seconds(5))
@@ -85,7 +85,7 @@ package struct Doctor {
 
     private func noResponse(of service: String, at address: String, check: String) -> Finding {
         guard let (name, pid, isSupervised) = location.process(of: service, at: address) else {
-            let unit: String = service == Topology.orderServiceName ? service : "\(service)@1"
+            let unit: String = service == OrderEvents.orderService ? service : "\(service)@1"
             let start: String =
                 if location.isUp {
                     "orderctl scale  # shows the workers that run;"
@@ -165,7 +165,7 @@ package struct Doctor {
         var queues: QueueChecks = QueueChecks(location: location, topology: topology, services: known, facts: facts)
         if refusal == nil { await queues.run() }
         if let facts = queues.facts {
-            let own: [String] = ProgramFolder.own.builtServices() + known.records.keys + [Topology.orderServiceName]
+            let own: [String] = ProgramFolder.own.builtServices() + known.records.keys + [OrderEvents.orderService]
             let checks: BrokerChecks = BrokerChecks(
                 facts: facts,
                 topology: topology,

@@ -59,7 +59,7 @@ struct LoginChecks {
     /// Checks that a service's login has all permissions that it needs, and no others.
     private func check(_ login: BrokerFacts.Permissions) -> [Finding] {
         let shared = [OrderEvents.exchange, OrderEvents.outcomesExchange]
-        let isOrderService = login.user == Topology.orderServiceName
+        let isOrderService = login.user == OrderEvents.orderService
         let declared = isOrderService ? shared : []
         var published = [isOrderService ? OrderEvents.exchange : OrderEvents.outcomesExchange]
         let consumed = isOrderService ? shared : [OrderEvents.exchange]

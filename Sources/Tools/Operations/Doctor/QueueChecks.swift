@@ -1,5 +1,6 @@
 import BrokerNode
 import Curl
+import OrderEvents
 import RabbitMQ
 import ServiceKit
 
@@ -28,7 +29,7 @@ struct QueueChecks {
     }
 
     private func isOwn(_ queue: String) -> Bool {
-        topology.queues.contains { $0.name == queue } || queue == "\(Topology.orderServiceName).dead"
+        topology.queues.contains { $0.name == queue } || queue == "\(OrderEvents.orderService).dead"
             || services.names.contains { services.queues(of: $0).contains(queue) }
     }
 

@@ -72,7 +72,7 @@ package struct SystemEraser {
             )
         }
         let services: [String] = Set(known.names + StandardService.names).subtracting(known.retired).sorted()
-        for service in services + [Topology.orderServiceName] {
+        for service in services + [OrderEvents.orderService] {
             await attempt("\(service).dead", keeping: .email) { try await $0.eraseDeadLetters(of: service, messages) }
         }
         await attempt("The dashboard's database", keeping: .email) {
@@ -92,13 +92,13 @@ package struct SystemEraser {
         if kept != nil {
             report.notReached.append("The email address or customer id by which the next run finds these orders.")
         }
-        await attempt(Topology.orderServiceName) { eraser in
+        await attempt(OrderEvents.orderService) { eraser in
             try await eraser.apply(
                 eraser.erasure,
                 to: mentions + eraser.failedJobs + found.orders,
                 keeping: eraser.kept
             )
-            try await eraser.purge(Topology.orderServiceName, customerIDs: [])
+            try await eraser.purge(OrderEvents.orderService, customerIDs: [])
         }
         reportRetries()
         return report
@@ -360,7 +360,7 @@ package struct SystemEraser {
         _ members: (inout JSONWriter) -> Void
     ) async throws -> Value {
         let response = try await client.post(request(erasure, members), path, timeout: Self.timeout)
-        return try ServiceClient.decode(type, response, to: path, from: Topology.orderServiceName)
+        return try ServiceClient.decode(type, response, to: path, from: OrderEvents.orderService)
     }
 
     private func request(_ erasure: Erasure, _ members: (inout JSONWriter) -> Void) -> [UInt8] {

@@ -266,7 +266,7 @@ package struct EventReplay {
     private func deletePosition() async throws {
         let response = try await client.send("DELETE", "/replays/\(to)")
         guard response.status < 300 || response.status == 404 else {
-            throw ServiceClient.error(response, from: Topology.orderServiceName)
+            throw ServiceClient.error(response, from: OrderEvents.orderService)
         }
     }
 
@@ -274,7 +274,7 @@ package struct EventReplay {
         let body = Array(try position.snakeCaseJSON().utf8)
         let response = try await client.send("PUT", "/replays/\(to)", body: body)
         guard response.status < 300 else {
-            throw ServiceClient.error(response, from: Topology.orderServiceName)
+            throw ServiceClient.error(response, from: OrderEvents.orderService)
         }
     }
 

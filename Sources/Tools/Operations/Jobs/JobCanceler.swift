@@ -81,7 +81,7 @@ package struct JobCanceler {
                     + "canceled, they make no further call, but `jobs list` shows them until their wait ends."
             )
         }
-        guard stored.typesWithoutReceipts == nil, !service.isShippedService else { return }
+        guard stored.typesWithoutReceipts == nil, !OrderEvents.shippedServices.contains(service) else { return }
         report.notes.append(
             "If the handler is one of onExternalWithoutReceipt, it must read the receipt itself to skip a canceled job."
         )

@@ -58,7 +58,7 @@ final class MissingJobs {
     }
 
     private func typesWithoutReceipts(_ report: EventTypesReport) throws -> [String] {
-        guard report.withoutReceipts != nil || service.isShippedService else {
+        guard report.withoutReceipts != nil || OrderEvents.shippedServices.contains(service) else {
             let reason = "its worker does not say for which types it keeps receipts; build it again, or omit --missing"
             throw JobPlaceReader.Unreadable(reason: reason)
         }

@@ -1,6 +1,5 @@
 import Curl
 import OrderEvents
-import RabbitMQ
 import ServiceKit
 
 extension ServiceClient {
@@ -114,7 +113,7 @@ extension ServiceClient {
     func retries(of service: String, subject: String? = nil, limit: Int) async throws(CommandError) -> Retries {
         let query: String = "limit=\(limit)" + (subject.map { "&subject=\($0.percentEncoded)" } ?? "")
         let path = "/jobs/\(service.percentEncoded)/retrying?\(query)"
-        return try await get(Retries.self, path, from: Topology.orderServiceName)
+        return try await get(Retries.self, path, from: OrderEvents.orderService)
     }
 }
 

@@ -1,4 +1,4 @@
-import RabbitMQ
+import OrderEvents
 import ServiceKit
 
 /// Reads the queues and the workers of a service once per second, until it has a ``TimerVerdict``.
@@ -66,7 +66,7 @@ struct TimerWatch {
         guard let retries = try? await client.retries(of: service, limit: 100_000) else {
             throw JobPlaceReader.Unreadable(reason: "the order service does not list its retries")
         }
-        let outcomes = try await ServiceQueues.count(of: Topology.orderServiceName, client.location)
+        let outcomes = try await ServiceQueues.count(of: OrderEvents.orderService, client.location)
         return outcomes.ready == 0 ? retries.outcomes : []
     }
 }

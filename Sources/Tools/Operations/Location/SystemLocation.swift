@@ -84,7 +84,7 @@ package struct SystemLocation: Sendable {
             return (process.name, process.pid, true)
         }
         return instances.first { $0.admin == Self.numeric(address) }
-            .map { (service == Topology.orderServiceName ? service : "\(service)-worker", $0.pid, false) }
+            .map { (service == OrderEvents.orderService ? service : "\(service)-worker", $0.pid, false) }
     }
 
     /// The page of a queue in the management UI, for a browser.
@@ -236,13 +236,13 @@ extension SystemLocation {
                 brokers.count == 1 ? brokers.first : all.first { $0.admin == Self.numeric(orderService) }?.brokers
             programs = all.filter { $0.brokers == otherBroker }
         }
-        let addresses: [String] = programs.filter { $0.service == Topology.orderServiceName }.map(\.admin)
+        let addresses: [String] = programs.filter { $0.service == OrderEvents.orderService }.map(\.admin)
         if !addresses.contains(Self.numeric(orderService)) {
             guard !settings.isSet("order.service.url") else { return false }
             orderService = addresses.first ?? orderService
         }
         guard !programs.isEmpty else { return false }
-        startedByHand = programs.filter { $0.service != Topology.orderServiceName }
+        startedByHand = programs.filter { $0.service != OrderEvents.orderService }
         if orderServiceLogin == nil { key = key ?? folder.key }
         if let otherBroker { try useBroker(at: otherBroker, hasManagement: settings.isSet("management.url")) }
         return true
@@ -271,7 +271,7 @@ extension SettingsReader {
             "services from other packages, each of which has a setting <service>.url"
         ) { text throws(InvalidValue) in
             let names = text.split(separator: /\s*,\s*/).map(String.init)
-            guard names.allSatisfy({ $0.isServiceName && $0 != Topology.orderServiceName }) else {
+            guard names.allSatisfy({ $0.isServiceName && $0 != OrderEvents.orderService }) else {
                 throw InvalidValue("must be names of workers' services, separated by commas, such as billing,fraud")
             }
             return names

@@ -39,12 +39,12 @@ package struct UpFile: Codable, Equatable, Sendable {
         }
     }
 
-    var orderService: String
+    package var orderService: String
     /// The broker's address with the operator's login.
     package var rabbitmq: String
     var management: String
     /// With the token, a secret.
-    var dashboard: String?
+    package var dashboard: String?
     /// The operator's API key, a secret.
     var key: String?
     package var processes: [Process]
@@ -105,30 +105,6 @@ package struct UpFile: Codable, Equatable, Sendable {
         return file
     }
 
-    /// The addresses of all metrics, as a file for the service discovery of Prometheus.
-    private func prometheusTargets(brokerPort: UInt16?) throws -> Data {
-        struct Target: Encodable {
-            var targets: [String]
-            var labels: [String: String]
-        }
-        func address(_ url: String) -> String { String(url.drop { $0 != "/" }.drop { $0 == "/" }) }
-        var targets = [Target(targets: [address(orderService)], labels: ["job": "order-service"])]
-        targets.append(Target(targets: processes.compactMap(\.admin).map(address), labels: ["job": "workers"]))
-        if let dashboard {
-            let hostAndPort = String(address(dashboard).prefix { $0 != "/" })
-            targets.append(Target(targets: [hostAndPort], labels: ["job": "dashboard"]))
-        }
-        if let brokerPort {
-            let broker = ["127.0.0.1:\(brokerPort)"]
-            targets.append(Target(targets: broker, labels: ["job": "rabbitmq"]))
-            for family in ["queue_coarse_metrics", "queue_consumer_count"] {
-                let path = ["__metrics_path__": "/metrics/detailed", "__param_family": family]
-                targets.append(Target(targets: broker, labels: path.merging(["job": family]) { $1 }))
-            }
-        }
-        return try JSONEncoder().encode(targets)
-    }
-
     /// The URL of the broker with the login of a service. If `up` uses an existing broker, all services share the login in
     /// RABBITMQ_URL.
     package func brokerURL(for service: String?, logins file: FilePath) throws -> String {
@@ -148,13 +124,10 @@ package struct UpFile: Codable, Equatable, Sendable {
 
     package static func path(in directory: FilePath) -> FilePath { directory.appending("up.json") }
 
-    /// - Parameter prometheusPort: The port with the metrics of the private broker.
-    package func save(in directory: FilePath, prometheusPort: UInt16? = nil) throws {
+    package func save(in directory: FilePath) throws {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
         try PrivateFile.write(encoder.encode(self) + Data("\n".utf8), to: Self.path(in: directory))
-        let targets = try prometheusTargets(brokerPort: prometheusPort)
-        try PrivateFile.write(targets, to: directory.appending("prometheus.json"))
     }
 
     package static func remove(in directory: FilePath) {

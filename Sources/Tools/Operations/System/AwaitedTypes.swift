@@ -1,5 +1,4 @@
 import OrderEvents
-import RabbitMQ
 import ServiceKit
 
 /// The types of events that workers handle, and that the order service's setting `event.types` should therefore list.
@@ -12,7 +11,7 @@ package struct AwaitedTypes: Sendable {
 
     /// The value of `event.types` for an order service with this environment. The program reports invalid elements.
     package static func configured(environment: [String: String]) -> [String] {
-        var reader = SettingsReader(of: Topology.orderServiceName, environment: environment)
+        var reader = SettingsReader(of: OrderEvents.orderService, environment: environment)
         return reader.optional("event.types", "", parse: { $0.listElements }) ?? []
     }
 

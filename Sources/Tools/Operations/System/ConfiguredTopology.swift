@@ -1,4 +1,5 @@
 import FoundationEssentials
+import OrderEvents
 package import RabbitMQ
 import ServiceKit
 import SystemPackage
@@ -12,7 +13,7 @@ package struct ConfiguredTopology {
     package init(of service: String, environment: [String: String], flags: [String] = []) {
         var reader = SettingsReader(of: Topology.program(of: service), flags: flags, environment: environment)
         retry = RetrySchedule(reading: &reader)
-        let types = service == Topology.orderServiceName ? AwaitedTypes.configured(environment: environment) : []
+        let types = service == OrderEvents.orderService ? AwaitedTypes.configured(environment: environment) : []
         topology = .service(service, retry: retry, types: types)
     }
 }
@@ -31,7 +32,7 @@ extension Topology {
             let folder = try ProgramFolder.own.configuration(environment: environment)
             let configured = ProgramFolder.own.services(configuredIn: folder, environment: environment)
             // The order service is also a consumer: of outcomes, and of events from other services.
-            services = Set(configured + location.services).subtracting(absent).sorted() + [Topology.orderServiceName]
+            services = Set(configured + location.services).subtracting(absent).sorted() + [OrderEvents.orderService]
         }
         if let folder = try? ProgramFolder.own.configuration(environment: environment) {
             environment["CONFIG_DIRECTORY"] = folder.string
@@ -45,11 +46,13 @@ extension Topology {
         return topology
     }
 
-    static func program(of service: String) -> String { service == orderServiceName ? service : "\(service)-worker" }
+    static func program(of service: String) -> String {
+        service == OrderEvents.orderService ? service : "\(service)-worker"
+    }
 
     /// Everything that a worker's service, or the order service, needs.
     fileprivate static func service(_ name: String, retry: RetrySchedule, types: [String] = []) -> Topology {
-        name == Topology.orderServiceName
+        name == OrderEvents.orderService
             ? .orderService(retry: retry, types: types) : ServiceTopology(name).topology(retry: retry)
     }
 }

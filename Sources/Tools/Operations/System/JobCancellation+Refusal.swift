@@ -1,12 +1,11 @@
 import OrderEvents
-import RabbitMQ
 package import ServiceKit
 
 extension JobCancellation {
     /// Why such jobs must not be canceled; nil if they may. Without a type, only the service is checked.
     package static func refusal(of type: String?, at service: String) -> String? {
         let remedy: String = "To stop an order, use `orderctl cancel <order>`."
-        if [StandardService.inventory.name, StandardService.analytics.name, Topology.orderServiceName].contains(service)
+        if [StandardService.inventory.name, StandardService.analytics.name, OrderEvents.orderService].contains(service)
         {
             return
                 "Jobs of \(service) cannot be canceled, because the stock, the sums and the statuses depend on them. \(remedy)"

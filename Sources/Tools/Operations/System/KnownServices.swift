@@ -1,6 +1,5 @@
 import Curl
 import OrderEvents
-import RabbitMQ
 package import ServiceKit
 
 /// The one list of the workers' services, for all tools. It merges three sources:
@@ -51,7 +50,7 @@ package struct KnownServices: Sendable {
             queues = Set(list.map(\.name))
             declared = Set(queues.filter { $0.hasSuffix(".dead") }.map { String($0.dropLast(".dead".count)) })
             let unknown: Set<String> = declared.subtracting(records.keys)
-                .subtracting(StandardService.names + client.location.servicesWithWorkers + [Topology.orderServiceName])
+                .subtracting(StandardService.names + client.location.servicesWithWorkers + [OrderEvents.orderService])
             if !unknown.isEmpty {
                 let objects: BrokerObjects = BrokerObjects(bindings: try await api.list("bindings/\(api.virtualHost)"))
                 declared.subtract(unknown.subtracting(objects.boundServices))
@@ -61,7 +60,7 @@ package struct KnownServices: Sendable {
         }
         retired.subtract(declared)
         names = declared.union(records.keys + client.location.servicesWithWorkers).subtracting(retired)
-            .subtracting([Topology.orderServiceName]).sorted()
+            .subtracting([OrderEvents.orderService]).sorted()
     }
 
     /// Does not ask the broker, and so lacks the services that have neither a record nor an address.
@@ -76,7 +75,7 @@ package struct KnownServices: Sendable {
         // An order service of an earlier release does not have the route.
         guard response.status != 404 else { return }
         guard response.status == 200, let entries = (try? JSONValue(response.body))?.object?["services"]?.array else {
-            throw ServiceClient.error(response, from: Topology.orderServiceName)
+            throw ServiceClient.error(response, from: OrderEvents.orderService)
         }
         for entry in entries {
             guard let name = entry.object?["name"]?.string else { continue }

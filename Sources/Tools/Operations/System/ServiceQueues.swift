@@ -1,3 +1,4 @@
+import OrderEvents
 import RabbitMQ
 import ServiceKit
 
@@ -66,6 +67,6 @@ struct ServiceQueues {
 
     /// Whether decisions and rejections may still be on their way to the order service.
     static func orderServiceHasBacklog(_ location: SystemLocation) async throws -> Bool {
-        try await count(of: Topology.orderServiceName, location).waiting > 0
+        try await count(of: OrderEvents.orderService, location).waiting > 0
     }
 }

@@ -1,4 +1,5 @@
 import FoundationEssentials
+import OrderEvents
 import RabbitMQ
 import ServiceKit
 package import SystemPackage
@@ -67,10 +68,10 @@ package struct SystemData: Sendable {
         var names = Set(ProgramFolder.own.builtServices() + known.names)
         let files = (try? FileManager.default.contentsOfDirectory(atPath: directory.string)) ?? []
         names.formUnion(files.filter { $0.hasSuffix(".db") }.map { String($0.dropLast(".db".count)) })
-        if case .postgres(let url, _) = try database(of: Topology.orderServiceName) {
+        if case .postgres(let url, _) = try database(of: OrderEvents.orderService) {
             names.formUnion(try PostgreSQLCatalog(url: url).workerSchemas())
         }
         names.subtract(known.retired)
-        return names.filter(\.isServiceName).subtracting([Topology.orderServiceName, Self.dashboard])
+        return names.filter(\.isServiceName).subtracting([OrderEvents.orderService, Self.dashboard])
     }
 }

@@ -2,7 +2,6 @@ import ArgumentParser
 import Curl
 import Operations
 import OrderEvents
-import RabbitMQ
 import ServiceKit
 
 struct EventsPublishCommand: AsyncParsableCommand {
@@ -40,7 +39,7 @@ struct EventsPublishCommand: AsyncParsableCommand {
         }
         let response = try await client.post(body, "/events", key: key ?? UUIDv7.next().description)
         guard response.status == 201, let id = (try? JSONValue(response.body))?.object?["event"]?.object?["id"]?.string
-        else { throw ServiceClient.error(response, from: Topology.orderServiceName) }
+        else { throw ServiceClient.error(response, from: OrderEvents.orderService) }
         Console.line(location.json ? LogText.escapedJSON(response.body) : "Event \(id) is stored.")
     }
 }

@@ -1,7 +1,6 @@
 import Curl
 import Operations
 import OrderEvents
-import RabbitMQ
 import ServiceKit
 import SystemPackage
 
@@ -78,7 +77,7 @@ struct FileSubmission {
         }
         guard response.status == 201, let json = (try? JSONValue(response.body))?.object,
             var order = json["order"]?.object
-        else { throw ServiceClient.error(response, from: Topology.orderServiceName) }
+        else { throw ServiceClient.error(response, from: OrderEvents.orderService) }
         let isRepeated = response.header("Idempotent-Replay") == "true"
         if printsJSON {
             order.members += [("line", .number("\(line)")), ("repeated", .bool(isRepeated))]
