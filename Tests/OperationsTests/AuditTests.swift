@@ -42,8 +42,8 @@ struct AuditTests {
         func reader(after id: String? = nil) -> ReceiptReader {
             ReceiptReader(after: id) { after in
                 let page = ids.filter { $0 > after ?? "" }.prefix(pageSize)
-                let receipts = page.map { ReceiptReader.Receipt(eventId: $0, state: states[$0] ?? "") }
-                return ReceiptReader.Page(receipts: receipts, next: page.count == pageSize ? page.last : nil)
+                let receipts = page.map { Receipt(eventId: $0, state: states[$0] ?? "") }
+                return Receipt.Page(receipts: receipts, next: page.count == pageSize ? page.last : nil)
             }
         }
         var all = reader()

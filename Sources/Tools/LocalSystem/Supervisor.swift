@@ -395,7 +395,7 @@ package actor Supervisor {
         guard let running = programs[name], let response = await http.readiness(at: "http://127.0.0.1:\(running.port)")
         else { return .starting }
         if response.status == 200 { return .ready }
-        let broker: String = (try? JSONValue(response.body))?.object?["checks"]?.object?["broker"]?.string ?? ""
+        let broker: String = response.result(ofCheck: "broker") ?? ""
         return running.program.isWorker && (broker == "ok" || broker.contains("refused the request"))
             ? .blocked : .starting
     }

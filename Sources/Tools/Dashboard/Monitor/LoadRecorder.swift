@@ -29,7 +29,7 @@ actor LoadRecorder {
         let location = try await locate()
         let management = ManagementAPI(location)
         let columns = "name,messages,consumers,message_stats.ack_details.rate"
-        let queues: [Queue] = try await management.list("queues/\(management.virtualHost)?columns=\(columns)")
+        let queues: [Queue] = try await management.queues(columns: columns)
         return Self.samples(of: queues, services: location.services)
     }
 

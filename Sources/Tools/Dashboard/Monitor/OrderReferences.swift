@@ -25,7 +25,7 @@ actor OrderReferences {
                 } else if ContinuousClock.now < deadline {
                     // A payment or a timer does not contain the order. Its own `reference` would be something else.
                     let reference = await withTimeout(.seconds(2)) {
-                        try? await client.json("/orders/\(id)")?.object?["reference"]?.string
+                        try? await client.order(id)?.reference
                     }
                     known[id] = .some(reference ?? nil)
                 }

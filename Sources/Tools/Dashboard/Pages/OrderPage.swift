@@ -31,7 +31,7 @@ extension DashboardPages {
     func order(_ id: String) async throws -> ListedOrder? {
         let client = ServiceClient(try await location(), http: monitor.http)
         guard let id = UUIDv7(id) else { return nil }
-        return try await client.json("/orders/\(id)").map(ListedOrder.init)
+        return try await client.order(id)?.decoded()
     }
 }
 

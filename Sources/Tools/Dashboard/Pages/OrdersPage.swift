@@ -23,11 +23,13 @@ extension DashboardPages {
         root: String
     ) async throws -> OrderList {
         let client = ServiceClient(try await location(), http: monitor.http)
-        let filter = OrderList.filter(in: query)
-        let (orders, next) = try await client.orders("journey=true&limit=\(limit)\(filter)", after: query["after"])
+        let filters: OrderFilter.Values = Dictionary(
+            uniqueKeysWithValues: OrderList.filters.map { ($0, query[$0.rawValue]) }
+        )
+        let page = try await client.orders(filters, withJourneys: true, after: query["after"], limit: limit)
         var summaries: [OrderSummary] = []
-        for order in orders { summaries.append(await summary(of: order, state, root: root)) }
-        return OrderList(summaries, next: next, query: query, root: root)
+        for order in page.orders { summaries.append(await summary(of: order, state, root: root)) }
+        return OrderList(summaries, next: page.next, query: query, root: root)
     }
 
     /// The path of the page for the id of an order or an event, for a reference, or for a customer id.
@@ -36,18 +38,19 @@ extension DashboardPages {
         // The monitor's state and its connections would wait for a frozen broker or worker.
         let client = ServiceClient(try await monitor.locate(), connections: 16)
         let id: UUIDv7? = UUIDv7(text)
-        if let id, try await client.json("/orders/\(id)") != nil { return "orders/\(id)" }
+        if let id, try await client.order(id) != nil { return "orders/\(id)" }
         func eventPage() async throws -> String? {
             guard let (event, _) = try await client.eventWithJourney(id?.description ?? text) else { return nil }
-            if let order = UUIDv7(event?.subject ?? ""), try await client.json("/orders/\(order)") != nil {
+            if let order = UUIDv7(event?.subject ?? ""), try await client.order(order) != nil {
                 return "orders/\(order)"
             }
             return "jobs?id=\((id?.description ?? text).percentEncoded)"
         }
         if id != nil, let page = try await eventPage() { return page }
         let (reference, customer) = ("reference=\(text.percentEncoded)", "customer_id=\(text.percentEncoded)")
-        let (matches, next) = try await client.orders("limit=1&\(reference)")
-        let isCustomer = try await !client.orders("limit=1&\(customer)").orders.isEmpty
+        let byReference = try await client.orders([.reference: text], limit: 1)
+        let matches = byReference.orders
+        let isCustomer = try await !client.orders([.customerID: text], limit: 1).orders.isEmpty
         // Another publisher's ids can be any text.
         if matches.isEmpty, !isCustomer, id == nil, let page = try? await eventPage() { return page }
         // Only its worker knows a timer that has not run, and the id of an order's timer.
@@ -62,7 +65,7 @@ extension DashboardPages {
                 throw HTTPProblem(.notFound, "No order or event has this id. \(note)")
             }
         }
-        if let match = matches.first, next == nil, !isCustomer { return "orders/\(match.order.id)" }
+        if let match = matches.first, byReference.next == nil, !isCustomer { return "orders/\(match.order.id)" }
         return "orders?\(matches.isEmpty && isCustomer ? customer : reference)"
     }
 }
@@ -74,6 +77,8 @@ struct OrderList {
         let query: String
         let isCurrent: Bool
     }
+
+    static let filters: [OrderFilter] = [.userID, .customerID, .reference, .status]
 
     let orders: [OrderSummary]
     let hasPayments: Bool
@@ -112,7 +117,7 @@ struct OrderList {
 
     /// The parameters that are filters of `GET /orders`, each after an `&`.
     static func filter(in query: [String: String]) -> String {
-        ["user_id", "customer_id", "reference", "status"]
+        filters.map(\.rawValue)
             .compactMap { name in query[name].map { "&\(name)=\($0.percentEncoded)" } }
             .joined()
     }

@@ -91,10 +91,9 @@ struct OrderSummary {
             "\(listed.text(of: $0.paid)) received, \(listed.text(of: $0.refunded)) refunded"
         }
         needsAttention = [.partial, .refundDue].contains(listed.payment?.status)
-        let event = json.object?["event"]?.object
-        let isPublished = event?["state"]?.string == "published"
+        let isPublished = listed.isPublished
         self.isPublished = isPublished
-        eventID = event?["id"]?.string ?? ""
+        eventID = listed.eventID ?? ""
         let entries = Journey(json).entries
         let accepted = Timestamp(at)?.milliseconds ?? 0
         let age = Duration.milliseconds(now.milliseconds - accepted)

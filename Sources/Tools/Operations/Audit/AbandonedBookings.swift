@@ -82,19 +82,15 @@ struct AbandonedBookings: Sendable {
 
     private func readOrders() async throws -> [ListedOrder] {
         // An order service before 1.8.0 ignores `dead_lettered`, and would list all reserved orders.
-        let selection = "status=reserved&dead_lettered=\(Self.type)"
-        let isSupported: Bool = try await client.json("/orders?limit=1&\(selection)")?.object?["ignored"] == nil
-        let query = "\(isSupported ? selection : "status=failing")&journey=true&limit=500"
+        var filters: OrderFilter.Values = [.status: "reserved", .deadLettered: Self.type]
+        if try await !client.supports(filters) { filters = [.status: "failing"] }
         var orders: [ListedOrder] = []
-        var next: String?
-        repeat {
-            guard orders.count < Self.maxOrders else {
+        for try await page in client.orderPages(filters, withJourneys: true) {
+            orders += page.orders
+            guard page.next == nil || orders.count < Self.maxOrders else {
                 throw JobPlaceReader.Unreadable(reason: "more than 10,000 orders are failing")
             }
-            let page = try await client.orders(query, after: next)
-            orders += page.orders
-            next = page.next
-        } while next != nil
+        }
         return orders.filter { $0.status == .reserved }
     }
 

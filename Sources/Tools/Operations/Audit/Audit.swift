@@ -83,7 +83,7 @@ package struct Audit {
         if readsQueues { await checkBookings(known) }
         for order in accepted.sorted() where !period.hasDeleted(order: order) {
             if RetentionHorizon(since).covers(order) { continue }
-            if isPruned || since != nil, try await client.json("/orders/\(order)") != nil { continue }
+            if isPruned || since != nil, try await client.order(order) != nil { continue }
             report.add(.missing, OrderEvents.orderService, order, "accepted, but has no event")
         }
         if since == nil {
@@ -152,9 +152,9 @@ package struct Audit {
         let query = EventQuery(since: since?.text, until: period.end.text)
         var readers = services.map { reader(of: $0, after: period.firstID) }
         var progress = Progress("events compared")
-        var (next, previous, count): (String?, String?, Int) = (period.firstID, period.firstID, 0)
-        repeat {
-            let page = try await client.events(query, after: next, limit: LoggedEvent.pageSize)
+        var previous: String? = period.firstID
+        var count = 0
+        for try await page in client.eventPages(query, after: period.firstID) {
             for event in page.events {
                 if event.type == Order.Created.eventType { recordOrder(event) }
                 orders.record(event)
@@ -167,8 +167,7 @@ package struct Audit {
             }
             count += page.events.count
             progress.advance(to: count)
-            next = page.next
-        } while next != nil
+        }
         progress.finish()
         lastEvent = previous
         for (index, service) in services.enumerated() where since == nil {
@@ -257,12 +256,10 @@ package struct Audit {
             return missing
         }
         let last = ids.max() ?? ""
-        var next = period.firstID
-        repeat {
-            let page = try await client.events(EventQuery(), after: next, limit: LoggedEvent.pageSize)
+        for try await page in client.eventPages(EventQuery(), after: period.firstID) {
             missing.subtract(page.events.map(\.id))
-            next = page.next
-        } while next.map({ $0 < last }) == true
+            guard let next = page.next, next < last else { break }
+        }
         return missing
     }
 
@@ -303,9 +300,9 @@ package struct Audit {
     /// Equal sums are not sufficient, because a cancellation can return what another order took during the audit.
     private func hasChanged() async throws -> Bool {
         guard try await AuditSums.read(client, services) == sums,
-            try await client.events(EventQuery(), after: lastEvent, limit: 1).events.isEmpty,
+            try await client.firstEvent(EventQuery(), after: lastEvent) == nil,
             // The last id may be one that a publisher chose, which says nothing about the time.
-            try await client.events(EventQuery(since: period.end.text), after: period.endID, limit: 1).events.isEmpty
+            try await client.firstEvent(EventQuery(since: period.end.text), after: period.endID) == nil
         else { return true }
         for (service, events) in open where AuditSums.services.contains(service) {
             var reader = reader(of: service, after: events.first?.previous)

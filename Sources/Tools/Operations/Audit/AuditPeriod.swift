@@ -21,13 +21,13 @@ struct AuditPeriod {
     /// Reads how far each service has deleted. They continue during the audit, so the start can move.
     mutating func update(_ client: ServiceClient, _ services: [String]) async throws {
         for service in [OrderEvents.orderService] + services {
-            let retention = try await client.json("/retention", from: service)?.object
-            var time = retention?["deleted_before"]?.string.flatMap { Timestamp($0) }
+            let retention = try await client.retention(of: service)
+            var time = retention?.deletedBefore
             if service == OrderEvents.orderService {
-                orders = RetentionHorizon(retention?["orders_deleted_before"]?.string.flatMap { Timestamp($0) })
+                orders = RetentionHorizon(retention?.ordersDeletedBefore)
                 // An older order service does not report what it has deleted.
                 if retention == nil {
-                    let first = try await client.events(EventQuery(), after: nil, limit: 1).events.first
+                    let first = try await client.firstEvent(EventQuery())
                     time = first.flatMap { UUIDv7($0.id)?.timestamp } ?? end
                 }
             }

@@ -29,11 +29,7 @@ struct AuditSums: Equatable {
             }
         }
         if services.contains(StandardService.analytics.name) {
-            let statistics = try await client.get(
-                StatsReport.self,
-                "/stats?top=1",
-                from: StandardService.analytics.name
-            )
+            let statistics = try await client.totalStatistics()
             sums.rejectionsSince = statistics.rejectionsSince
             for row in statistics.totals {
                 let revenue = try? Money.parse("\(row.revenue)")

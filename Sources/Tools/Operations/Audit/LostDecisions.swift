@@ -1,4 +1,3 @@
-import Curl
 import OrderEvents
 import ServiceKit
 
@@ -53,15 +52,12 @@ struct LostDecisions {
     }
 
     private func hasOverdueOutcomes() async throws -> Bool {
-        struct Outbox: Decodable { var hasOverdue: Bool }
-        let path = "/live-jobs/outcomes"
-        let response: HTTPResponse = try await client.send(path, to: worker, timeout: ServiceClient.timeout)
-        guard ![404, 405].contains(response.status) else {
+        guard let hasOverdue = try await client.hasOverdueOutcomes(of: StandardService.inventory.name, at: worker)
+        else {
             throw JobPlaceReader.Unreadable(
                 reason: "its worker is from a release that does not report unconfirmed decisions"
             )
         }
-        return try ServiceClient.decode(Outbox.self, response, to: path, from: StandardService.inventory.name)
-            .hasOverdue
+        return hasOverdue
     }
 }

@@ -29,24 +29,19 @@ package struct MailAudit {
             }
         }
         // A confirmation has the id of the event that caused it, which depends on `notification.confirm`.
-        var next: String?
-        repeat {
-            let query = EventQuery(type: Order.Reserved.eventType)
-            let page = try await client.events(query, after: next, limit: LoggedEvent.pageSize)
+        for try await page in client.eventPages(EventQuery(type: Order.Reserved.eventType)) {
             for event in page.events {
-                let ids = [event.id, event.data.object?["created_event_id"]?.string ?? ""]
+                let ids = [event.id, event.createdEventID ?? ""]
                 guard ids.allSatisfy({ UUIDv7($0).flatMap { counts[$0] } != nil }) else { continue }
                 let detail = "both order.created and order.reserved have caused a confirmation"
                 report.add(.repeated, Self.service, event.subject, detail, isAllowed: allowsRepeats)
             }
-            next = page.next
-        } while next != nil
+        }
     }
 
     private func eventsWithMessage() async throws -> [UUIDv7] {
-        var (events, next): ([UUIDv7], String?) = ([], nil)
-        repeat {
-            let page = try await client.receipts(of: Self.service, after: next)
+        var events: [UUIDv7] = []
+        for try await page in client.receiptPages(of: Self.service) {
             for receipt in page.receipts {
                 let isSent = !["No message", "Not sent"].contains(where: (receipt.detail ?? "").hasPrefix)
                 // The receipt of a canceled job is `rejected`.
@@ -54,8 +49,7 @@ package struct MailAudit {
                     events.append(id)
                 }
             }
-            next = page.next
-        } while next != nil
+        }
         return events
     }
 

@@ -74,13 +74,14 @@ package struct MissingEventsCheck: Sendable {
         let end: Timestamp = .now + (.zero - Self.minAge)
         let firstID: String = UUIDv7(firstAt: start).description
         var events: [EventSummary] = []
-        var next: String? = UUIDv7(firstAt: end).description
-        while let after = next, after > firstID, events.count < Self.maxEvents {
+        let pages = Pages<EventSummary.Page> { id throws(CommandError) in
             let limit: Int = min(LoggedEvent.pageSize, Self.maxEvents - events.count)
-            let page: EventSummary.Page = try await client.eventSummaries(before: after, limit: limit)
+            return try await client.eventSummaries(before: id ?? UUIDv7(firstAt: end).description, limit: limit)
+        }
+        for try await page in pages {
             // An event that a handler has published has the time of its cause in its id.
             events += page.events.filter { [last = end.text] in $0.id > firstID && $0.time <= last }
-            next = page.next
+            guard let next = page.next, next > firstID, events.count < Self.maxEvents else { break }
         }
         return events.reversed()
     }

@@ -23,18 +23,14 @@ struct PaymentAudit {
         guard difference(listed) != nil else { return }
         // A payment may have arrived since the log was read.
         let id: String = listed.order.id
-        var (current, next): (PaymentAudit, String?) = (PaymentAudit(), nil)
-        repeat {
-            let page = try await client.events(EventQuery(subject: id), after: next, limit: LoggedEvent.pageSize)
+        var current = PaymentAudit()
+        for try await page in client.eventPages(EventQuery(subject: id)) {
             for event in page.events { current.record(event) }
-            next = page.next
-        } while next != nil
+        }
         guard let (kind, detail) = current.difference(listed),
-            try await client.json("/orders/\(id)").map(ListedOrder.init)?.payment == listed.payment
+            try await client.order(id)?.decoded().payment == listed.payment
         else { return }
-        let first: LoggedEvent? =
-            try await client.events(EventQuery(type: Order.Created.eventType, subject: id), after: nil, limit: 1).events
-            .first
+        let first = try await client.firstEvent(EventQuery(type: Order.Created.eventType, subject: id))
         // Without the order's first event, retention may have deleted payments, too.
         if first != nil { report.add(kind, OrderEvents.orderService, id, detail) }
     }

@@ -1,27 +1,13 @@
-import ServiceKit
-
 /// Reads the receipts of a service in the order of their event ids.
 struct ReceiptReader {
-    struct Receipt: Decodable {
-        var eventId: String
-        /// `done` or `rejected`.
-        var state: String
-        var detail: String?
-    }
-
-    struct Page: Decodable {
-        var receipts: [Receipt]
-        var next: String?
-    }
-
-    private let read: (String?) async throws -> Page
+    private let read: (String?) async throws -> Receipt.Page
     private var receipts: ArraySlice<Receipt> = []
     private var next: String?
     private var isLast = false
     private let skipsGaps: Bool
 
     /// - Parameter skipsGaps: If true, each page begins at the event that is asked for, so `before` is incomplete.
-    init(after id: String?, skipsGaps: Bool = false, read: @escaping (String?) async throws -> Page) {
+    init(after id: String?, skipsGaps: Bool = false, read: @escaping (String?) async throws -> Receipt.Page) {
         self.read = read
         self.skipsGaps = skipsGaps
         next = id
@@ -41,12 +27,5 @@ struct ReceiptReader {
             let page = try await read(skipsGaps ? max(next ?? "", String(event.dropLast())) : next)
             (receipts, next, isLast) = (page.receipts[...], page.next, page.next == nil)
         }
-    }
-}
-
-extension ServiceClient {
-    func receipts(of service: String, after id: String?) async throws(CommandError) -> ReceiptReader.Page {
-        let path: String = "/receipts?limit=10000" + (id.map { "&after=\($0.percentEncoded)" } ?? "")
-        return try await get(ReceiptReader.Page.self, path, from: service)
     }
 }

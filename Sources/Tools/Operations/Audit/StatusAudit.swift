@@ -48,7 +48,7 @@ struct StatusAudit {
                 hasBacklog = true
             }
             var rest: Set<UUIDv7> = []
-            try await forEachOrder(from: undecided.min(), filter: "&status=accepted") { id, _ in
+            try await forEachOrder(from: undecided.min(), filters: [.status: "accepted"]) { id, _ in
                 if undecided.contains(id) { rest.insert(id) }
             }
             // Decisions that arrive this late show a backlog in inventory's outbox.
@@ -76,18 +76,15 @@ struct StatusAudit {
 
     private func forEachOrder(
         from oldest: UUIDv7?,
-        filter: String = "",
+        filters: OrderFilter.Values = [:],
         _ body: (UUIDv7, ListedOrder) async throws -> Void
     ) async throws {
         guard let oldest else { return }
-        var next: String?
-        repeat {
-            let page = try await client.orders("limit=500\(filter)", after: next)
+        for try await page in client.orderPages(filters) {
             for listed in page.orders {
                 guard let id = UUIDv7(listed.order.id), id >= oldest else { return }
                 try await body(id, listed)
             }
-            next = page.next
-        } while next != nil
+        }
     }
 }

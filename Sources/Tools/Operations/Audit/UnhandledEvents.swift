@@ -78,10 +78,10 @@ extension ServiceClient {
     ///
     /// - Parameter copy: The id of the last copy. Without an order, nothing else connects it to the event.
     func reports(about event: LoggedEvent, of service: String, copy: String? = nil) async throws -> [Journey.Entry] {
-        guard let id = UUIDv7(event.subject), let order = try await json("/orders/\(id)") else {
+        guard let id = UUIDv7(event.subject), let order = try await order(id) else {
             return try await eventWithJourney(copy ?? event.id)?.journey.entries.filter { $0.service == service } ?? []
         }
-        var entries: [Journey.Entry] = Journey(order).entries
+        var entries: [Journey.Entry] = order.journey.entries
             .filter { $0.service == service && $0.eventType == event.type }
         // An order can have several events of one type, for example payments.
         for other in Set(entries.compactMap(\.eventId)) where other != event.id {

@@ -49,8 +49,20 @@ package struct BrokerFacts: Sendable {
     }
 
     struct Policy: Decodable, Sendable {
+        enum CodingKeys: String, CodingKey {
+            case name, pattern, priority, definition
+            case applyTo = "apply-to"
+        }
+
         var name: String
+        var pattern: String = ""
+        var applyTo: String = "all"
+        var priority: Int = 0
         var definition: Values
+
+        func applies(toQuorumQueue queue: String) -> Bool {
+            ["all", "queues", "quorum_queues"].contains(applyTo) && (try? queue.contains(Regex(pattern))) != false
+        }
     }
 
     package struct User: Decodable, Sendable {
@@ -131,7 +143,7 @@ package struct BrokerFacts: Sendable {
         }
         let limits: [Limits] = try await get("vhost-limits/\(host)", .virtualHost) ?? []
         var facts = BrokerFacts(
-            overview: try await api.get(Overview.self, "overview") ?? Overview(rabbitmqVersion: ""),
+            overview: try await api.overview() ?? Overview(rabbitmqVersion: ""),
             nodes: try await get("nodes", .nodes) ?? [],
             objects: try await api.objects(),
             virtualHost: try await get("vhosts/\(host)", .virtualHost) ?? VirtualHost(),

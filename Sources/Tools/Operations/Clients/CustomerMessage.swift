@@ -26,8 +26,8 @@ extension CustomerMessage {
     /// Reads the order's event from the log, because only that has the customer's name, address and metadata.
     package init(_ kind: Kind, about order: UUIDv7, _ client: ServiceClient) async throws(CommandError) {
         let query = EventQuery(type: kind.eventType, subject: order.description)
-        guard let event = try await client.events(query, after: nil, limit: 1).events.first else {
-            guard try await client.json("/orders/\(order)") != nil else {
+        guard let event = try await client.firstEvent(query) else {
+            guard try await client.order(order) != nil else {
                 throw .negativeResult("Order \(order) does not exist.")
             }
             throw .negativeResult("The log has no event \(kind.eventType) of order \(order), so there is no message.")

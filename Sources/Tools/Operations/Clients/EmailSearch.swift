@@ -1,4 +1,3 @@
-import Curl
 package import OrderEvents
 import ServiceKit
 
@@ -15,57 +14,29 @@ package struct EmailSearch {
         self.client.waitsForRateLimit = true
     }
 
-    /// Newest first.
-    ///
-    /// - Parameter filters: Further parameters of `GET /orders`, each after a `&`, without `since` and `until`.
+    /// All matches as one page, newest first.
     package func orders(
+        _ filters: OrderFilter.Values,
         since: Timestamp?,
         until: Timestamp?,
-        filters: String,
         limit: Int
-    ) async throws(CommandError) -> [ListedOrder] {
+    ) async throws(CommandError) -> ListedOrder.Page {
         var orders: [ListedOrder] = []
-        for id in try await candidates().sorted(by: >) where orders.count < limit {
+        let candidates: Set<String> = try await ErasureClient(client: client).searchOrders(withAddress: address)
+        for id in candidates.sorted(by: >) where orders.count < limit {
             guard let time = try await time(ofOrder: id), since ?? time <= time, until.map({ time < $0 }) ?? true else {
                 continue
             }
             // The list applies the filters, and has no personal data.
-            let query = "limit=500&since=\(time.text)&until=\((time + .milliseconds(1)).text)\(filters)"
-            var next: String?
-            repeat {
-                let page = try await client.orders(query, after: next)
-                orders += page.orders.filter { $0.order.id == id }
-                next = page.next
-            } while next != nil
+            let narrowed = filters.merging([.since: time.text, .until: (time + .milliseconds(1)).text]) { $1 }
+            for try await page in client.orderPages(narrowed) { orders += page.orders.filter { $0.order.id == id } }
         }
-        return orders
-    }
-
-    /// Includes the orders whose erasure is pending.
-    private func candidates() async throws(CommandError) -> Set<String> {
-        struct Step: Decodable {
-            var orders: [String]
-            var next: String?
-        }
-        let path = "/erasures/search"
-        var ids: Set<String> = []
-        var next: String?
-        repeat {
-            let body: [UInt8] = JSONWriter.object { json in
-                json.member("email", address)
-                json.member("after", next)
-            }
-            let response: HTTPResponse = try await client.send("POST", path, body: body, timeout: .seconds(90))
-            let step: Step = try ServiceClient.decode(Step.self, response, to: path, from: OrderEvents.orderService)
-            ids.formUnion(step.orders)
-            next = step.next
-        } while next?.hasPrefix("orders:") == true
-        return ids
+        return ListedOrder.Page(orders: orders, next: nil)
     }
 
     /// Nil unless the order still has the address.
     private func time(ofOrder id: String) async throws(CommandError) -> Timestamp? {
-        guard let order = try await client.json("/orders/\(id)?personal=true")?.object,
+        guard let order = try await client.order(id, withPersonalData: true)?.json.object,
             ["email", "customer_id"].contains(where: { order[$0]?.string?.lowercased() == address })
         else { return nil }
         return order["created_at"]?.string.flatMap { Timestamp($0) }

@@ -3,7 +3,7 @@ import ServiceKit
 
 /// A logged event without its body.
 struct EventSummary: Decodable, Sendable {
-    struct Page: Decodable {
+    struct Page: Decodable, PagedResponse {
         let events: [EventSummary]
         let next: String?
     }

@@ -2,6 +2,11 @@ package import OrderEvents
 
 /// An order as the order service returns it.
 package struct ListedOrder: Sendable {
+    package struct Page: PagedResponse, Sendable {
+        package let orders: [ListedOrder]
+        package let next: String?
+    }
+
     package let order: Order
     package let status: OrderStatus
     package let statusReason: String?
@@ -9,6 +14,10 @@ package struct ListedOrder: Sendable {
     package let payment: OrderPayment?
     /// All members, including the event and the journey.
     package let json: JSONValue
+
+    /// The id of its `order.created`, and whether the broker has confirmed that event.
+    package var eventID: String? { json.object?["event"]?.object?["id"]?.string }
+    package var isPublished: Bool { json.object?["event"]?.object?["state"]?.string == "published" }
 
     package init(_ json: JSONValue) throws(CommandError) {
         let fields = json.object ?? JSONObject()

@@ -1,9 +1,15 @@
+import Curl
 package import OrderEvents
 package import RabbitMQ
 import ServiceKit
 
 /// An event as the order service returns it. Its JSON is an entry of `events list`.
 package struct LoggedEvent: Encodable, Sendable {
+    package struct Page: PagedResponse, Sendable {
+        package let events: [LoggedEvent]
+        package let next: String?
+    }
+
     /// The maximum number of events in a response to `GET /events`.
     package static let pageSize = 1_000
 
@@ -20,6 +26,8 @@ package struct LoggedEvent: Encodable, Sendable {
     package var data: JSONValue
 
     var isPending: Bool { state == "pending" }
+    /// In `order.reserved`, the id of the order's `order.created`.
+    var createdEventID: String? { data.object?["created_event_id"]?.string }
 
     private enum CodingKeys: CodingKey {
         case id, type, version, source, subject, time, state
@@ -90,16 +98,13 @@ extension ServiceClient {
         return (json.object?["state"]?.string == "unlogged" ? nil : try LoggedEvent(json), Journey(json))
     }
 
-    /// Reads events in the order of their ids.
-    ///
-    /// - Returns: At most ``LoggedEvent/pageSize`` events, and the id after which the next page begins, if there is
-    ///   one.
+    /// Reads at most ``LoggedEvent/pageSize`` events, in the order of their ids.
     package func events(
         _ query: EventQuery,
         after id: String?,
         limit: Int,
         newestFirst: Bool = false
-    ) async throws(CommandError) -> (events: [LoggedEvent], next: String?) {
+    ) async throws(CommandError) -> LoggedEvent.Page {
         let after = id.map { "&after=\($0.percentEncoded)" } ?? ""
         let path = "/events?limit=\(limit)\(newestFirst ? "&sort=desc" : "")\(after)\(query.parameters)"
         guard let page = try await json(path)?.object else {
@@ -107,6 +112,34 @@ extension ServiceClient {
         }
         var events: [LoggedEvent] = []
         for event in page["events"]?.array ?? [] { events.append(try LoggedEvent(event)) }
-        return (events, page["next"]?.string)
+        return LoggedEvent.Page(events: events, next: page["next"]?.string)
+    }
+
+    func eventPages(_ query: EventQuery, after id: String? = nil) -> Pages<LoggedEvent.Page> {
+        Pages(after: id) { id throws(CommandError) in try await events(query, after: id, limit: LoggedEvent.pageSize) }
+    }
+
+    func firstEvent(_ query: EventQuery, after id: String? = nil) async throws(CommandError) -> LoggedEvent? {
+        try await events(query, after: id, limit: 1).events.first
+    }
+
+    /// Returns the id of the stored event, and the whole response.
+    package func postEvent(
+        type: String,
+        subject: String?,
+        reference: String?,
+        data: JSONValue,
+        key: String?
+    ) async throws(CommandError) -> (id: String, json: [UInt8]) {
+        let body = JSONWriter.object { writer in
+            writer.member("type", type)
+            writer.member("subject", subject)
+            writer.member("reference", reference)
+            writer.member("data", data)
+        }
+        let response = try await post(body, "/events", key: key ?? UUIDv7.next().description)
+        guard response.status == 201, let id = (try? JSONValue(response.body))?.object?["event"]?.object?["id"]?.string
+        else { throw Self.error(response, from: OrderEvents.orderService) }
+        return (id, response.body)
     }
 }

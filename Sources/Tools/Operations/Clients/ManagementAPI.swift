@@ -33,20 +33,45 @@ package struct ManagementAPI: Sendable {
     /// Everything in the virtual host that `topology check`, `doctor` and `audit` compare; nil if there is no such
     /// virtual host.
     package func objects() async throws(CommandError) -> BrokerObjects? {
-        let queues =
+        let columns =
             "name,type,durable,exclusive,arguments,messages,message_bytes,policy,operator_policy,effective_policy_definition"
         guard let exchanges = try await get([BrokerObjects.Exchange].self, "exchanges/\(virtualHost)") else {
             return nil
         }
         return BrokerObjects(
             exchanges: exchanges,
-            queues: try await list("queues/\(virtualHost)?columns=\(queues)"),
-            bindings: try await list("bindings/\(virtualHost)")
+            queues: try await queues(columns: columns),
+            bindings: try await bindings()
         )
     }
 
+    func overview() async throws(CommandError) -> BrokerFacts.Overview? {
+        try await get(BrokerFacts.Overview.self, "overview")
+    }
+
+    /// - Parameter columns: The members that `Queue` decodes, separated by commas.
+    package func queues<Queue: Decodable>(columns: String) async throws(CommandError) -> [Queue] {
+        try await list("queues/\(virtualHost)?columns=\(columns)")
+    }
+
+    func queueNames() async throws(CommandError) -> Set<String> {
+        struct Queue: Decodable { var name: String }
+        let queues: [Queue] = try await list("queues/\(virtualHost)?columns=name&disable_stats=true")
+        return Set(queues.map(\.name))
+    }
+
+    func queue(_ name: String) async throws(CommandError) -> BrokerObjects.Queue? {
+        try await get(BrokerObjects.Queue.self, "queues/\(virtualHost)/\(name.percentEncoded)")
+    }
+
+    func bindings() async throws(CommandError) -> [BrokerObjects.Binding] { try await list("bindings/\(virtualHost)") }
+
+    func policies(ofOperator: Bool) async throws(CommandError) -> [BrokerFacts.Policy] {
+        try await list("\(ofOperator ? "operator-policies" : "policies")/\(virtualHost)")
+    }
+
     /// The list at a path below `/api/`; empty if the virtual host does not exist.
-    package func list<Element: Decodable>(_ path: String) async throws(CommandError) -> [Element] {
+    func list<Element: Decodable>(_ path: String) async throws(CommandError) -> [Element] {
         try await get([Element].self, path) ?? []
     }
 

@@ -3,12 +3,33 @@ package import OrderEvents
 import ServiceKit
 
 extension ServiceClient {
-    package func placeOrder(_ body: [UInt8]) async throws(CommandError) -> JSONValue {
-        let response = try await post(body, "/orders")
-        guard response.status == 201, let order = (try? JSONValue(response.body))?.object?["order"] else {
-            throw Self.error(response, from: OrderEvents.orderService)
+    /// The response to `POST /orders`.
+    package enum Placement {
+        /// `ignored` has the members of the request that had no effect.
+        case placed(JSONObject, isRepeated: Bool, ignored: [String])
+        /// Only this order is at fault. The reason is the error's message in one line.
+        case invalid(reason: String, CommandError)
+    }
+
+    package func placeOrder(_ body: [UInt8], key: String) async throws(CommandError) -> Placement {
+        let response = try await post(body, "/orders", key: key)
+        if response.status == 201, let json = (try? JSONValue(response.body))?.object, let order = json["order"]?.object
+        {
+            let ignored: [String] = json["ignored"]?.array?.compactMap(\.string) ?? []
+            return .placed(order, isRepeated: response.header("Idempotent-Replay") == "true", ignored: ignored)
         }
-        return order
+        let error = Self.error(response, from: OrderEvents.orderService)
+        guard [400, 413, 422].contains(response.status) else { throw error }
+        let (summary, fields) = Self.problem(in: response)
+        return .invalid(reason: fields.isEmpty ? summary : fields.joined(separator: "; "), error)
+    }
+
+    /// Uses a new idempotency key, and also throws if the order is invalid.
+    package func placeOrder(_ body: [UInt8]) async throws(CommandError) -> JSONValue {
+        switch try await placeOrder(body, key: UUIDv7.next().description) {
+        case .placed(let order, _, _): return .object(order)
+        case .invalid(_, let error): throw error
+        }
     }
 
     /// Returns the canceled order.
@@ -41,17 +62,53 @@ extension ServiceClient {
 
     /// Unlike `GET /event-types`, this needs only the scope `orders:read`.
     package func countsPayments() async throws(CommandError) -> Bool {
-        try await json("/orders?limit=1&payment=refund_due")?.object?["ignored"] == nil
+        try await supports([.payment: "refund_due"])
     }
 
-    /// Reads a page of orders, newest first. A page with large orders is shorter than its limit, so only a missing
-    /// `next` marks the last one.
+    /// False if the order service would ignore one of the filters.
+    func supports(_ filters: OrderFilter.Values) async throws(CommandError) -> Bool {
+        try await json("/orders?limit=1\(Self.parameters(filters))")?.object?["ignored"] == nil
+    }
+
+    /// Nil if the order does not exist.
+    package func order(
+        _ id: some CustomStringConvertible,
+        withPersonalData: Bool = false
+    ) async throws(CommandError) -> StoredOrder? {
+        let path = "/orders/\(id.description.percentEncoded)\(withPersonalData ? "?personal=true" : "")"
+        return try await json(path).map(StoredOrder.init)
+    }
+
+    /// The URL of an order's journey as server-sent events.
+    package func journeyStream(ofOrder id: String) -> String { "\(location.orderService)/orders/\(id)/events" }
+
+    /// Reads a page of orders, newest first.
     package func orders(
-        _ query: String,
-        after id: String? = nil
-    ) async throws(CommandError) -> (orders: [ListedOrder], next: String?) {
+        _ filters: OrderFilter.Values,
+        withJourneys: Bool = false,
+        after id: String? = nil,
+        limit: Int
+    ) async throws(CommandError) -> ListedOrder.Page {
         let after = id.map { "&after=\($0.percentEncoded)" } ?? ""
-        let page = try await json("/orders?\(query)\(after)")?.object
-        return (try (page?["orders"]?.array ?? []).map(ListedOrder.init), page?["next"]?.string)
+        let path = "/orders?limit=\(limit)\(withJourneys ? "&journey=true" : "")\(Self.parameters(filters))\(after)"
+        let page = try await json(path)?.object
+        let orders = try (page?["orders"]?.array ?? []).map(ListedOrder.init)
+        return ListedOrder.Page(orders: orders, next: page?["next"]?.string)
+    }
+
+    func orderPages(_ filters: OrderFilter.Values, withJourneys: Bool = false) -> Pages<ListedOrder.Page> {
+        Pages { id throws(CommandError) in try await orders(filters, withJourneys: withJourneys, after: id, limit: 500)
+        }
+    }
+
+    private static func parameters(_ filters: OrderFilter.Values) -> String {
+        filters.compactMap { name, value in value.map { "&\(name.rawValue)=\($0.percentEncoded)" } }.sorted().joined()
+    }
+
+    /// The references for which a payment was refused this week, because several orders have them.
+    func referencesOfAmbiguousPayments() async throws(CommandError) -> [String] {
+        struct List: Decodable { var references: [String] }
+        return try await get(List.self, "/payments/ambiguous", from: OrderEvents.orderService, timeout: .seconds(5))
+            .references
     }
 }

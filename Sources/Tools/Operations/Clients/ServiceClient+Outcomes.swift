@@ -3,10 +3,15 @@ import OrderEvents
 import ServiceKit
 
 extension ServiceClient {
-    /// - Parameter name: `event_id` or `event_type`.
-    func lastOutcome(of service: String, _ name: String, _ value: String) async throws(CommandError) -> Journey.Entry? {
+    enum EventKey: String {
+        case id = "event_id"
+        case type = "event_type"
+    }
+
+    func lastOutcome(of service: String, by key: EventKey, _ value: String) async throws(CommandError) -> Journey.Entry?
+    {
         struct Last: Decodable { var outcome: Journey.Entry? }
-        let path: String = "/jobs/\(service.percentEncoded)/last?\(name)=\(value.percentEncoded)"
+        let path: String = "/jobs/\(service.percentEncoded)/last?\(key.rawValue)=\(value.percentEncoded)"
         return try await get(Last.self, path, from: OrderEvents.orderService, timeout: .seconds(5)).outcome
     }
 
@@ -30,5 +35,14 @@ extension ServiceClient {
             }
         }
         return outcomes
+    }
+
+    /// Whether the worker's outbox has outcomes that should have been confirmed by now; nil if its release does not report that.
+    func hasOverdueOutcomes(of service: String, at worker: WorkerAddress) async throws -> Bool? {
+        struct Outbox: Decodable { var hasOverdue: Bool }
+        let path = "/live-jobs/outcomes"
+        let response = try await send(path, to: worker, timeout: Self.timeout)
+        guard ![404, 405].contains(response.status) else { return nil }
+        return try Self.decode(Outbox.self, response, to: path, from: service).hasOverdue
     }
 }

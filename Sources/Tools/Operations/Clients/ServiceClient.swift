@@ -1,12 +1,13 @@
 package import Curl
 import FoundationEssentials
-package import OrderEvents
+import OrderEvents
 import RabbitMQ
 import ServiceKit
 
 /// Sends HTTP requests to the services and turns failures into messages that name the address and the setting.
 ///
-/// All instances of a service share one database, so the first instance that responds is enough.
+/// All instances of a service share one database, so the first instance that responds is enough. The extensions in this folder
+/// have a method for each route; other folders use only those.
 package struct ServiceClient: Sendable {
     static let timeout: Duration = .seconds(15)
     /// Enough for the stock of 200,000 products with the longest SKUs and names.
@@ -60,7 +61,7 @@ package struct ServiceClient: Sendable {
     }
 
     /// Sends a GET request and parses the response; nil if the status is 404.
-    package func json(
+    func json(
         _ path: String,
         from service: String = OrderEvents.orderService
     ) async throws(CommandError) -> JSONValue? {
@@ -78,7 +79,7 @@ package struct ServiceClient: Sendable {
     /// is unknown or the service is unavailable. So the effect happens at most once.
     ///
     /// Call ``checkLiveness(of:)`` first, so that a command does not wait for a service that is not running.
-    package func post(
+    func post(
         _ body: [UInt8],
         _ path: String,
         to service: String = OrderEvents.orderService,
@@ -163,8 +164,13 @@ package struct ServiceClient: Sendable {
         return response.flatMap { $0.status == 200 ? MetricSamples($0.text) : nil }
     }
 
+    /// Whether one instance responds, with any status.
+    func isRunning(at address: String, timeout: Duration) async -> Bool {
+        await response(to: "/health/live", at: address, timeout: timeout) != nil
+    }
+
     /// Sends a GET request to one instance; nil if it does not respond.
-    func response(to path: String, at address: String, timeout: Duration) async -> HTTPResponse? {
+    private func response(to path: String, at address: String, timeout: Duration) async -> HTTPResponse? {
         try? await http.send(HTTPRequest("GET", address + path, headers: authorization, timeout: timeout))
     }
 
@@ -185,7 +191,7 @@ package struct ServiceClient: Sendable {
     }
 
     /// The texts of a problem document, with one element of `fields` for each invalid member.
-    package static func problem(in response: HTTPResponse) -> (summary: String, fields: [String]) {
+    static func problem(in response: HTTPResponse) -> (summary: String, fields: [String]) {
         struct Problem: Decodable {
             struct Field: Decodable {
                 var field: String
@@ -201,7 +207,7 @@ package struct ServiceClient: Sendable {
     }
 
     /// Describes a response that is not a success.
-    package static func error(_ response: HTTPResponse, from service: String) -> CommandError {
+    static func error(_ response: HTTPResponse, from service: String) -> CommandError {
         let (summary, fields) = problem(in: response)
         let text = ([summary] + fields).joined(separator: "\n  ")
         return switch response.status {

@@ -76,6 +76,11 @@ extension ServiceClient {
         return json
     }
 
+    /// The totals of all time.
+    func totalStatistics() async throws(CommandError) -> StatsReport {
+        try await get(StatsReport.self, "/stats?top=1", from: StandardService.analytics.name)
+    }
+
     /// Reads up to 100 days of a period, whose first and last day can be incomplete.
     ///
     /// - Returns: The days, including those without orders, and the time of the next order within the period.

@@ -36,4 +36,9 @@ extension ServiceClient {
         if body != nil { request.headers.append(("Content-Type", "application/json")) }
         return try await http.send(request)
     }
+
+    /// - Throws: `HTTPClientError` if the worker does not respond, and otherwise ``CommandError``.
+    func get<Value: Decodable>(_ path: String, from service: String, at worker: WorkerAddress) async throws -> Value {
+        try Self.decode(Value.self, await send(path, to: worker, timeout: Self.timeout), to: path, from: service)
+    }
 }

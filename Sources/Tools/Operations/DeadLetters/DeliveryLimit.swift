@@ -16,27 +16,9 @@ enum DeliveryLimit: Equatable {
     /// An open dashboard needs a year to reach a higher limit. A negative value means no limit.
     private static let reachable: Range<Int64> = 0..<1_000_000
 
-    private struct Policy: Decodable {
-        enum CodingKeys: String, CodingKey {
-            case name, pattern, priority, definition
-            case applyTo = "apply-to"
-        }
-
-        var name: String
-        var pattern: String
-        var applyTo: String
-        var priority: Int
-        var definition: BrokerObjects.Arguments
-
-        func applies(to queue: String) -> Bool {
-            ["all", "queues", "quorum_queues"].contains(applyTo) && (try? queue.contains(Regex(pattern))) != false
-        }
-    }
-
     static func of(_ name: String, at location: SystemLocation) async -> DeliveryLimit {
         let api: ManagementAPI = ManagementAPI(location)
-        let path: String = "queues/\(api.virtualHost)/\(name.percentEncoded)"
-        guard let queue = try? await api.get(BrokerObjects.Queue.self, path) else { return .unknown }
+        guard let queue = try? await api.queue(name) else { return .unknown }
         guard queue.type == "quorum" else { return .harmless }
         let policies: [(name: String, limit: Int64)] = await policies(of: queue, api)
         if let (policy, limit) = policies.first(where: { reachable.contains($0.limit) }) {
@@ -53,7 +35,7 @@ enum DeliveryLimit: Equatable {
             )
         }
         guard policies.isEmpty else { return .harmless }
-        guard let overview = try? await api.get(BrokerFacts.Overview.self, "overview") else { return .unknown }
+        guard let overview = try? await api.overview() else { return .unknown }
         return overview.version.major < 4
             ? .harmless : .deletes(cause: "its default delivery limit is 20", remedy: "Run: \(policyWithoutLimit)")
     }
@@ -61,16 +43,16 @@ enum DeliveryLimit: Equatable {
     /// The patterns are matched here, because a queue reports a change of its policy up to 10 s later.
     private static func policies(of queue: BrokerObjects.Queue, _ api: ManagementAPI) async -> [(String, Int64)] {
         var limits: [(String, Int64)] = []
-        for (kind, path, reported) in [
-            ("policy", "policies", queue.policy), ("operator policy", "operator-policies", queue.operatorPolicy),
+        for (kind, isOperators, reported) in [
+            ("policy", false, queue.policy), ("operator policy", true, queue.operatorPolicy),
         ] {
-            guard let all: [Policy] = try? await api.list("\(path)/\(api.virtualHost)") else {
+            guard let all = try? await api.policies(ofOperator: isOperators) else {
                 if let reported, let limit = queue.effectivePolicyDefinition?["delivery-limit"]?.integer {
                     limits.append(("\(kind) \(reported)", limit))
                 }
                 continue
             }
-            let matching: [Policy] = all.filter { $0.applies(to: queue.name) }
+            let matching = all.filter { $0.applies(toQuorumQueue: queue.name) }
             // Among equal priorities, the broker can choose any.
             for policy in matching where policy.priority == matching.map(\.priority).max() {
                 if let limit = policy.definition["delivery-limit"]?.integer {

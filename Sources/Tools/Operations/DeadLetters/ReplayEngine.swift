@@ -219,10 +219,10 @@ package struct ReplayEngine: Sendable {
         at service: String,
         _ client: ServiceClient
     ) async throws -> (entries: [Journey.Entry], hasOrder: Bool) {
-        if let id = message.orderID, let order = try await client.json("/orders/\(id)") {
-            return (Journey(order).entries.filter { $0.service == service }, true)
+        if let id = message.orderID, let order = try await client.order(id) {
+            return (order.journey.entries.filter { $0.service == service }, true)
         }
-        return ([try await client.lastOutcome(of: service, "event_id", message.key)].compactMap(\.self), false)
+        return ([try await client.lastOutcome(of: service, by: .id, message.key)].compactMap(\.self), false)
     }
 }
 

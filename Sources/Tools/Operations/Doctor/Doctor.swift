@@ -62,8 +62,7 @@ package struct Doctor {
             let isOrderService = service == OrderEvents.orderService
             let check = isOrderService ? "order service" : service
             for address in client.addresses(of: service) {
-                let request = HTTPRequest("GET", "\(address)/health/ready", timeout: .seconds(5))
-                guard let response = try? await http.send(request) else {
+                guard let response = await http.readiness(at: address, timeout: .seconds(5)) else {
                     findings.append(noResponse(of: service, at: address, check: check))
                     continue
                 }
@@ -105,9 +104,7 @@ package struct Doctor {
 
     /// `services` reports an order service that does not respond or refuses the key.
     private func ambiguousPayments() async -> [Finding] {
-        let response: HTTPResponse? = try? await client.send("GET", "/payments/ambiguous", timeout: .seconds(5))
-        let references: [JSONValue] = response.flatMap { try? JSONValue($0.body) }?.object?["references"]?.array ?? []
-        return references.compactMap(\.string)
+        ((try? await client.referencesOfAmbiguousPayments()) ?? [])
             .map { reference in
                 .warning(
                     "payments",
@@ -119,7 +116,7 @@ package struct Doctor {
 
     private func undecidedOrders(_ known: KnownServices) async -> [Finding] {
         guard known.retired.contains(StandardService.inventory.name),
-            (try? await client.orders("limit=1&status=accepted"))?.orders.isEmpty == false
+            (try? await client.orders([.status: "accepted"], limit: 1))?.orders.isEmpty == false
         else { return [] }
         let remedy: String = "orderctl events replay --to inventory  # after you have started a worker of inventory"
         return [.warning("inventory", "is retired, so orders stay accepted, and none is reserved", remedy)]

@@ -101,7 +101,7 @@ struct QueueChecks {
     private func addressOfRunningWorker(of service: String) async -> String? {
         let client = ServiceClient(location)
         for address in client.addresses(of: service) {
-            if await client.response(to: "/health/live", at: address, timeout: .seconds(2)) != nil { return address }
+            if await client.isRunning(at: address, timeout: .seconds(2)) { return address }
         }
         return nil
     }

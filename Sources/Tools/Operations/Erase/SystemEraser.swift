@@ -1,4 +1,3 @@
-import Curl
 import FoundationEssentials
 package import OrderEvents
 import RabbitMQ
@@ -11,26 +10,8 @@ import ServiceKit
 /// The orders are changed last, so that the search finds them again after an interruption. After a failure, the order
 /// service keeps what the search needs.
 package struct SystemEraser {
-    private struct Found: Decodable {
-        var orders: [String] = []
-        var mentions: [String] = []
-        var emails: [String] = []
-        var customerIds: [String] = []
-        /// Missing in earlier releases.
-        var allCustomerIds: [String]?
-        var paidUnshipped: Int?
-        var next: String?
-    }
-
-    /// A job without an order that waits for a retry.
-    private struct Retry: Decodable, Hashable {
-        var service: String
-        var eventId: String
-        /// False if only its subject equals the customer id. Missing in earlier releases.
-        var isLinked: Bool?
-    }
-
-    private static let timeout: Duration = .seconds(90)
+    private typealias Found = ErasureClient.Found
+    private typealias Retry = ErasureClient.Retry
 
     private let erasure: Erasure
     private let client: ServiceClient
@@ -41,6 +22,8 @@ package struct SystemEraser {
     /// What the next run needs in order to complete this one; nil while no step has failed.
     private var kept: Erasure.Kept?
 
+    private var erasures: ErasureClient { ErasureClient(client: client) }
+
     package init(_ erasure: Erasure, at location: SystemLocation, isDryRun: Bool) {
         self.erasure = erasure
         client = ServiceClient(location)
@@ -49,7 +32,7 @@ package struct SystemEraser {
 
     package mutating func run() async throws -> ErasureReport {
         try await client.checkLiveness()
-        let found = try await search(for: erasure)
+        let found = try await erasures.search(for: erasure)
         let mentions = Set(found.mentions).subtracting(found.orders).sorted()
         (report.orders, report.mentions) = (found.orders, mentions.count)
         report.paidUnshipped = found.paidUnshipped ?? 0
@@ -116,22 +99,6 @@ package struct SystemEraser {
             report.failures.append("\(place): \((error as? any ExplainedError)?.explanation ?? "\(error)")")
             if kept != .email { kept = needed ?? kept }
         }
-    }
-
-    private func search(for erasure: Erasure, after position: String? = nil) async throws -> Found {
-        var all = Found(next: position)
-        repeat {
-            let part = try await post(Found.self, "/erasures/search", erasure) { $0.member("after", all.next) }
-            all.orders += part.orders
-            all.mentions += part.mentions
-            all.emails += part.emails
-            all.customerIds += part.customerIds
-            all.allCustomerIds = (all.allCustomerIds ?? []) + (part.allCustomerIds ?? part.customerIds)
-            all.paidUnshipped = (all.paidUnshipped ?? 0) + (part.paidUnshipped ?? 0)
-            all.next = part.next
-        } while all.next != nil
-        all.orders = Set(all.orders).sorted()
-        return all
     }
 
     /// Returns the orders with such events that no earlier run has recorded.
@@ -214,8 +181,7 @@ package struct SystemEraser {
             let batch: [String] = Array(addresses[start...].prefix(1_000))
             do {
                 try await eraseJobResults(with: batch)
-            } catch let error as CommandError where error.message.contains("other_addresses:") {
-                // An order service before 1.6.0 refuses this member.
+            } catch let error as CommandError where ErasureClient.refusesOtherAddresses(error) {
                 for address in batch { try await eraseJobResults(with: [address]) }
             }
         }
@@ -228,25 +194,15 @@ package struct SystemEraser {
             otherAddresses: Array(addresses.dropFirst()),
             personalData: erasure.personalData
         )
-        // This table is the last one of a search.
-        let jobs: [String] = try await search(for: owner, after: "job_outcomes:").mentions
+        let jobs: [String] = try await erasures.searchJobResults(for: owner)
         try await apply(owner, to: Set(jobs).sorted(), keeping: .email)
     }
 
     /// Changes the order service's rows about orders, other subjects, and the event ids of jobs.
     private mutating func apply(_ erasure: Erasure, to subjects: [String], keeping kept: Erasure.Kept?) async throws {
-        struct Changes: Decodable {
-            var events: Int
-            var retrying: [Retry]?
-            var overdue: [Retry]?
-        }
         var overdue: [Retry] = []
         for start in stride(from: 0, to: subjects.count, by: 100) {
-            let part = JSONValue.array(subjects[start...].prefix(100).map { .string($0) })
-            let changes = try await post(Changes.self, "/erasures", erasure) {
-                $0.member("subjects", part)
-                if let kept { $0.member("keep", kept.rawValue) }
-            }
+            let changes = try await erasures.apply(erasure, to: subjects[start...].prefix(100), keeping: kept)
             report.events += changes.events
             retries.formUnion(changes.retrying ?? [])
             overdue += changes.overdue ?? []
@@ -284,36 +240,19 @@ package struct SystemEraser {
 
     /// The standard services need neither of these routes, and a worker of an earlier release may lack them.
     private mutating func erase(_ found: Found, in service: String, _ record: ServiceRecord?) async throws {
-        struct Changes: Decodable { var timers: Int }
         guard record.map({ $0.hasTimers || $0.hasErasure }) == true || !client.addresses(of: service).isEmpty else {
             return
         }
         guard (try? await client.checkLiveness(of: service)) != nil else {
             throw CommandError.unavailable(KnownServices.unreachable(service))
         }
-        func list(_ texts: [String?]) -> JSONValue {
-            .array(Set(texts.compactMap(\.self)).sorted().map { .string($0) })
-        }
-        let ids: JSONValue = list((found.allCustomerIds ?? []) + [erasure.customerID])
-        let emails: JSONValue = list(found.emails.flatMap { [$0, $0.lowercased()] } + [erasure.email])
-        let orders: [String] = found.orders
-        for start in stride(from: 0, to: max(orders.count, 1), by: 10_000) {
-            let part = JSONValue.array(orders[start...].prefix(10_000).map { .string($0) })
-            let customer: JSONValue = .object(
-                JSONObject(members: [("customer_ids", ids), ("emails", emails), ("orders", part)])
-            )
-            let result: HTTPResponse = try await client.post(
-                customer.bytes,
-                "/erasures/customer",
-                to: service,
-                timeout: Self.timeout
-            )
-            guard [204, 404].contains(result.status) else { throw ServiceClient.error(result, from: service) }
-            let body = request(erasure) { $0.member("orders", part) }
-            let response = try await client.post(body, "/erasures/timers", to: service, timeout: Self.timeout)
-            guard response.status != 404 else { return }
-            report.timers += try ServiceClient.decode(Changes.self, response, to: "/erasures/timers", from: service)
-                .timers
+        let ids = Set((found.allCustomerIds ?? []) + [erasure.customerID].compactMap(\.self))
+        let emails = Set(found.emails.flatMap { [$0, $0.lowercased()] } + [erasure.email].compactMap(\.self))
+        for start in stride(from: 0, to: max(found.orders.count, 1), by: 10_000) {
+            let orders = found.orders[start...].prefix(10_000)
+            try await erasures.eraseRows(customerIDs: ids, emails: emails, orders: orders, in: service)
+            guard let timers = try await erasures.eraseTimers(erasure, orders: orders, in: service) else { return }
+            report.timers += timers
         }
     }
 
@@ -334,15 +273,11 @@ package struct SystemEraser {
     }
 
     private mutating func purge(_ service: String, customerIDs: [String]) async throws {
-        struct Purge: Decodable { var complete: Bool }
         try await client.checkLiveness(of: service)
-        let body = JSONWriter.object { $0.member("customer_ids", JSONValue.array(customerIDs.map { .string($0) })) }
-        let response = try await client.post(body, "/erasures/purge", to: service, timeout: Self.timeout)
-        if response.status == 404 {
+        guard let isComplete = try await erasures.purge(service, customerIDs: customerIDs) else {
             return report.notReached.append("Deleted rows in the files of \(service), which is an older version.")
         }
-        let result = try ServiceClient.decode(Purge.self, response, to: "/erasures/purge", from: service)
-        if !result.complete { reportLargeFile(of: service) }
+        if !isComplete { reportLargeFile(of: service) }
     }
 
     private mutating func reportLargeFile(of owner: String) {
@@ -350,29 +285,5 @@ package struct SystemEraser {
             "Fragments in the SQLite file of \(owner), which is too large to be rebuilt while it is in use. "
                 + "Stop the program, and run: sqlite3 <file> VACUUM"
         )
-    }
-
-    /// Sends a request about the person to the order service.
-    private func post<Value: Decodable>(
-        _ type: Value.Type,
-        _ path: String,
-        _ erasure: Erasure,
-        _ members: (inout JSONWriter) -> Void
-    ) async throws -> Value {
-        let response = try await client.post(request(erasure, members), path, timeout: Self.timeout)
-        return try ServiceClient.decode(type, response, to: path, from: OrderEvents.orderService)
-    }
-
-    private func request(_ erasure: Erasure, _ members: (inout JSONWriter) -> Void) -> [UInt8] {
-        JSONWriter.object { writer in
-            writer.member("customer_id", erasure.customerID)
-            writer.member("email", erasure.email)
-            let names: [String] = erasure.personalData.addedNames
-            if !names.isEmpty { writer.member("names", JSONValue.array(names.map { .string($0) })) }
-            if !erasure.otherAddresses.isEmpty {
-                writer.member("other_addresses", JSONValue.array(erasure.otherAddresses.map { .string($0) }))
-            }
-            members(&writer)
-        }
     }
 }

@@ -45,8 +45,8 @@ struct WaitingEvents {
         guard !silent.isEmpty else { return [] }
         let oldest: [LoggedEvent] = try await client.events(EventQuery(), after: nil, limit: 1).events
         for order in oldest.map(\.subject) + orders.prefix(100) where UUIDv7(order) != nil {
-            guard let json = try await client.json("/orders/\(order)") else { continue }
-            silent.subtract(Journey(json).entries.map(\.service))
+            guard let stored = try await client.order(order) else { continue }
+            silent.subtract(stored.journey.entries.map(\.service))
         }
         return silent.sorted()
     }
@@ -57,8 +57,8 @@ struct WaitingEvents {
             // The erasure changes pending events in the outbox.
             let events = try await client.events(EventQuery(subject: order), after: nil, limit: LoggedEvent.pageSize)
                 .events.filter { !$0.isPending }
-            guard !events.isEmpty, let json = try await client.json("/orders/\(order.percentEncoded)") else { continue }
-            let journey = Journey(json).entries
+            guard !events.isEmpty, let stored = try await client.order(order) else { continue }
+            let journey = stored.journey.entries
             for event in events {
                 // By type, because an edited copy has another id.
                 let reports = journey.filter { $0.eventType == event.type }

@@ -1,4 +1,3 @@
-import Curl
 package import OrderEvents
 import RabbitMQ
 import ServiceKit
@@ -18,29 +17,6 @@ package struct EventReplay {
     /// How long publishing is retried if the broker does not confirm a batch.
     private static let timeout = Duration.seconds(30)
 
-    /// The position of an unfinished replay, as the order service stores it.
-    private struct Position: Codable {
-        var filter: EventQuery
-        /// The id of the last event that the broker has confirmed.
-        var position: String?
-        var replayed = 0
-        /// Missing if an earlier release stored the position.
-        var skipped: Skipped?
-        var startedAt: String
-        /// Missing if an earlier release stored the position.
-        var again: Bool?
-        var missing: Bool?
-        var leftAlone: [String: Int]?
-    }
-
-    /// The numbers of matching events that are not replayed.
-    package struct Skipped: Codable {
-        package var discarded: Int = 0
-        package var edited: Int = 0
-        /// The broker does not accept their size. A dry run does not find them.
-        package var tooLarge: Int = 0
-    }
-
     package struct Report: Encodable {
         var service: String
         var dryRun: Bool
@@ -49,7 +25,7 @@ package struct EventReplay {
         package var resumed: Bool
         package var finished = false
         package var replayed: Int
-        package var skipped: Skipped = Skipped()
+        package var skipped = ReplayPosition.Skipped()
         /// With `--missing`, the numbers of the events that are not replayed, by the reason.
         package var leftAlone: [String: Int]?
         /// All events of the replay, including those of interrupted runs; nil if the replay was interrupted again.
@@ -99,7 +75,7 @@ package struct EventReplay {
         let position = try await start(dryRun: dryRun, restart: restart, filter: filter)
         let isResumed = position.position != nil
         var report = Report(service: to, dryRun: dryRun, again: again, resumed: isResumed, replayed: position.replayed)
-        report.skipped = position.skipped ?? Skipped()
+        report.skipped = position.skipped ?? ReplayPosition.Skipped()
         if missing != nil { report.leftAlone = position.leftAlone ?? [:] }
         let queue = try await QueueReader.with(client.location) { try await $0.counts(of: to) }
         guard let queue else { throw noQueue }
@@ -116,7 +92,7 @@ package struct EventReplay {
             report.total = position.replayed
             try await count(position, repairs, &report)
         } else {
-            if restart, missing != nil { try await deletePosition() }
+            if restart, missing != nil { try await client.deleteReplayPosition(of: to) }
             if isResumed {
                 Progress.note(
                     "Resuming the replay to \(to) that began at \(position.startedAt). Events already replayed: "
@@ -129,10 +105,9 @@ package struct EventReplay {
     }
 
     /// The position of an interrupted replay with the same filter, or the beginning.
-    private func start(dryRun: Bool, restart: Bool, filter: (Timestamp) -> EventQuery) async throws -> Position {
+    private func start(dryRun: Bool, restart: Bool, filter: (Timestamp) -> EventQuery) async throws -> ReplayPosition {
         let now = Timestamp.now
-        if !restart, let json = try await client.json("/replays/\(to)") {
-            let earlier = try Position(snakeCaseJSON: json.bytes)
+        if !restart, let earlier = try await client.replayPosition(of: to) {
             // Relative times are relative to the start of the replay.
             let isSame: Bool = Timestamp(earlier.startedAt).map(filter) == earlier.filter
             if isSame, again == earlier.again ?? false, (missing != nil) == earlier.missing ?? false {
@@ -145,7 +120,7 @@ package struct EventReplay {
                 )
             }
         }
-        return Position(filter: filter(now), startedAt: now.text, again: again, missing: missing != nil)
+        return ReplayPosition(filter: filter(now), startedAt: now.text, again: again, missing: missing != nil)
     }
 
     private var noQueue: CommandError {
@@ -204,21 +179,19 @@ package struct EventReplay {
         }
     }
 
-    private func count(_ start: Position, _ repairs: RepairHistory?, _ report: inout Report) async throws {
-        var next = start.position
+    private func count(_ start: ReplayPosition, _ repairs: RepairHistory?, _ report: inout Report) async throws {
         var progress = Progress("events counted")
-        repeat {
-            let page = try await client.events(start.filter, after: next, limit: LoggedEvent.pageSize)
+        for try await page in client.eventPages(start.filter, after: start.position) {
             let events = try await select(page.events, repairs, &report)
             report.record(events)
             report.total = (report.total ?? 0) + events.count
             progress.advance(to: report.total ?? 0)
-            next = page.next
-        } while next != nil
+        }
         progress.finish()
     }
 
-    private func replay(from start: Position, _ repairs: RepairHistory?, _ report: Report) async throws -> Report {
+    private func replay(from start: ReplayPosition, _ repairs: RepairHistory?, _ report: Report) async throws -> Report
+    {
         // Ctrl-C ends a replay between two batches, so that the next run repeats no event.
         let isInterrupted = Atomic(false)
         let signals = await UnixSignalsSequence(trapping: .sigint, .sigterm)
@@ -236,7 +209,7 @@ package struct EventReplay {
                 while !isInterrupted.load(ordering: .relaxed) {
                     let page = try await client.events(position.filter, after: position.position, limit: size)
                     guard let last = page.events.last else {
-                        try await deletePosition()
+                        try await client.deleteReplayPosition(of: to)
                         report.finished = true
                         report.total = report.replayed
                         break
@@ -252,7 +225,7 @@ package struct EventReplay {
                     position.skipped = report.skipped
                     position.leftAlone = report.leftAlone
                     // A position would block other replays, although nothing was sent.
-                    if missing == nil || position.replayed > 0 { try await store(position) }
+                    if missing == nil || position.replayed > 0 { try await client.store(position, of: to) }
                     report.record(events)
                     report.replayed = position.replayed
                     progress.advance(to: position.replayed)
@@ -260,21 +233,6 @@ package struct EventReplay {
                 progress.finish()
                 return report
             }
-        }
-    }
-
-    private func deletePosition() async throws {
-        let response = try await client.send("DELETE", "/replays/\(to)")
-        guard response.status < 300 || response.status == 404 else {
-            throw ServiceClient.error(response, from: OrderEvents.orderService)
-        }
-    }
-
-    private func store(_ position: Position) async throws {
-        let body = Array(try position.snakeCaseJSON().utf8)
-        let response = try await client.send("PUT", "/replays/\(to)", body: body)
-        guard response.status < 300 else {
-            throw ServiceClient.error(response, from: OrderEvents.orderService)
         }
     }
 

@@ -90,7 +90,7 @@ package struct JobCanceler {
     /// For a preview. An order that cannot be read is named by its id.
     package mutating func readReferences() async {
         for subject in report.subjects where UUIDv7(subject) != nil {
-            let reference: String? = try? await client.json("/orders/\(subject)")?.object?["reference"]?.string
+            let reference: String? = try? await client.order(subject)?.reference
             report.references[subject] = reference.map(PersonalData.withoutAddresses)
         }
     }
@@ -145,12 +145,9 @@ package struct JobCanceler {
             since: selection.since?.text,
             until: selection.until?.text
         )
-        var next: String?
-        repeat {
-            let page = try await client.events(query, after: next, limit: LoggedEvent.pageSize)
+        for try await page in client.eventPages(query) {
             try await addUnfinished(page.events.map(candidate))
-            next = page.next
-        } while next != nil
+        }
         // Last, so that the list of running jobs is recent.
         try await readOtherStates()
         for job in exchange(&open, with: []) {
@@ -186,7 +183,7 @@ package struct JobCanceler {
         var job = Candidate(id: event.id, type: event.type, subject: event.subject)
         guard service == StandardService.notification.name else { return job }
         if event.type == Order.Created.eventType { job.confirmation = event.id }
-        if event.type == Order.Reserved.eventType { job.confirmation = event.data.object?["created_event_id"]?.string }
+        if event.type == Order.Reserved.eventType { job.confirmation = event.createdEventID }
         return job
     }
 
@@ -244,14 +241,12 @@ package struct JobCanceler {
             )
             let wanted: Set<String> = Set(confirmations.map(\.id))
             // The id of `order.reserved` has the time of `order.created`.
-            var next: String? = UUIDv7(first.id).map { UUIDv7(firstAt: $0.timestamp).description }
-            repeat {
-                let page = try await client.events(query, after: next, limit: LoggedEvent.pageSize)
+            let start: String? = UUIDv7(first.id).map { UUIDv7(firstAt: $0.timestamp).description }
+            for try await page in client.eventPages(query, after: start) {
                 for job in page.events.map(candidate) {
                     if let id = job.confirmation, wanted.contains(id) { partners[id] = job }
                 }
-                next = page.next
-            } while next != nil
+            }
         }
         partners = partners.filter { [.queuedOrMissing, .edited].contains(facts.place(of: $1.id)) }
     }
@@ -319,12 +314,10 @@ package struct JobCanceler {
 
     /// The outcome of an order's timer is only in that order's journey.
     private func isInJourney(_ job: Candidate) async -> Bool {
-        for path in ["/events/\(job.id.percentEncoded)"] + (UUIDv7(job.subject).map { ["/orders/\($0)"] } ?? []) {
-            guard let json = try? await client.json(path) else { continue }
-            return Journey(json).entries
-                .contains { $0.service == service && $0.eventId == job.id && $0.state == .rejected }
-        }
-        return false
+        var journey: Journey? = try? await client.eventWithJourney(job.id)?.journey
+        if journey == nil, let order = UUIDv7(job.subject) { journey = try? await client.order(order)?.journey }
+        return journey?.entries.contains { $0.service == service && $0.eventId == job.id && $0.state == .rejected }
+            == true
     }
 
     private static func batches(of jobs: [Candidate], size: Int = JobCancellation.batchSize) -> [[Candidate]] {

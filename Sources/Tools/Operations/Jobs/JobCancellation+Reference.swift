@@ -7,12 +7,12 @@ extension JobCancellation.Selection {
     /// - Throws: ``CommandError`` if several orders have the reference.
     func resolvedSubject(_ receipts: ServiceReceipts, _ client: ServiceClient) async throws -> String? {
         guard let subject, let type,
-            try await client.events(EventQuery(type: type, subject: subject), after: nil, limit: 1).events.isEmpty,
+            try await client.firstEvent(EventQuery(type: type, subject: subject)) == nil,
             try await receipts.candidates(Self(type: type, subject: subject, since: nil, until: nil)).timers.isEmpty
         else { return subject }
-        let page: (orders: [ListedOrder], next: String?)
+        let page: ListedOrder.Page
         do {
-            page = try await client.orders("limit=10&reference=\(subject.percentEncoded)")
+            page = try await client.orders([.reference: subject], limit: 10)
         } catch {
             // The order service refuses a text that cannot be a reference.
             guard error.code == CommandError.negativeResult.code else { throw error }

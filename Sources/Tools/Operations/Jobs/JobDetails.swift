@@ -75,8 +75,8 @@ package struct JobDetails: Sendable {
             data = event?.data
             subject = event?.subject ?? subject
             type = event?.type ?? type
-        } else if let order = order.flatMap({ UUIDv7($0) }), let json = try await client.json("/orders/\(order)") {
-            results = Journey(json).entries.filter { $0.service == service && $0.eventId == id }
+        } else if let order = order.flatMap({ UUIDv7($0) }), let stored = try await client.order(order) {
+            results = stored.journey.entries.filter { $0.service == service && $0.eventId == id }
             if !results.isEmpty { subject = order.description }
         }
         type = type ?? results.first?.eventType

@@ -60,7 +60,7 @@ extension ServiceClient {
         }
         var facts = JobFacts(hasSilentWorker: running.isIncomplete)
         do {
-            facts.lastOutcome = try await lastOutcome(of: service, "event_id", id)
+            facts.lastOutcome = try await lastOutcome(of: service, by: .id, id)
         } catch {
             facts.outcomeError = error
         }

@@ -115,7 +115,7 @@ package struct JobList: Sendable {
         guard let subject = selection.subject else { return [] }
         var ids: Set<String> = Set([UUIDv7(subject)?.description].compactMap(\.self))
         do {
-            let page = try await client.orders("limit=\(Self.maxOrders)&reference=\(subject.percentEncoded)")
+            let page = try await client.orders([.reference: subject], limit: Self.maxOrders)
             ids.formUnion(page.orders.map(\.order.id))
             if page.next != nil { notes.append("Older orders with this reference are left out; search for their ids.") }
         } catch {
@@ -194,9 +194,12 @@ package struct JobList: Sendable {
 
     private mutating func readTimers(of service: Service, _ selection: Selection, _ client: ServiceClient) async {
         let name: String = service.name
-        let subject: String = selection.subject.map { "&subject=\($0.percentEncoded)" } ?? ""
         do {
-            let stored: StoredJobs = try await client.scheduledJobs(of: name, "limit=\(selection.end + 1)\(subject)")
+            let stored: StoredJobs = try await client.scheduledJobs(
+                of: name,
+                subject: selection.subject,
+                limit: selection.end + 1
+            )
             guard stored.subject == selection.subject else { return noteNoSearch(in: name, by: "a worker") }
             jobs = stored.jobs
         } catch {
@@ -208,7 +211,7 @@ package struct JobList: Sendable {
         }
         for (index, job) in jobs.enumerated() where job.isRepeating == true {
             do {
-                jobs[index].lastResult = try await client.lastOutcome(of: name, "event_type", job.type)
+                jobs[index].lastResult = try await client.lastOutcome(of: name, by: .type, job.type)
             } catch {
                 notes.append("\(name): the last result of \(job.type) is unknown. \(error)")
             }

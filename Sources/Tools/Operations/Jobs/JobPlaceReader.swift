@@ -64,25 +64,19 @@ struct JobPlaceReader {
     }
 
     mutating func readReceipts() async throws {
-        struct Page: Decodable {
-            struct Receipt: Decodable { var eventId: String }
-            var eventIds: [String]?
-            /// From a worker before 1.7.0.
-            var receipts: [Receipt]?
-            var next: String?
-        }
-        struct Retention: Decodable { var deletedBefore: Timestamp? }
         let limit: Int = min(max(open.count * 2, 500), 10_000)
         var next: String? = ""
         while let last = next, let first = open.first(where: { $0.id > last }) {
             // A prefix of an id sorts before it.
             let after: String = max(last, String(first.id.dropLast()))
-            let page: Page = try await get("/receipts?only=ids&limit=\(limit)&after=\(after.percentEncoded)")
-            facts.receipts.formUnion(page.eventIds ?? page.receipts?.map(\.eventId) ?? [])
+            let page = try await askWorker {
+                try await client.receiptIDs(of: service, at: worker, after: after, limit: limit)
+            }
+            facts.receipts.formUnion(page.ids)
             next = page.next
         }
         guard !open.isEmpty else { return }
-        let retention: Retention = try await get("/retention")
+        let retention = try await askWorker { try await client.retention(of: service, at: worker) }
         facts.horizon = RetentionHorizon(retention.deletedBefore)
     }
 
@@ -104,26 +98,26 @@ struct JobPlaceReader {
     /// Finds the events of workers that cannot empty their outbox. If one full queue refuses such an event, the order service
     /// still receives it, and lists it as published.
     mutating func readOutboxes() async {
-        struct Health: Decodable { var checks: [String: String] }
         for (source, events) in Dictionary(grouping: open, by: \.source) {
             guard let publisher = source.wholeMatch(of: /\/(.+)-worker/)?.1 else { continue }
             for address in client.addresses(of: String(publisher)) {
-                let response: HTTPResponse? = await client.response(
-                    to: "/health/ready",
+                let response = await client.http.readiness(
                     at: address,
+                    headers: client.authorization,
                     timeout: .seconds(3)
                 )
-                let outbox: String? = response.flatMap { try? Health(snakeCaseJSON: $0.body) }?.checks["outbox"]
+                let outbox: String? = response?.result(ofCheck: "outbox")
                 if let outbox, outbox != "ok" { facts.inOutbox.formUnion(events.map(\.id)) }
             }
         }
     }
 
-    private func get<Value: Decodable>(_ path: String) async throws -> Value {
-        guard let response = try? await client.send(path, to: worker, timeout: ServiceClient.timeout) else {
+    private func askWorker<Value>(_ request: () async throws -> Value) async throws -> Value {
+        do {
+            return try await request()
+        } catch is HTTPClientError {
             throw Unreadable(reason: "its worker has stopped responding")
         }
-        return try ServiceClient.decode(Value.self, response, to: path, from: service)
     }
 
     // MARK: - The order service and the dashboard

@@ -1,5 +1,4 @@
 import BrokerNode
-import Curl
 import OrderEvents
 import RabbitMQ
 import ServiceKit
@@ -13,11 +12,7 @@ package struct LostTimers: Sendable {
         case notChecked(String)
     }
 
-    struct Timer: Decodable, Sendable {
-        var id: String
-        var type: String
-        var orderId: String?
-    }
+    typealias Timer = QueuedTimer
 
     private let service: String
     private let client: ServiceClient
@@ -55,7 +50,7 @@ package struct LostTimers: Sendable {
                 try await queue.eventIDs(with: location.broker)
             }
             switch result {
-            case .checked(let lost): return try await send(lost)
+            case .checked(let lost): return try await client.resend(lost, of: service)
             case .notChecked(let reason):
                 throw CommandError.negativeResult(
                     "The queues of \(service) may contain its timers, because \(reason). Nothing was sent. Try again "
@@ -90,18 +85,7 @@ package struct LostTimers: Sendable {
         }
     }
 
-    private func queued() async throws(CommandError) -> [Timer] {
-        struct List: Decodable { var timers: [Timer] }
-        return try await client.get(List.self, "/queued-timers", from: service, timeout: .seconds(5)).timers
-    }
-
-    private func send(_ timers: [Timer]) async throws -> Int {
-        struct Reply: Decodable { var resent: Int }
-        let body: [UInt8] = JSONWriter.object { $0.member("ids", JSONValue.array(timers.map { .string($0.id) })) }
-        let path = "/queued-timers/resend"
-        let response: HTTPResponse = try await client.send("POST", path, to: service, body: body)
-        return try ServiceClient.decode(Reply.self, response, to: path, from: service).resent
-    }
+    private func queued() async throws(CommandError) -> [Timer] { try await client.queuedTimers(of: service) }
 }
 
 extension Finding {

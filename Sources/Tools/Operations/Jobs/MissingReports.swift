@@ -14,7 +14,6 @@ package struct MissingReports: Sendable {
         let known = await KnownServices(client)
         if let error = known.errors.records { throw error }
         let entries: [Journey.Entry] = Journey(order.json).entries
-        let isPublished: Bool = order.json.object?["event"]?.object?["state"]?.string == "published"
         // Outcomes arrive a little after a job has ended.
         let isNew: Bool = Timestamp(order.order.createdAt).map { .now < $0 + .seconds(10) } ?? false
         for service in known.names {
@@ -29,7 +28,7 @@ package struct MissingReports: Sendable {
             let text: String = reported.isEmpty ? service : "\(service) (\(types.joined(separator: ", ")))"
             if types == [Order.Created.eventType], await Self.isNewer(service, than: order, client) {
                 newer.append(text)
-            } else if isPublished, !isNew, await Self.isIdle(service, known, client) {
+            } else if order.isPublished, !isNew, await Self.isIdle(service, known, client) {
                 idle.append(text)
             } else {
                 waiting.append(text)

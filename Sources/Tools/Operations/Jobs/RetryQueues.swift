@@ -52,8 +52,7 @@ struct RetryQueues {
             }
             var queues: RetryQueues = try await RetryQueues(of: service, reader, location)
             // If the version is unknown, the method for RabbitMQ 4 applies, which is safe on every broker.
-            let overview = try? await ManagementAPI(location, isOptional: true)
-                .get(BrokerFacts.Overview.self, "overview")
+            let overview = try? await ManagementAPI(location, isOptional: true).overview()
             queues.returnsCountAsDeliveries = overview?.version.major != 3
             return try await BrokerSession.withPublisher(location.broker) { [queues] in try await body(queues, $0) }
         }

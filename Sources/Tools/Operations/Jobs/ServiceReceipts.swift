@@ -1,4 +1,3 @@
-import Curl
 import FoundationEssentials
 import ServiceKit
 
@@ -24,43 +23,41 @@ final class ServiceReceipts {
 
     func candidates(_ selection: JobCancellation.Selection) async throws -> JobCancellation.Candidates {
         if direct == nil, await !findRespondingWorker() { try await open() }
-        return try await send(selection, to: JobCancellation.candidatesPath) { try await $0.candidates(selection) }
+        return try await askWorker {
+            try await client.candidates(selection, at: service)
+        } otherwise: {
+            try await $0.candidates(selection)
+        }
     }
 
     /// Returns one element per id. It is safe to repeat a request whose outcome is unknown.
     func perform(_ ids: [String], isDryRun: Bool) async throws -> [JobCancellation.Receipt] {
         let request = JobCancellation.Request(ids: ids, isDryRun: isDryRun)
-        return try await send(request, to: JobCancellation.path) { try await $0.perform(request) }
+        return try await askWorker {
+            try await client.perform(request, at: service)
+        } otherwise: {
+            try await $0.perform(request)
+        }
     }
 
     /// A frozen worker must not delay each request for as long as a write may take.
     private func findRespondingWorker() async -> Bool {
         for address in client.addresses(of: service) where !client.unresponsive.contains(address) {
-            if await client.response(to: "/health/live", at: address, timeout: .seconds(3)) != nil { return true }
+            if await client.isRunning(at: address, timeout: .seconds(3)) { return true }
             client.unresponsive.insert(address)
         }
         return false
     }
 
-    private func send<Value: Decodable>(
-        _ request: some Encodable,
-        to path: String,
+    private func askWorker<Value>(
+        _ request: () async throws -> Value,
         otherwise run: (JobCancellation) async throws -> Value
     ) async throws -> Value {
         var failure: CommandError?
         if direct == nil {
-            let body: [UInt8] = Array(try request.snakeCaseJSON().utf8)
-            do throws(CommandError) {
-                let timeout: Duration = JobCancellation.timeout + .seconds(5)
-                let response: HTTPResponse = try await client.send(
-                    "POST",
-                    path,
-                    to: service,
-                    body: body,
-                    timeout: timeout
-                )
-                return try ServiceClient.decode(Value.self, response, to: path, from: service)
-            } catch {
+            do {
+                return try await request()
+            } catch let error as CommandError {
                 failure = error
             }
         }

@@ -1,4 +1,3 @@
-import Curl
 import OrderEvents
 package import ServiceKit
 
@@ -40,19 +39,17 @@ package struct KnownServices: Sendable {
 
     /// - Parameter timeout: For the order service. The management API has its own.
     package init(_ client: ServiceClient, timeout: Duration = .seconds(15)) async {
-        struct Queue: Decodable { var name: String }
         self.client = client
         do { try await readRecords(timeout: timeout) } catch { errors.records = error }
         var declared: Set<String> = []
         do throws(CommandError) {
             let api: ManagementAPI = ManagementAPI(client.location)
-            let list: [Queue] = try await api.list("queues/\(api.virtualHost)?columns=name&disable_stats=true")
-            queues = Set(list.map(\.name))
+            queues = try await api.queueNames()
             declared = Set(queues.filter { $0.hasSuffix(".dead") }.map { String($0.dropLast(".dead".count)) })
             let unknown: Set<String> = declared.subtracting(records.keys)
                 .subtracting(StandardService.names + client.location.servicesWithWorkers + [OrderEvents.orderService])
             if !unknown.isEmpty {
-                let objects: BrokerObjects = BrokerObjects(bindings: try await api.list("bindings/\(api.virtualHost)"))
+                let objects = BrokerObjects(bindings: try await api.bindings())
                 declared.subtract(unknown.subtracting(objects.boundServices))
             }
         } catch {
@@ -71,19 +68,8 @@ package struct KnownServices: Sendable {
     }
 
     private mutating func readRecords(timeout: Duration) async throws(CommandError) {
-        let response: HTTPResponse = try await client.send("GET", "/services", timeout: timeout)
-        // An order service of an earlier release does not have the route.
-        guard response.status != 404 else { return }
-        guard response.status == 200, let entries = (try? JSONValue(response.body))?.object?["services"]?.array else {
-            throw ServiceClient.error(response, from: OrderEvents.orderService)
-        }
-        for entry in entries {
-            guard let name = entry.object?["name"]?.string else { continue }
-            if let record = ServiceRecord(entry.object?["record"]) {
-                records[name] = record
-            } else {
-                retired.insert(name)
-            }
+        for (name, record) in try await client.services(timeout: timeout) {
+            if let record { records[name] = record } else { retired.insert(name) }
         }
     }
 

@@ -1,4 +1,3 @@
-import Curl
 import DefaultFiles
 import FoundationEssentials
 import OrderEvents
@@ -46,8 +45,7 @@ package struct Retirement: Encodable, Sendable {
                 )
             }
             // First, because it needs a key. The service stays in the list until its last queue is gone.
-            let response: HTTPResponse = try await client.send("DELETE", "/services/\(service.percentEncoded)")
-            guard response.status == 204 else { throw ServiceClient.error(response, from: OrderEvents.orderService) }
+            try await client.retire(service)
             for queue in known.queues(of: service) { try await reader.broker.deleteQueue(queue, within: .seconds(30)) }
             try await reader.broker.deleteExchange(ServiceTopology(service).failures, within: .seconds(30))
             return Retirement(service: service, deletedQueues: known.queues(of: service), deletedMessages: messages)

@@ -27,17 +27,18 @@ struct EventsCommand: AsyncParsableCommand {
             let client = ServiceClient(try await options.location.locate())
             let query = options.query(now: .now)
             var events: [LoggedEvent] = []
-            var next: String?
-            repeat {
+            let pages = Pages<LoggedEvent.Page> { id throws(CommandError) in
                 let count = min(limit - events.count, LoggedEvent.pageSize)
-                let page = try await client.events(query, after: next, limit: count, newestFirst: true)
+                return try await client.events(query, after: id, limit: count, newestFirst: true)
+            }
+            for try await page in pages {
                 for var event in page.events {
                     // The list shows no bodies, and each can have a megabyte.
                     event.data = .null
                     events.append(event)
                 }
-                next = page.next
-            } while next != nil && events.count < limit
+                guard events.count < limit else { break }
+            }
             events.reverse()
             guard !options.location.json else { return try Console.json(events) }
             guard !events.isEmpty else { return Console.line("No events.") }

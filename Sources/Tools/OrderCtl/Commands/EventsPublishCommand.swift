@@ -1,5 +1,4 @@
 import ArgumentParser
-import Curl
 import Operations
 import OrderEvents
 import ServiceKit
@@ -31,15 +30,13 @@ struct EventsPublishCommand: AsyncParsableCommand {
     func run() async throws {
         let client = ServiceClient(try await location.locate())
         try await client.checkLiveness()
-        let body = try JSONWriter.object { writer in
-            writer.member("type", type)
-            writer.member("subject", subject)
-            writer.member("reference", reference)
-            writer.member("data", try JSONValue(Array(data.utf8)))
-        }
-        let response = try await client.post(body, "/events", key: key ?? UUIDv7.next().description)
-        guard response.status == 201, let id = (try? JSONValue(response.body))?.object?["event"]?.object?["id"]?.string
-        else { throw ServiceClient.error(response, from: OrderEvents.orderService) }
-        Console.line(location.json ? LogText.escapedJSON(response.body) : "Event \(id) is stored.")
+        let (id, json) = try await client.postEvent(
+            type: type,
+            subject: subject,
+            reference: reference,
+            data: JSONValue(Array(data.utf8)),
+            key: key
+        )
+        Console.line(location.json ? LogText.escapedJSON(json) : "Event \(id) is stored.")
     }
 }

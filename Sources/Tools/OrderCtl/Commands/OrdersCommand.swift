@@ -58,12 +58,11 @@ struct OrdersCommand: AsyncParsableCommand {
         _ = try Period(since: since, until: until, now: .now)
     }
 
-    private func query(in period: Period?) -> String {
-        let filters: [(String, String?)] = [
-            ("since", period?.start?.text), ("until", period?.end?.text), ("status", status), ("customer_id", customer),
-            ("reference", reference), ("payment", payment),
+    private func filters(in period: Period) -> OrderFilter.Values {
+        [
+            .since: period.start?.text, .until: period.end?.text, .status: status, .customerID: customer,
+            .reference: reference, .payment: payment,
         ]
-        return filters.compactMap { name, value in value.map { "&\(name)=\($0.percentEncoded)" } }.joined()
     }
 
     func run() async throws {
@@ -71,23 +70,20 @@ struct OrdersCommand: AsyncParsableCommand {
         try byteOrderMark.print(forCSV: csv)
         let period = try Period(since: since, until: until, now: .now)
         var listing = OrderListing(format: csv ? .csv : location.json ? .json : .table)
-        var next: String?
-        repeat {
-            let count = min(Self.pageSize, (limit ?? .max) - listing.count)
-            let page: (orders: [ListedOrder], next: String?)
+        let limit: Int = limit ?? .max
+        let pages = Pages<ListedOrder.Page> { id throws(CommandError) in
             if let email {
-                let search = EmailSearch(for: email.withoutOuterSpaces, client)
-                page = (
-                    try await search.orders(
-                        since: period.start,
-                        until: period.end,
-                        filters: query(in: nil),
-                        limit: limit ?? .max
-                    ), nil
-                )
-            } else {
-                page = try await Self.page("limit=\(count)\(query(in: period))", after: next, client)
+                return try await EmailSearch(for: email.withoutOuterSpaces, client)
+                    .orders(filters(in: period), since: period.start, until: period.end, limit: limit)
             }
+            return try await Self.page(
+                filters(in: period),
+                after: id,
+                limit: min(Self.pageSize, limit - listing.count),
+                client
+            )
+        }
+        for try await page in pages {
             if listing.count == 0 {
                 listing.hasPayments = page.orders.first?.payment != nil
                 if page.orders.isEmpty, csv || payment != nil {
@@ -100,8 +96,8 @@ struct OrdersCommand: AsyncParsableCommand {
                 )
             }
             guard try listing.add(page.orders) else { return }
-            next = page.next
-        } while next != nil && listing.count < (limit ?? .max)
+            guard listing.count < limit else { break }
+        }
         try listing.finish()
         if email != nil, listing.count == 0 {
             Console.error(
@@ -112,14 +108,15 @@ struct OrdersCommand: AsyncParsableCommand {
 
     /// Repeats the request for a later page, so that a long export survives the rate limit and a restart.
     private static func page(
-        _ query: String,
+        _ filters: OrderFilter.Values,
         after id: String?,
+        limit: Int,
         _ client: ServiceClient
-    ) async throws(CommandError) -> (orders: [ListedOrder], next: String?) {
+    ) async throws(CommandError) -> ListedOrder.Page {
         let deadline = ContinuousClock.now.advanced(by: .seconds(30))
         while true {
             do {
-                return try await client.orders(query, after: id)
+                return try await client.orders(filters, after: id, limit: limit)
             } catch {
                 guard id != nil else { throw error }
                 guard error.code == ServiceKit.ExitCode.unavailable.rawValue, ContinuousClock.now < deadline else {

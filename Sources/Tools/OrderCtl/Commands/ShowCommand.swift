@@ -23,7 +23,8 @@ struct ShowCommand: AsyncParsableCommand {
         }
         let client = ServiceClient(try await location.locate())
         let listed = try await find(order.withoutOuterSpaces, client)
-        let json = try await (personal ? client.json("/orders/\(listed.order.id)?personal=true") : nil) ?? listed.json
+        let json =
+            try await (personal ? client.order(listed.order.id, withPersonalData: true)?.json : nil) ?? listed.json
         guard follow || !location.json else { return Console.line(LogText.escapedJSON(json.bytes)) }
         if !location.json { Console.line("\(Self.table(json))\n\n\(Self.lines(of: listed))\n") }
         guard follow else {
@@ -31,7 +32,7 @@ struct ShowCommand: AsyncParsableCommand {
             return await showMissingReports(of: listed, client)
         }
         let follower = JourneyFollower(
-            url: "\(client.location.orderService)/orders/\(listed.order.id)/events",
+            url: client.journeyStream(ofOrder: listed.order.id),
             authorization: client.authorization,
             style: location.json ? .json : Console.isTerminal ? .table : .lines
         )
@@ -54,13 +55,14 @@ struct ShowCommand: AsyncParsableCommand {
 
     /// If several orders have the reference, lists them and throws.
     private func find(_ text: String, _ client: ServiceClient) async throws(CommandError) -> ListedOrder {
-        if let id = UUIDv7(text), let json = try await client.json("/orders/\(id)") { return try ListedOrder(json) }
-        let (matches, next) = try await client.orders("limit=50&journey=true&reference=\(text.percentEncoded)")
+        if let id = UUIDv7(text), let order = try await client.order(id) { return try order.decoded() }
+        let page = try await client.orders([.reference: text], withJourneys: true, limit: 50)
+        let matches = page.orders
         guard let newest = matches.first else {
             let hint: String = text.contains("@") ? " To search for an address, use `orderctl orders --email`." : ""
             throw .negativeResult("Order \(text) does not exist.\(hint)")
         }
-        guard matches.count > 1 || next != nil else { return newest }
+        guard matches.count > 1 || page.next != nil else { return newest }
         if location.json {
             let json = JSONWriter.object { $0.member("orders", JSONValue.array(matches.map(\.json))) }
             Console.line(LogText.escapedJSON(json))
@@ -72,7 +74,7 @@ struct ShowCommand: AsyncParsableCommand {
             }
             Console.line(table.text)
         }
-        let count = (next == nil ? "" : "More than ") + counted(matches.count, "order")
+        let count = (page.next == nil ? "" : "More than ") + counted(matches.count, "order")
         throw .negativeResult("\(count) have the reference \(text). To show one of them, give its id.")
     }
 

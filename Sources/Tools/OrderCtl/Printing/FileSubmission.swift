@@ -1,4 +1,3 @@
-import Curl
 import Operations
 import OrderEvents
 import ServiceKit
@@ -70,21 +69,21 @@ struct FileSubmission {
 
     /// Throws only for failures that the following lines would have, too.
     private mutating func place(_ body: [UInt8], key: String, line: Int) async throws(CommandError) {
-        let response = try await client.post(body, "/orders", key: key)
-        guard ![400, 413, 422].contains(response.status) else {
-            let (summary, fields) = ServiceClient.problem(in: response)
-            return recordError(fields.isEmpty ? summary : fields.joined(separator: "; "), line: line)
+        switch try await client.placeOrder(body, key: key) {
+        case .placed(let order, let isRepeated, let members):
+            record(order, isRepeated: isRepeated, ignoring: members, line: line)
+        case .invalid(let reason, _): recordError(reason, line: line)
         }
-        guard response.status == 201, let json = (try? JSONValue(response.body))?.object,
-            var order = json["order"]?.object
-        else { throw ServiceClient.error(response, from: OrderEvents.orderService) }
-        let isRepeated = response.header("Idempotent-Replay") == "true"
+    }
+
+    private mutating func record(_ order: JSONObject, isRepeated: Bool, ignoring members: [String], line: Int) {
         if printsJSON {
+            var order = order
             order.members += [("line", .number("\(line)")), ("repeated", .bool(isRepeated))]
             Console.part((placed + repeated > 0 ? "," : "") + LogText.escapedJSON(JSONValue.object(order).bytes))
         }
         if isRepeated { repeated += 1 } else { placed += 1 }
-        for member in (json["ignored"]?.array ?? []).compactMap(\.string) where ignored.insert(member).inserted {
+        for member in members where ignored.insert(member).inserted {
             let problem =
                 member == "phone"
                 ? "is not a valid telephone number, so the order has none"

@@ -67,8 +67,9 @@ extension ServiceClient {
     }
 
     /// The timers that are not due yet: the next ones of each type or of one subject.
-    func scheduledJobs(of service: String, _ query: String) async throws(CommandError) -> StoredJobs {
-        try await get(StoredJobs.self, "/live-jobs/scheduled?\(query)", from: service, timeout: Self.listTimeout)
+    func scheduledJobs(of service: String, subject: String?, limit: Int) async throws(CommandError) -> StoredJobs {
+        let query: String = "limit=\(limit)" + (subject.map { "&subject=\($0.percentEncoded)" } ?? "")
+        return try await get(StoredJobs.self, "/live-jobs/scheduled?\(query)", from: service, timeout: Self.listTimeout)
     }
 
     /// The timer or the receipt with this id; nil if the worker does not respond with it.
@@ -108,6 +109,28 @@ extension ServiceClient {
         let text: String? = try decode(Body.self, response, to: "/live-jobs", from: service).state
         guard text != JobRequest.unchanged else { return nil }
         return text.flatMap { JobState(rawValue: $0) } ?? .unknown
+    }
+
+    func candidates(
+        _ selection: JobCancellation.Selection,
+        at service: String
+    ) async throws -> JobCancellation.Candidates {
+        try await sendCancellation(selection, JobCancellation.candidatesPath, to: service)
+    }
+
+    func perform(_ request: JobCancellation.Request, at service: String) async throws -> [JobCancellation.Receipt] {
+        try await sendCancellation(request, JobCancellation.path, to: service)
+    }
+
+    private func sendCancellation<Value: Decodable>(
+        _ request: some Encodable,
+        _ path: String,
+        to service: String
+    ) async throws -> Value {
+        let body = Array(try request.snakeCaseJSON().utf8)
+        let timeout: Duration = JobCancellation.timeout + .seconds(5)
+        let response = try await send("POST", path, to: service, body: body, timeout: timeout)
+        return try Self.decode(Value.self, response, to: path, from: service)
     }
 
     func retries(of service: String, subject: String? = nil, limit: Int) async throws(CommandError) -> Retries {

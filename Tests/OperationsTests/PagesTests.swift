@@ -1,0 +1,31 @@
+import TestSupport
+import Testing
+
+@testable import Operations
+
+@Suite("Reading a list page by page", .withoutDatabase)
+struct PagesTests {
+    @Test(
+        "each page is requested once, and only if it is needed",
+        arguments: [(nil, 9, "-ab"), ("a", 9, "ab"), ("b", 9, "b"), (nil, 2, "-a")] as [(String?, Int, String)]
+    )
+    func requests(start: String?, wanted: Int, expected: String) async throws {
+        var cursors = ""
+        let pages = Pages<Receipt.Page>(after: start) { cursor in
+            cursors += cursor ?? "-"
+            return Receipt.Page(next: ["-": "a", "a": "b"][cursor ?? "-"])
+        }
+        for try await _ in pages where cursors.count == wanted { break }
+        #expect(cursors == expected)
+    }
+
+    @Test(
+        "a page has receipts or their ids; one without either does not count as empty",
+        arguments: [
+            (#"{"event_ids":["a"]}"#, ["a"]), (#"{"receipts":[{"event_id":"b","state":"done"}]}"#, ["b"]), ("{}", nil),
+        ] as [(String, [String]?)]
+    )
+    func receipts(json: String, ids: [String]?) {
+        #expect((try? Receipt.Page(snakeCaseJSON: Array(json.utf8)))?.ids == ids)
+    }
+}
