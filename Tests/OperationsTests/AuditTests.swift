@@ -60,11 +60,10 @@ struct AuditTests {
     }
 
     @Test("an event without a receipt is not published, dead, in a queue, or missing")
-    func places() {
-        let queues = ServiceQueues(waiting: 1, dead: ["dead": "permanent: unknown product 4242"])
-        let places = queues.places(of: [("lost", false), ("pending", true), ("dead", false), ("new", false)])
-        #expect(places.map(\.state) == [.missing, .waiting, .dead, .waiting])
-        #expect(places[2].detail == "permanent: unknown product 4242")
+    func places() throws {
+        let queues = ServiceQueues(waiting: 1, dead: ["dead": "permanent: unknown product 4242", "pending": "-"])
+        let places = PresumedPlace.of(try AuditVerdictTests.events("lost pending dead new"), in: queues)
+        #expect(places == [.missing, .inOutbox, .dead(reason: "permanent: unknown product 4242"), .queued])
     }
 
     @Test("the sums show an effect that was applied twice, or never")

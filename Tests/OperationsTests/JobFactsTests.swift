@@ -20,7 +20,7 @@ struct JobFactsTests {
     private static let silence = "A worker did not respond, so the job may be running there."
     private static let outage = CommandError.unavailable("No response.")
 
-    private static let cases: [(JobFacts, String)] = [
+    private static let cases: [(JobLookup, String)] = [
         (.init(running: running, lastOutcome: outcome(.retrying, dueIn: 5)), "running"),
         (.init(running: running, lastOutcome: outcome(.deadLettered)), "running"),
         (.init(lastOutcome: outcome(.retrying, dueIn: 5), stored: timer), "retrying"),
@@ -53,7 +53,7 @@ struct JobFactsTests {
     ]
 
     @Test("it follows from what the workers and the order service report", arguments: cases)
-    func status(facts: JobFacts, expected: String) {
+    func status(facts: JobLookup, expected: String) {
         var facts = facts
         facts.time = Self.now
         let reason = facts.reasonForUnknownState(of: "It")

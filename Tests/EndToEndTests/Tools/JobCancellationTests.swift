@@ -124,6 +124,26 @@ struct JobCancellationTests {
         }
     }
 
+    @Test("for a job that is canceled already, a real run reports the outcome again, but a dry run publishes nothing")
+    func dryRunOfCanceledJob() async throws {
+        try await BackOffice.run { office in
+            let system = office.system
+            try await system.scale("jobs=0")
+            let id = try await office.post("quick")
+            try await cancel("jobs", "--id", id, in: system)
+            _ = try await system.management("PUT", "queues/{vhost}/watcher", #"{"durable":true}"#)
+            _ = try await system.management("POST", "bindings/{vhost}/e/orders.outcomes/q/watcher", "{}")
+            // The command waits for the broker's confirm, so its outcome is in the queue when it ends.
+            for (flag, expected) in [("--dry-run", 0), ("--yes", 1)] {
+                try await refuses("jobs", "--id", id, flag, because: "canceled already", in: system)
+                let request = #"{"count":100,"ackmode":"ack_requeue_false","encoding":"auto"}"#
+                let response = try await system.management("POST", "queues/{vhost}/watcher/get", request)
+                let outcomes = response.text.ranges(of: "Canceled by an operator").count
+                #expect(response.status == 200 && outcomes == expected, "\(flag)")
+            }
+        }
+    }
+
     @Test("a retry and a timer are canceled; running, finished and dead jobs are left alone; others are refused")
     func states() async throws {
         try await BackOffice.run(environment: Self.settings, withStandardWorkers: true) { office in

@@ -1,5 +1,6 @@
 package struct AuditReport: Encodable {
-    package enum State: String, CaseIterable, Encodable {
+    /// A column of the report's table. The raw values are keys in its JSON.
+    package enum Category: String, CaseIterable, Encodable, Sendable {
         case done, refused, skipped, waiting, dead
         /// An effect or an event does not exist, or a status is wrong.
         case missing
@@ -21,7 +22,7 @@ package struct AuditReport: Encodable {
     }
 
     package struct Finding: Encodable {
-        package var kind: State
+        package var kind: Category
         package var service: String
         /// Nil if the finding is about a sum, not about one order.
         package var order: String?
@@ -34,7 +35,7 @@ package struct AuditReport: Encodable {
 
     package static let maxListed = 100
 
-    /// The number of events by service and state.
+    /// The number of events by service and category.
     package private(set) var services: [String: [String: Int]] = [:]
     package private(set) var findings: [Finding] = []
     /// The first orders that are in a queue or are dead letters.
@@ -51,15 +52,29 @@ package struct AuditReport: Encodable {
     package var hints: [String] = []
     package private(set) var clean = true
 
-    mutating func count(_ state: State, _ service: String, _ order: String? = nil, _ detail: String = "") {
-        services[service, default: [:]][state.rawValue, default: 0] += 1
+    mutating func count(_ category: Category, _ service: String, _ order: String? = nil, _ detail: String = "") {
+        services[service, default: [:]][category.rawValue, default: 0] += 1
         guard let order else { return }
-        let line = "\(order)  \(service): \(state.rawValue): \(detail)"
+        let line = "\(order)  \(service): \(category.rawValue): \(detail)"
         if unfinished.count < Self.maxListed { unfinished.append(line) }
-        if state == .dead, deadLetters.count < Self.maxListed { deadLetters.append(line) }
+        if category == .dead, deadLetters.count < Self.maxListed { deadLetters.append(line) }
     }
 
-    mutating func add(_ kind: State, _ service: String, _ order: String?, _ detail: String, isAllowed: Bool = false) {
+    /// - Parameter order: It is listed if the job is unfinished.
+    mutating func count(at place: PresumedPlace, _ service: String, _ order: String?) {
+        switch place {
+        case .inOutbox: count(.waiting, service, order, "not published yet")
+        case .queued: count(.waiting, service, order, "in a queue")
+        case .dead(let reason): count(.dead, service, order, reason)
+        case .missing: count(.missing, service)
+        case .skipped: count(.skipped, service)
+        case .copyDone: count(.done, service)
+        case .copyRejected: count(.refused, service)
+        }
+    }
+
+    mutating func add(_ kind: Category, _ service: String, _ order: String?, _ detail: String, isAllowed: Bool = false)
+    {
         count(kind, service)
         findings.append(Finding(kind: kind, service: service, order: order, detail: detail))
         clean = clean && isAllowed

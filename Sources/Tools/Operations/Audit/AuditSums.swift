@@ -56,8 +56,8 @@ struct AuditSums: Equatable {
         }
     }
 
-    func differences(from expected: AuditSums) -> [(AuditReport.State, service: String, detail: String)] {
-        var differences: [(AuditReport.State, service: String, detail: String)] = []
+    func differences(from expected: AuditSums) -> [(AuditReport.Category, service: String, detail: String)] {
+        var differences: [(AuditReport.Category, service: String, detail: String)] = []
         for product in Set(sold.keys).union(expected.sold.keys).sorted(by: { $0.lexicographicallyPrecedes($1) }) {
             let (found, due) = (sold[product] ?? 0, expected.sold[product] ?? 0)
             let sku = String(decoding: product, as: UTF8.self)

@@ -83,12 +83,12 @@ struct MissingEventsSearch: Sendable {
         }
         // The workers have continued in the meantime.
         try await reader.readReceipts()
-        if mayHaveLoss(reader) {
-            await reader.readOutboxes()
-            try await reader.readRepairs()
-            try await reader.readOutcomes()
-        }
-        let dead: Int = mayHaveLoss(reader) ? try await reader.readDeadLetters(deadLetters, isCheck: true) : 0
+        guard mayHaveLoss(reader) else { return Result(waiting: reader.open.count) }
+        await reader.readOutboxes()
+        try await reader.readRepairs()
+        let outcomes = try await reader.readOutcomes()
+        guard mayHaveLoss(reader) else { return Result(waiting: reader.open.count) }
+        let dead: Int = try await reader.readDeadLetters(deadLetters, after: outcomes, isCheck: true)
         guard mayHaveLoss(reader) else { return Result(waiting: reader.open.count) }
 
         let readings: [LossVerdict.Reading] = try await [first] + observeQueues(reader, asksWorkers: first.held != nil)

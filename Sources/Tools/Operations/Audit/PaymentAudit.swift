@@ -35,7 +35,7 @@ struct PaymentAudit {
         if first != nil { report.add(kind, OrderEvents.orderService, id, detail) }
     }
 
-    private func difference(_ listed: ListedOrder) -> (AuditReport.State, String)? {
+    private func difference(_ listed: ListedOrder) -> (AuditReport.Category, String)? {
         guard let stored = listed.payment else { return nil }
         func adding(_ event: PaymentEvent, to reading: Reading) -> Reading {
             guard !event.refundsRest else { return Reading(sums: reading.sums, refundsRest: true) }

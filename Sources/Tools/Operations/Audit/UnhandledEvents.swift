@@ -1,92 +1,180 @@
 import OrderEvents
 import ServiceKit
 
-/// Decides which events without a receipt are in the queues of a service, and which are lost.
+/// The audit's first question: where are the events that have no receipt?
 ///
-/// Queues can be counted, but not searched. The journeys show which events wait for a retry, and a purge of the
-/// service's queue leaves only newer events in it. If the counts do not agree with that, only the number is known.
+/// They may have been handled in the meantime, discarded, skipped or edited. ``UnhandledVerdict`` decides about the rest.
 struct UnhandledEvents {
-    let service: String
-    let queues: ServiceQueues
-    let client: ServiceClient
+    /// An event with the id of the one before it, after which its receipt would be listed.
+    typealias Entry = (event: LoggedEvent, previous: String?)
 
-    func locate(_ events: [LoggedEvent], _ report: inout AuditReport) async throws {
-        let facts = JobPlaceFacts(
-            service: service,
-            deadLetters: Set(queues.dead.keys),
-            inOutbox: Set(events.filter(\.isPending).map(\.id))
-        )
-        let candidates: [LoggedEvent] = events.filter { facts.place(of: $0.id) == .queuedOrMissing }
-        let lost: Int = candidates.count - queues.waiting
-        var last: [String: Journey.Entry] = [:]
-        for event in candidates where lost > 0 {
-            last[event.id] = try await client.reports(about: event, of: service).last
-        }
-        let retrying: [LoggedEvent] = events.filter { last[$0.id]?.state == .retrying }
-        let isCertain: Bool =
-            lost <= 0 || queues.waiting == 0
-            || (retrying.count == queues.retrying && queues.waiting == queues.retrying + queues.ready)
-        let sorted: [LoggedEvent] = events.filter { last[$0.id]?.state != .retrying } + retrying
-        var missing: [LoggedEvent] = []
-        for (event, place) in zip(sorted, queues.places(of: sorted.map { ($0.id, $0.isPending) })) {
-            if place.state == .missing {
-                missing.append(event)
-            } else {
-                report.count(
-                    place.state,
-                    service,
-                    isCertain || place.state == .dead ? event.subject : nil,
-                    place.detail
-                )
-            }
-        }
-        for event in missing {
-            let unknown: String =
-                "the queues have only \(queues.waiting) of \(candidates.count) events without a receipt; "
-                + "the audit cannot tell which are lost"
-            let order: String? = isCertain && !event.subject.isEmpty ? event.subject : nil
-            report.add(.missing, service, order, isCertain ? Self.detail(event, last[event.id]) : unknown)
-        }
-        if let selection = Self.selection(of: isCertain ? missing : candidates) {
-            report.hints.append(
-                "To send the missing events again, run: orderctl events replay --to \(service) \(selection) --missing"
-            )
-            if !isCertain {
-                report.hints.append(
-                    "First let the queues of \(service) drain, or the external calls of queued events can repeat."
-                )
-            }
-        }
-    }
+    /// By service, in the order of their ids.
+    var open: [String: [Entry]] = [:]
+    /// The ids of the copies that an operator has sent with an edited body, by service.
+    private(set) var editedCopies: [String: Set<String>] = [:]
+    /// Nil if the dashboard has no database, or if it cannot be read.
+    private var repairs: RepairHistory?
+    /// The repairs are read only when the first event without a receipt is found.
+    private var hasReadRepairs: Bool = false
 
-    private static func detail(_ event: LoggedEvent, _ last: Journey.Entry?) -> String {
-        let reported: String = last.map { "; last reported as \($0.state.rawValue): \($0.detail ?? "-")" } ?? ""
-        let name: String = UUIDv7(event.subject) == nil ? "\(event.type) \(event.id)" : event.type
-        return "\(name) was published, but there is no receipt and no message in a queue\(reported)"
-    }
-
-    /// The flags of a replay that includes these events.
-    private static func selection(of events: [LoggedEvent]) -> String? {
-        guard let first = events.map(\.time).min(), let last = events.map(\.time).max() else { return nil }
-        if events.count == 1, let order = UUIDv7(events[0].subject) { return "--order \(order)" }
-        return "--since \(first) --until \(last)"
-    }
-}
-
-extension ServiceClient {
-    /// What the service reported about the event, and about edited copies, which are not in the log.
+    /// Reports each open event of the service. If some seem lost, it first waits until the broker's statistics are current.
     ///
-    /// - Parameter copy: The id of the last copy. Without an order, nothing else connects it to the event.
-    func reports(about event: LoggedEvent, of service: String, copy: String? = nil) async throws -> [Journey.Entry] {
-        guard let id = UUIDv7(event.subject), let order = try await order(id) else {
-            return try await eventWithJourney(copy ?? event.id)?.journey.entries.filter { $0.service == service } ?? []
+    /// - Parameter unmatchedReceipts: The number of its receipts without an event, each of which can be that of a copy.
+    mutating func locate(
+        at service: String,
+        unmatchedReceipts: Int,
+        _ scope: AuditScope,
+        _ orders: inout AuditedOrders,
+        _ report: inout AuditReport
+    ) async throws {
+        var earlier = 0
+        defer { if earlier > 0 { report.hints.append(Self.hint(onEarlierEvents: earlier, of: service)) } }
+        for second in 0...BrokerStatistics.secondsForAudit {
+            if second > 0 {
+                try await Task.sleep(for: .seconds(1))
+                try await readReceiptsAgain(of: service, scope, &orders, &report)
+            }
+            guard let entries = open[service] else { return }
+            let queues =
+                scope.readsQueues
+                ? try await ServiceQueues.read(of: service, scope.client.location)
+                : ServiceQueues(waiting: 0, dead: [:])
+            await readRepairs(at: scope.client.location, &report)
+            let kept = withoutDiscarded(entries, of: service, dead: queues.dead, &report)
+            let (expected, missing) = Self.expected(among: kept, in: queues) { scope.isExpected($0, by: service) }
+            earlier += kept.count - expected.count
+            open[service] = expected
+            let unexplained = max(missing, unmatchedReceipts)
+            guard unexplained == 0 || second == BrokerStatistics.secondsForAudit else { continue }
+            let rest = try await explain(unexplained, among: expected.map(\.event), service, queues, scope, &report)
+            return try await judge(rest, service, queues, scope, &report)
         }
-        var entries: [Journey.Entry] = order.journey.entries
-            .filter { $0.service == service && $0.eventType == event.type }
-        // An order can have several events of one type, for example payments.
-        for other in Set(entries.compactMap(\.eventId)) where other != event.id {
-            if try await self.event(other) != nil { entries.removeAll { $0.eventId == other } }
+    }
+
+    /// Leaves out the events that only seem lost because they are older than their handler. If such an event is queued or
+    /// dead, it stays.
+    ///
+    /// - Returns: The other events, and how many of them are missing.
+    static func expected(
+        among entries: [Entry],
+        in queues: ServiceQueues,
+        hadHandler: (LoggedEvent) -> Bool
+    ) -> (entries: [Entry], missing: Int) {
+        let placed = zip(entries, PresumedPlace.of(entries.map(\.event), in: queues))
+            .filter { $1 != .missing || hadHandler($0.event) }
+        return (placed.map(\.0), placed.count { $1 == .missing })
+    }
+
+    private static func hint(onEarlierEvents count: Int, of service: String) -> String {
+        "\(service) has not handled \(counted(count, "event")) from before it had a handler for the type. "
+            + "If it needs them, run: orderctl events replay --to \(service) --type <type>"
+    }
+
+    /// - Parameter receipt: The state in the event's receipt; nil if it has none.
+    mutating func record(
+        _ receipt: String?,
+        for entry: Entry,
+        at service: String,
+        _ orders: inout AuditedOrders,
+        _ report: inout AuditReport
+    ) {
+        guard let receipt else { return open[service, default: []].append(entry) }
+        report.count(receipt == "done" ? .done : .refused, service)
+        orders.recordReceipt(for: entry.event, of: service, isDone: receipt == "done")
+    }
+
+    private mutating func readReceiptsAgain(
+        of service: String,
+        _ scope: AuditScope,
+        _ orders: inout AuditedOrders,
+        _ report: inout AuditReport
+    ) async throws {
+        let entries = open.removeValue(forKey: service) ?? []
+        var reader = scope.receipts(of: service, after: entries.first?.previous)
+        for entry in entries {
+            record(try await reader.receipt(for: entry.event.id).state, for: entry, at: service, &orders, &report)
         }
-        return entries
+    }
+
+    private mutating func readRepairs(at location: SystemLocation, _ report: inout AuditReport) async {
+        guard !hasReadRepairs else { return }
+        hasReadRepairs = true
+        do {
+            repairs = try await location.repairHistory()
+        } catch {
+            report.notJudged.append("discarded events count as missing, because DASHBOARD_DATABASE cannot be read")
+        }
+    }
+
+    private func withoutDiscarded(
+        _ entries: [Entry],
+        of service: String,
+        dead: [String: String],
+        _ report: inout AuditReport
+    ) -> [Entry] {
+        let facts = JobPlaceFacts(service: service, deadLetters: Set(dead.keys), repairs: repairs)
+        var rest: [Entry] = []
+        var undecided: [String] = []
+        for (event, previous) in entries {
+            guard facts.place(of: event.id) == .discarded else {
+                rest.append((event, previous))
+                continue
+            }
+            report.count(.discarded, service)
+            let isDecision: Bool = service == StandardService.inventory.name && event.type == Order.Created.eventType
+            if isDecision, event.orderStatus == .accepted { undecided.append(event.subject) }
+        }
+        report.hints += undecided.prefix(AuditReport.maxListed)
+            .map {
+                "Order \($0) is neither reserved nor rejected, because its dead letter was discarded. Run: orderctl cancel \($0)"
+            }
+        if undecided.count > AuditReport.maxListed {
+            report.hints.append("… \(undecided.count) such orders in total; see: orderctl orders --status accepted")
+        }
+        return rest
+    }
+
+    /// Reports up to `limit` events that were skipped or edited, and returns the others. Each event costs a request.
+    private mutating func explain(
+        _ limit: Int,
+        among events: [LoggedEvent],
+        _ service: String,
+        _ queues: ServiceQueues,
+        _ scope: AuditScope,
+        _ report: inout AuditReport
+    ) async throws -> [LoggedEvent] {
+        var explained: Set<String> = []
+        for event in UnhandledVerdict.candidates(among: events, of: service, in: queues) where explained.count < limit {
+            let copy: String? = repairs?.lastCopy(of: event.id, for: service)
+            guard let last = try await scope.client.reports(about: event, of: service, copy: copy).last,
+                let place = PresumedPlace.of(event.id, after: last, in: queues)
+            else { continue }
+            explained.insert(event.id)
+            report.count(at: place, service, event.subject)
+            if place != .skipped, let id = last.eventId { editedCopies[service, default: []].insert(id) }
+        }
+        return events.filter { !explained.contains($0.id) }
+    }
+
+    private func judge(
+        _ events: [LoggedEvent],
+        _ service: String,
+        _ queues: ServiceQueues,
+        _ scope: AuditScope,
+        _ report: inout AuditReport
+    ) async throws {
+        if !queues.skipped.isEmpty {
+            report.notChecked.append("some queues of \(service)")
+            report.notJudged.append(
+                "\(service), because the broker login cannot read \(queues.skipped.joined(separator: " or ")); "
+                    + "events that are there count as missing"
+            )
+        }
+        let candidates = UnhandledVerdict.candidates(among: events, of: service, in: queues)
+        var outcomes: [String: Journey.Entry] = [:]
+        for event in candidates where candidates.count > queues.waiting {
+            outcomes[event.id] = try await scope.client.reports(about: event, of: service).last
+        }
+        UnhandledVerdict(events, of: service, in: queues, lastOutcomes: outcomes).add(to: &report)
     }
 }

@@ -20,8 +20,7 @@ extension ServiceClient {
         struct List: Decodable { var outcomes: [Journey.Entry] }
         let path = "/jobs/\(service.percentEncoded)/last"
         var outcomes: [String: Journey.Entry] = [:]
-        for start in stride(from: 0, to: ids.count, by: 1_000) {
-            let batch: [String] = Array(ids[start...].prefix(1_000))
+        for batch in ids.batches(of: 1_000) {
             let body: [UInt8] = Array(try ["event_ids": batch].snakeCaseJSON().utf8)
             let response: HTTPResponse = try await send("POST", path, body: body)
             if [404, 405].contains(response.status) {
@@ -44,5 +43,21 @@ extension ServiceClient {
         let response = try await send(path, to: worker, timeout: Self.timeout)
         guard ![404, 405].contains(response.status) else { return nil }
         return try Self.decode(Outbox.self, response, to: path, from: service).hasOverdue
+    }
+
+    /// What the service reported about the event, and about edited copies, which are not in the log.
+    ///
+    /// - Parameter copy: The id of the last copy. Without an order, nothing else connects it to the event.
+    func reports(about event: LoggedEvent, of service: String, copy: String? = nil) async throws -> [Journey.Entry] {
+        guard let id = UUIDv7(event.subject), let order = try await order(id) else {
+            return try await eventWithJourney(copy ?? event.id)?.journey.entries.filter { $0.service == service } ?? []
+        }
+        var entries: [Journey.Entry] = order.journey.entries
+            .filter { $0.service == service && $0.eventType == event.type }
+        // An order can have several events of one type, for example payments.
+        for other in Set(entries.compactMap(\.eventId)) where other != event.id {
+            if try await self.event(other) != nil { entries.removeAll { $0.eventId == other } }
+        }
+        return entries
     }
 }

@@ -177,8 +177,7 @@ package struct SystemEraser {
         let texts: [String] = found.emails + found.customerIds + [erasure.customerID].compactMap(\.self)
         let addresses: [String] = Set(texts.filter(Contact.isEmail).map { $0.lowercased() })
             .filter { $0 != erasure.email }.sorted()
-        for start in stride(from: 0, to: addresses.count, by: 1_000) {
-            let batch: [String] = Array(addresses[start...].prefix(1_000))
+        for batch in addresses.batches(of: 1_000) {
             do {
                 try await eraseJobResults(with: batch)
             } catch let error as CommandError where ErasureClient.refusesOtherAddresses(error) {

@@ -39,7 +39,7 @@ package struct JobActions: Sendable {
     // MARK: - Run
 
     package func run(_ id: String) async throws -> Result {
-        let facts: JobFacts = await client.facts(ofJob: id, at: service)
+        let facts: JobLookup = await client.lookUp(job: id, at: service)
         if facts.state == .scheduled, let timer = facts.timer { return try await run(timer) }
         let rule = "Only a retrying or scheduled job can be run now."
         try await replaceRetry(id, facts, rule: rule, with: copyForQueue)
@@ -87,7 +87,7 @@ package struct JobActions: Sendable {
     // MARK: - Fail
 
     package func fail(_ id: String) async throws -> Result {
-        let facts: JobFacts = await client.facts(ofJob: id, at: service)
+        let facts: JobLookup = await client.lookUp(job: id, at: service)
         if let (job, worker) = facts.running { return try await stop(job, at: worker) }
         // An earlier run of the command may have ended before this step.
         if facts.state == .deadLettered, !isDryRun, await !forgetTimer(id), await mayBeTimer(id) {
@@ -150,14 +150,13 @@ package struct JobActions: Sendable {
 
     /// See ``JobCanceler``.
     package func cancel(_ id: String) async throws -> Result {
-        var canceler = try await JobCanceler(JobCancellation.Selection(id: id), at: service, client)
-        try await canceler.cancel()
-        guard canceler.report.count == 1 else {
+        let report = try await JobCanceler(JobCancellation.Selection(id: id), at: service, client).cancel()
+        guard report.count == 1 else {
             throw CommandError.negativeResult("Job \(id) of \(service) has finished first.")
         }
         return result(
             id,
-            (["Job \(id) of \(service) is canceled."] + canceler.report.lines.dropFirst()).joined(separator: " ")
+            (["Job \(id) of \(service) is canceled."] + report.lines.dropFirst()).joined(separator: " ")
         )
     }
 
@@ -166,7 +165,7 @@ package struct JobActions: Sendable {
     /// Throws an error that names the job's state and the rule, unless the job is in a retry queue.
     private func replaceRetry(
         _ id: String,
-        _ facts: JobFacts,
+        _ facts: JobLookup,
         rule: String,
         with copy: (Delivery) -> OutgoingMessage
     ) async throws {

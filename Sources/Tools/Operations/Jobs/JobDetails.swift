@@ -33,7 +33,7 @@ package struct JobDetails: Sendable {
         _ client: ServiceClient
     ) async {
         self.service = service
-        var facts: JobFacts = await client.facts(ofJob: id, at: service, within: timeout)
+        var facts: JobLookup = await client.lookUp(job: id, at: service, within: timeout)
         // If the outcome could not be read, the reading of the results fails, too, and adds a note.
         let last: Journey.Entry? = facts.lastOutcome
         let found: Job? = facts.running?.job ?? facts.timer

@@ -19,8 +19,8 @@ struct JobOutcomeReporter {
     /// Returns whether the broker has confirmed the outcomes.
     func report(_ outcomes: [Outcome]) async -> Bool {
         guard !outcomes.isEmpty else { return true }
-        let messages: [OutgoingMessage] = stride(from: 0, to: outcomes.count, by: Self.batchSize)
-            .map { OutcomeBatch(service: service, outcomes: Array(outcomes[$0...].prefix(Self.batchSize))) }
+        let messages: [OutgoingMessage] = outcomes.batches(of: Self.batchSize)
+            .map { OutcomeBatch(service: service, outcomes: $0) }
             .map { $0.message(exchange: OrderEvents.outcomesExchange) }
         do {
             return try await BrokerSession.withPublisher(location.broker) {

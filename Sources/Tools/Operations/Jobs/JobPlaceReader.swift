@@ -6,7 +6,8 @@ import ServiceKit
 /// Collects the ``JobPlaceFacts`` about a batch of logged events. Each method reads one source, and only about the events that no
 /// fact has explained yet.
 ///
-/// Jobs move in the meantime, so read each place after those from which a job can move to it.
+/// No method needs an earlier call. But jobs move during the reading, so a caller finds more of them if it reads the places in
+/// the order in which a job passes them.
 struct JobPlaceReader {
     /// A fact cannot be read. The reason continues a sentence about the service after "because".
     struct Unreadable: Error {
@@ -18,20 +19,14 @@ struct JobPlaceReader {
         }
     }
 
+    /// The last outcome of each event, by its id.
+    typealias Outcomes = [String: Journey.Entry]
+
     private let client: ServiceClient
     private let worker: WorkerAddress
-    /// From the last outcomes.
-    private var dueTimes: [String: Timestamp] = [:]
     /// The events that are queued or missing, or whose place is unknown, in the order of their ids.
     private(set) var open: [EventSummary]
-    private(set) var facts: JobPlaceFacts {
-        didSet {
-            open = open.filter { event in
-                let place: JobPlace = facts.place(of: event.id)
-                return place == .queuedOrMissing || place == .unknown
-            }
-        }
-    }
+    private(set) var facts: JobPlaceFacts
 
     /// Whether the service's queue has a consumer without a known address, whose jobs count as queued or missing.
     private(set) var hasUnknownWorker: Bool = false
@@ -45,6 +40,13 @@ struct JobPlaceReader {
         self.worker = worker
         open = events.filter { !$0.isPending }
         facts = JobPlaceFacts(service: service, inOutbox: Set(events.filter(\.isPending).map(\.id)))
+    }
+
+    /// Adds facts, and removes the events that they explain from ``open``. A later fact never brings one back, because a job
+    /// that has left its place during the reading has moved, and is not lost.
+    private mutating func record(_ change: (inout JobPlaceFacts) -> Void) {
+        change(&facts)
+        open = open.filter { [.queuedOrMissing, .unknown].contains(facts.place(of: $0.id)) }
     }
 
     // MARK: - Workers
@@ -72,12 +74,12 @@ struct JobPlaceReader {
             let page = try await askWorker {
                 try await client.receiptIDs(of: service, at: worker, after: after, limit: limit)
             }
-            facts.receipts.formUnion(page.ids)
+            record { $0.receipts.formUnion(page.ids) }
             next = page.next
         }
         guard !open.isEmpty else { return }
         let retention = try await askWorker { try await client.retention(of: service, at: worker) }
-        facts.horizon = RetentionHorizon(retention.deletedBefore)
+        record { $0.horizon = RetentionHorizon(retention.deletedBefore) }
     }
 
     /// Returns whether the service has a backlog: messages in its queue whose ids are unknown.
@@ -91,7 +93,7 @@ struct JobPlaceReader {
             )
         }
         if !running.covers(consumers: queue?.workers ?? 0) { hasUnknownWorker = true }
-        facts.running.formUnion(running.held)
+        record { $0.running.formUnion(running.held) }
         return queue?.ready ?? 0 > 0 || (!running.listsPrefetched && !running.jobs.isEmpty)
     }
 
@@ -107,7 +109,7 @@ struct JobPlaceReader {
                     timeout: .seconds(3)
                 )
                 let outbox: String? = response?.result(ofCheck: "outbox")
-                if let outbox, outbox != "ok" { facts.inOutbox.formUnion(events.map(\.id)) }
+                if let outbox, outbox != "ok" { record { $0.inOutbox.formUnion(events.map(\.id)) } }
             }
         }
     }
@@ -122,26 +124,32 @@ struct JobPlaceReader {
 
     // MARK: - The order service and the dashboard
 
-    mutating func readOutcomes() async throws {
-        let outcomes: [String: Journey.Entry] = try await client.lastOutcomes(of: open.map(\.id), at: service)
-        dueTimes = outcomes.compactMapValues(\.nextAt)
-        facts.lastOutcomes.merge(outcomes.mapValues { (state: $0.state, at: $0.at) }) { $1 }
+    @discardableResult
+    mutating func readOutcomes() async throws -> Outcomes {
+        let outcomes: Outcomes = try await client.lastOutcomes(of: open.map(\.id), at: service)
+        record { facts in facts.lastOutcomes.merge(outcomes.mapValues { (state: $0.state, at: $0.at) }) { $1 } }
+        return outcomes
     }
 
     mutating func readRepairs() async throws {
-        facts.repairs = try await reading("the discards in DASHBOARD_DATABASE") { try await location.repairHistory() }
-        facts.repairsUnknownBefore = location.isComplete(facts.repairs) ? nil : Timestamp(milliseconds: .max)
+        let repairs = try await reading("the discards in DASHBOARD_DATABASE") { try await location.repairHistory() }
+        let isComplete = location.isComplete(repairs)
+        record {
+            $0.repairs = repairs
+            $0.repairsUnknownBefore = isComplete ? nil : Timestamp(milliseconds: .max)
+        }
     }
 
     // MARK: - The broker
 
-    /// Returns the number of dead letters. Call ``readOutcomes()`` first.
+    /// Returns the number of dead letters.
     ///
     /// - Parameter isCheck: If true, it gives up instead of reading for long, or at the risk of a delivery limit.
     @discardableResult
-    mutating func readDeadLetters(_ cache: DeadLetterCache, isCheck: Bool) async throws -> Int {
+    mutating func readDeadLetters(_ cache: DeadLetterCache, after outcomes: Outcomes, isCheck: Bool) async throws -> Int
+    {
         let questions = Set(
-            open.map { DeadLetterCache.Question(event: $0.id, lastOutcome: facts.lastOutcomes[$0.id]?.at) }
+            open.map { DeadLetterCache.Question(event: $0.id, lastOutcome: outcomes[$0.id]?.at) }
         )
         // Otherwise, each batch of a replay would read all dead letters again.
         .filter { isCheck || $0.lastOutcome.map { $0 >= cache.creation } == true }
@@ -162,40 +170,45 @@ struct JobPlaceReader {
                 return (ids, count)
             }
         }
-        facts.deadLetters = ids
+        record { $0.deadLetters = ids }
         return count
     }
 
-    /// Call ``readOutcomes()`` first.
-    mutating func readRetries() async throws {
-        guard open.contains(where: { facts.lastOutcomes[$0.id]?.state == .retrying }) else { return }
+    /// Finds the jobs that wait for a retry, and returns the outcomes that it has read for that.
+    mutating func readRetries() async throws -> Outcomes {
+        let outcomes: Outcomes = try await readOutcomes()
+        if open.contains(where: { outcomes[$0.id]?.state == .retrying }) { try await readRetryQueues() }
+        return try await waitForMovingJobs(after: outcomes)
+    }
+
+    private mutating func readRetryQueues() async throws {
         let retries: ServiceClient.Retries = try await client.retries(of: service, limit: 100_000)
         guard retries.count <= 100_000 else {
             throw Unreadable(reason: "more than 100,000 of its jobs wait for a retry")
         }
         let queues: Set<String> = Set(retries.outcomes.compactMap(\.retryQueue))
         let messages: [String: Int] = try await liveCounts(of: queues).mapValues(\.ready)
-        facts.locateRetries(retries.outcomes, messages: messages)
+        record { $0.locateRetries(retries.outcomes, messages: messages) }
     }
 
     /// A job that has just become due, or has just failed, is in no list until its next outcome arrives. If there can be one, this
-    /// waits for that outcome. Call ``readRetries()`` first.
-    mutating func waitForMovingJobs() async throws {
-        let earlier: JobPlaceFacts = facts
+    /// waits for that outcome.
+    private mutating func waitForMovingJobs(after earlier: Outcomes) async throws -> Outcomes {
         let now: Timestamp = .now
         let recent: String = (now + .seconds(-10)).text
         let justDue: ClosedRange<Timestamp> = (now + .seconds(-30))...(now + .seconds(2))
-        guard open.contains(where: { $0.time > recent || dueTimes[$0.id].map(justDue.contains) == true }) else {
-            return
+        guard open.contains(where: { $0.time > recent || earlier[$0.id]?.nextAt.map(justDue.contains) == true }) else {
+            return earlier
         }
         try await Task.sleep(for: .seconds(1))
         _ = try await readRunningJobs()
         try await Task.sleep(for: .seconds(1))
-        try await readOutcomes()
-        let failedAgain = facts.lastOutcomes.filter {
-            $0.value.state == .retrying && $0.value.at != earlier.lastOutcomes[$0.key]?.at
+        let outcomes: Outcomes = try await readOutcomes()
+        let failedAgain = outcomes.filter {
+            $0.value.state == .retrying && $0.value.at != earlier[$0.key]?.at
         }
-        facts.retrying.formUnion(failedAgain.keys)
+        record { $0.retrying.formUnion(failedAgain.keys) }
+        return earlier.merging(outcomes) { $1 }
     }
 
     /// Unlike ``countQueues()``, it does not need the management API.

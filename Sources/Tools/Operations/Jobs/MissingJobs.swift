@@ -71,10 +71,8 @@ final class MissingJobs {
         guard !reader.open.isEmpty else { return reader.facts }
         await reader.readOutboxes()
         let hasBacklog: Bool = try await reader.readRunningJobs()
-        try await reader.readOutcomes()
-        try await reader.readRetries()
-        try await reader.waitForMovingJobs()
-        try await reader.readDeadLetters(deadLetters, isCheck: false)
+        let outcomes = try await reader.readRetries()
+        try await reader.readDeadLetters(deadLetters, after: outcomes, isCheck: false)
         try await reader.readRepairs()
         guard !reader.open.isEmpty else { return reader.facts }
         // A queued job may have begun, or finished, in the meantime.

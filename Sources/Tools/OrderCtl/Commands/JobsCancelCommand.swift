@@ -50,16 +50,11 @@ struct JobsCancelCommand: AsyncParsableCommand {
 
     func run() async throws {
         let client = ServiceClient(try await location.locate(), connections: 8)
-        var canceler = try await JobCanceler(selection, at: service, client)
+        let canceler = try await JobCanceler(selection, at: service, client)
         let isConfirmed: Bool = !dryRun && (yes || id != nil)
-        if isConfirmed {
-            // First, so that an interrupted run is in the history, too.
-            if canceler.report.count > 0 { try await record(canceler.report.count, at: client.location) }
-            try await canceler.cancel()
-        } else {
-            await canceler.readReferences()
-        }
-        let report: CancellationReport = canceler.report
+        // First, so that an interrupted run is in the history, too.
+        if isConfirmed, canceler.count > 0 { try await record(canceler.count, at: client.location) }
+        let report: CancellationReport = try await isConfirmed ? canceler.cancel() : canceler.preview()
         if location.json {
             try Console.json(report)
         } else {

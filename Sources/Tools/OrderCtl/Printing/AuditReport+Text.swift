@@ -3,7 +3,7 @@ import ServiceKit
 
 extension AuditReport {
     var text: String {
-        let states = State.allCases.filter { state in
+        let states = Category.allCases.filter { state in
             state != .repeated && (state != .discarded || services.values.contains { $0[state.rawValue] != nil })
         }
         var table = Table(["SERVICE"] + states.map { $0.rawValue.uppercased() })
@@ -15,7 +15,7 @@ extension AuditReport {
                 "\(finding.order ?? "-")  \(finding.service): \(finding.kind.rawValue): \(finding.detail)"
             }
         if findings.count > list.count { list.append("… \(findings.count) in total; see --json") }
-        let total = { (kind: State) in findings.count { $0.kind == kind } }
+        let total = { (kind: Category) in findings.count { $0.kind == kind } }
         let result =
             "\(clean ? "" : "NOT ")CLEAN: \(total(.missing)) missing, \(total(.double)) double"
             + (total(.repeated) > 0 ? ", \(total(.repeated)) repeated" : "")
@@ -29,7 +29,7 @@ extension AuditReport {
 
     /// One line for each event, but a backlog of more than ten has only one line for each service.
     private var unfinishedLines: [String] {
-        let waiting: [(key: String, value: Int)] = services.compactMapValues { $0[State.waiting.rawValue] }
+        let waiting: [(key: String, value: Int)] = services.compactMapValues { $0[Category.waiting.rawValue] }
             .sorted { $0.key < $1.key }
         guard waiting.reduce(0, { $0 + $1.value }) > 10 else { return unfinished }
         return waiting.map { "\($0.key): \(counted($0.value, "event")) waiting" } + deadLetters

@@ -2,7 +2,7 @@ import OrderEvents
 import ServiceKit
 
 /// What the workers and the order service report about one job. No single place stores its state, so it follows from these.
-struct JobFacts {
+struct JobLookup {
     var time: Timestamp = .now
     /// The job, if a worker is running it.
     var running: (job: Job, worker: WorkerAddress)?
@@ -52,13 +52,13 @@ extension ServiceClient {
     /// Asks the sources in the order in which a job passes them, and only until one of them has the job.
     ///
     /// - Parameter timeout: The wait for a frozen worker.
-    func facts(ofJob id: String, at service: String, within timeout: Duration = .seconds(5)) async -> JobFacts {
+    func lookUp(job id: String, at service: String, within timeout: Duration = .seconds(5)) async -> JobLookup {
         let running: RunningJobs = await runningJobs(of: service, within: timeout)
         for worker in running.workers {
             guard let job = worker.jobs.first(where: { $0.id == id }), let address = worker.address else { continue }
-            return JobFacts(running: (job, address))
+            return JobLookup(running: (job, address))
         }
-        var facts = JobFacts(hasSilentWorker: running.isIncomplete)
+        var facts = JobLookup(hasSilentWorker: running.isIncomplete)
         do {
             facts.lastOutcome = try await lastOutcome(of: service, by: .id, id)
         } catch {

@@ -1,0 +1,114 @@
+import BrokerNode
+import OrderEvents
+import ServiceKit
+
+/// Which jobs of a selection are canceled. ``CancellationPlanner`` supplies the facts, and ``JobCanceler`` applies the result.
+struct CancellationPlan {
+    struct Candidate {
+        let id: String
+        let type: String
+        let subject: String
+        /// For a confirmation, the id of the order's `order.created`.
+        var confirmation: String?
+        var isTimer: Bool = false
+        var due: Timestamp?
+    }
+
+    static let tooMany: CommandError = .usage(
+        "More than 100,000 of these jobs have not finished. Nothing was canceled; select fewer with --since and --until."
+    )
+
+    var report: CancellationReport
+    /// The jobs to cancel, oldest first.
+    private(set) var open: [Candidate] = []
+    /// An interrupted run may not have reported their outcomes.
+    private(set) var canceledEarlier: [Candidate] = []
+    /// By the id of `order.created`: the other event that can cause the same confirmation.
+    var partners: [String: Candidate] = [:]
+    /// Set if the job with the selected id has ended. The command then cancels nothing, and ends with this error.
+    private(set) var refusal: CommandError?
+
+    var service: String { report.service }
+
+    init(service: String) {
+        report = CancellationReport(service: service)
+    }
+
+    /// Throws if jobs of this type cannot be canceled.
+    func check(_ type: String, isTimer: Bool, _ stored: JobCancellation.Candidates) throws(CommandError) {
+        if let refusal = JobCancellation.refusal(of: type, at: service) { throw .negativeResult(refusal) }
+        guard stored.typesWithoutReceipts?.contains(type) != true else {
+            throw .negativeResult(
+                "These jobs cannot be canceled: \(service) handles \(type) with onExternalWithoutReceipt, so it may not read receipts."
+            )
+        }
+        guard isTimer || stored.handledTypes.map({ $0.contains(type) || $0.contains(HandledTypes.wildcard) }) ?? true
+        else {
+            throw .negativeResult("\(service) does not handle \(type); see `orderctl services`.")
+        }
+    }
+
+    // MARK: - One job
+
+    /// Sets ``refusal`` unless the receipt is absent.
+    ///
+    /// - Parameter job: Nil if the id is neither that of a timer nor in the event log.
+    mutating func refuseIfEnded(_ id: String, _ job: Candidate?, receipt: JobCancellation.Receipt) {
+        refusal =
+            switch receipt {
+            case .absent: nil
+            case .done: error(id, "is done")
+            case .rejected: error(id, "is rejected")
+            case .canceled: error(id, "is rejected, because it was canceled already")
+            case .expired: error(id, "is older than the receipts that data.retention has kept, so it no longer runs")
+            }
+        if receipt == .canceled, let job { canceledEarlier = [job] }
+    }
+
+    mutating func add(_ id: String, _ job: Candidate?, at place: JobPlace) throws(CommandError) {
+        if place == .dead || place == .discarded { throw error(id, "is dead-lettered, or was discarded") }
+        guard let job else {
+            throw error(id, "is neither a timer nor in the event log; an edited copy cannot be canceled")
+        }
+        if place == .edited { throw error(id, "has ended, because its dead letter was edited") }
+        if place == .running {
+            throw error(id, "is running")
+                .adding(CancellationReport.advice(forRunningJob: job.id.shellQuoted, at: service))
+        }
+        open = [job]
+        report.add(subject: job.subject)
+    }
+
+    private func error(_ id: String, _ state: String) -> CommandError {
+        .negativeResult("Job \(id) of \(service) \(state).")
+    }
+
+    // MARK: - Jobs of one type
+
+    /// Adds the jobs without a receipt, and counts the others.
+    mutating func add(_ jobs: [Candidate], receipts: [JobCancellation.Receipt]) throws(CommandError) {
+        for (job, receipt) in zip(jobs, receipts) {
+            switch receipt {
+            case .absent: open.append(job)
+            case .canceled, .done, .rejected: report.finished += 1
+            case .expired: break
+            }
+            if receipt == .canceled, canceledEarlier.count < JobCancellation.maxJobs { canceledEarlier.append(job) }
+        }
+        guard open.count <= JobCancellation.maxJobs else { throw Self.tooMany }
+    }
+
+    /// Removes the jobs that are dead, discarded, edited or running, and counts them.
+    mutating func keepCancelable(place: (_ id: String) -> JobPlace) {
+        for job in exchange(&open, with: []) {
+            switch place(job.id) {
+            case .dead, .discarded: report.dead += 1
+            case .edited: report.finished += 1
+            case .running: report.running.append(job.id)
+            default:
+                open.append(job)
+                report.add(subject: job.subject)
+            }
+        }
+    }
+}

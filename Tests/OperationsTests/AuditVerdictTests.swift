@@ -1,0 +1,133 @@
+import ArgumentParser
+import OrderEvents
+import ServiceKit
+import TestSupport
+import Testing
+
+@testable import Operations
+@testable import OrderCtl
+
+@Suite("What the audit concludes from its facts", .withoutDatabase)
+struct AuditVerdictTests {
+    /// Each word is the id and the subject of an event. The one named `pending` is in the outbox.
+    static func events(_ ids: String) throws -> [LoggedEvent] {
+        try ids.split(separator: " ")
+            .map { id in
+                let state = id == "pending" ? "pending" : "published"
+                let json =
+                    #"{"id":"\#(id)","type":"t","version":1,"source":"","subject":"\#(id)","time":"","state":"\#(state)","data":{}}"#
+                return try LoggedEvent(try JSONValue(Array(json.utf8)))
+            }
+    }
+
+    private static func outcome(_ state: JobState, of id: String?) -> Journey.Entry {
+        Journey.Entry(service: "shop", state: state, attempt: 1, at: .now, eventId: id)
+    }
+
+    private static func queues(ready: Int = 0, retrying: Int = 0, held: Int = 0) -> ServiceQueues {
+        ServiceQueues(waiting: ready + retrying + held, dead: ["dead": "why"], retrying: retrying, ready: ready)
+    }
+
+    private static let outcomes: [(JobState, String?, PresumedPlace?)] = [
+        (.skipped, "own", .skipped), (.done, "own", nil), (.done, nil, nil), (.done, "copy", .copyDone),
+        (.rejected, "copy", .copyRejected),
+        (.deadLettered, "dead", .dead(reason: "why")), (.deadLettered, "copy", nil), (.retrying, "copy", nil),
+    ]
+
+    @Test("only a filter or an edited copy explains a missing receipt", arguments: outcomes)
+    func explanation(state: JobState, id: String?, expected: PresumedPlace?) {
+        #expect(PresumedPlace.of("own", after: Self.outcome(state, of: id), in: Self.queues()) == expected)
+    }
+
+    @Test(
+        "an event from before its handler can be queued or dead, but not lost",
+        arguments: [(0, ["dead", "new"], 1), (1, ["dead", "new"], 0), (2, ["dead", "old", "new"], 0)]
+    )
+    func earlierEvents(ready: Int, kept: [String], missing: Int) throws {
+        let entries: [UnhandledEvents.Entry] = try Self.events("dead old new").map { ($0, nil) }
+        let result = UnhandledEvents.expected(among: entries, in: Self.queues(ready: ready)) { $0.id == "new" }
+        let ids = result.entries.map(\.event.id)
+        #expect(ids == kept && result.missing == missing)
+    }
+
+    @Test("dead and unpublished events cannot be lost", arguments: [("a", 1), ("dead", 0), ("pending", 0)])
+    func candidates(id: String, count: Int) throws {
+        #expect(UnhandledVerdict.candidates(among: try Self.events(id), of: "shop", in: Self.queues()).count == count)
+    }
+
+    /// The queues, the event that was last reported as retrying, and the lost ones.
+    private static let losses: [(ServiceQueues, String, String)] = [
+        (queues(ready: 1, held: 2), "", ""), (queues(), "", "abc"), (queues(ready: 1), "", "ab"),
+        (queues(ready: 1, retrying: 1), "a", "b"),
+        (queues(ready: 1), "a", "??"), (queues(retrying: 1), "", "??"), (queues(ready: 1, held: 1), "", "?"),
+    ]
+
+    @Test("lost events are named only if the counts agree with the journeys", arguments: losses)
+    func loss(queues: ServiceQueues, retrying: String, expected: String) throws {
+        var report = AuditReport()
+        let outcomes = [retrying: Self.outcome(.retrying, of: retrying)]
+        UnhandledVerdict(try Self.events("a dead b c pending"), of: "shop", in: queues, lastOutcomes: outcomes)
+            .add(to: &report)
+        let lost = report.findings.map { $0.order ?? "?" }.joined()
+        #expect(lost == expected)
+        #expect(report.deadLetters == ["dead  shop: dead: why"])
+        #expect(report.services["shop"]?["waiting"] == queues.waiting + 1)
+    }
+
+    @Test(
+        "each place has a category",
+        arguments: [
+            (.inOutbox, "waiting"), (.queued, "waiting"), (.missing, "missing"), (.skipped, "skipped"),
+            (.dead(reason: ""), "dead"), (.copyDone, "done"), (.copyRejected, "refused"),
+        ] as [(PresumedPlace, String)]
+    )
+    func category(place: PresumedPlace, expected: String) {
+        var report = AuditReport()
+        report.count(at: place, "shop", nil)
+        #expect(report.services == ["shop": [expected: 1]])
+    }
+
+    private static let oldID = UUIDv7(firstAt: Timestamp(milliseconds: 1_000)).description
+    /// The service, the id, whether it is between two events, and the numbers of suspects and foreign receipts.
+    private static let receipts: [(String, String, Bool, [Int])] = [
+        ("inventory", "x", true, [1, 0]), ("inventory", oldID, false, [1, 0]), ("inventory", "x", false, [0, 1]),
+        ("shop", oldID, false, [1, 0]), ("shop", "x", false, [0, 0]), ("timed", oldID, true, [0, 0]),
+    ]
+
+    @Test("a receipt without an event is suspect, foreign, or expected", arguments: receipts)
+    func receipt(service: String, id: String, isBetweenEvents: Bool, expected: [Int]) async throws {
+        let location = try await LocationOptions.parse(["--order-service", "http://127.0.0.1:1"]).locate()
+        var scope = AuditScope(client: ServiceClient(location), readsQueues: false, since: nil)
+        scope.handledTypes[service] = HandledTypes(["timed.deadline"])
+        var receipts = UnmatchedReceipts()
+        receipts.add([id], of: service, isBetweenEvents: isBetweenEvents, scope)
+        #expect([receipts.suspects.count, receipts.foreign.count] == expected)
+    }
+
+    @Test(
+        "a suspect is a finding only at a standard service, and without a backlog",
+        arguments: [("inventory", false, true), ("inventory", true, false), ("shop", false, false)]
+    )
+    func suspect(service: String, hasBacklog: Bool, isFinding: Bool) {
+        var report = AuditReport()
+        UnmatchedReceipts.judge([(service, "x")], hasBacklog: hasBacklog, &report)
+        #expect(report.clean != isFinding && report.notJudged.isEmpty == isFinding)
+    }
+
+    private static let doubts: [(SumsAudit.Doubts, AuditReport.Category, String, String?)] = [
+        (.init(), .missing, "analytics", nil),
+        (.init(hasChanged: true, isPruned: true), .double, "inventory", "its data changed during the audit"),
+        (.init(lacksRejections: true), .missing, "analytics", "some rejections are not in the event log"),
+        (.init(lacksRejections: true), .double, "analytics", nil),
+        (.init(lacksRejections: true), .missing, "inventory", nil),
+        (.init(isPruned: true), .double, "inventory", "old events were deleted"),
+        (.init(servicesWithEdits: ["inventory"]), .double, "inventory", "it handled edited events"),
+        (.init(servicesWithEdits: ["inventory"]), .missing, "analytics", "inventory may have rejected edited events"),
+        (.init(servicesWithEdits: ["analytics"]), .double, "inventory", nil),
+    ]
+
+    @Test("a different sum is a finding unless something else can explain it", arguments: doubts)
+    func sums(doubts: SumsAudit.Doubts, kind: AuditReport.Category, service: String, expected: String?) {
+        #expect(doubts.reason(toIgnore: kind, at: service) == expected)
+    }
+}
