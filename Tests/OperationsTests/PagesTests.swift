@@ -28,4 +28,13 @@ struct PagesTests {
     func receipts(json: String, ids: [String]?) {
         #expect((try? Receipt.Page(snakeCaseJSON: Array(json.utf8)))?.ids == ids)
     }
+
+    private static let filters: [(OrderFilter.Values, String)] = [
+        ([.status: nil], ""), ([.status: "shipped", .customerID: "a&b"], "&customer_id=a%26b&status=shipped"),
+    ]
+
+    @Test("the filters of orders are encoded, and those without a value are left out", arguments: filters)
+    func parameters(filters: OrderFilter.Values, expected: String) {
+        #expect(ServiceClient.parameters(filters) == expected)
+    }
 }

@@ -38,12 +38,21 @@ extension CustomerMessage {
         self.init(kind: kind, version: event.version, data: event.data.bytes, stored: event)
     }
 
-    /// Returns the worker's response.
+    /// The response to `POST /messages`.
+    package struct Resent {
+        package let json: JSONValue
+
+        package var id: String { json.object?["id"]?.string ?? "" }
+        /// False if the same copy was sent before.
+        package var isSent: Bool { json.object?["sent"] == .bool(true) }
+        package var detail: String? { json.object?["detail"]?.string }
+    }
+
     package func resend(
         to email: String?,
         key: String?,
         _ client: ServiceClient
-    ) async throws(CommandError) -> JSONValue {
+    ) async throws(CommandError) -> Resent {
         try await client.checkLiveness(of: Self.service)
         let body: [UInt8] = request(["channel": email.map { _ in "email" }, "email": email, "key": key])
         let response: HTTPResponse
@@ -55,7 +64,7 @@ extension CustomerMessage {
         guard response.status == 200, let result = try? JSONValue(response.body) else {
             throw ServiceClient.error(response, from: Self.service)
         }
-        return result
+        return Resent(json: result)
     }
 
     /// The body of `POST /messages`, which is also the input of `notification-worker render`.

@@ -48,8 +48,20 @@ extension ServiceClient {
     }
 
     /// Returns the shipped order.
-    package func shipOrder(_ id: UUIDv7, body: [UInt8]) async throws(CommandError) -> JSONValue {
-        try await changeOrder(body, "/orders/\(id)/ship")
+    package func shipOrder(
+        _ id: UUIDv7,
+        carrier: String?,
+        trackingNumber: String?,
+        trackingURL: String?,
+        notify: Bool
+    ) async throws(CommandError) -> StoredOrder {
+        let body = JSONWriter.object { writer in
+            writer.member("carrier", carrier)
+            writer.member("tracking_number", trackingNumber)
+            writer.member("tracking_url", trackingURL)
+            writer.member("notify", notify ? nil : false)
+        }
+        return StoredOrder(json: try await changeOrder(body, "/orders/\(id)/ship"))
     }
 
     private func changeOrder(_ body: [UInt8], _ path: String) async throws(CommandError) -> JSONValue {
@@ -101,7 +113,7 @@ extension ServiceClient {
         }
     }
 
-    private static func parameters(_ filters: OrderFilter.Values) -> String {
+    static func parameters(_ filters: OrderFilter.Values) -> String {
         filters.compactMap { name, value in value.map { "&\(name.rawValue)=\($0.percentEncoded)" } }.sorted().joined()
     }
 

@@ -87,12 +87,12 @@ struct MessageCommand: ParsableCommand {
         func run() async throws {
             let client = ServiceClient(try await location.locate())
             let message = try await CustomerMessage(kind, about: orderID(order), client)
-            let result: JSONValue = try await message.resend(to: to, key: key, client)
-            guard !location.json else { return Console.line(LogText.escapedJSON(result.bytes)) }
-            let id: String = result.object?["id"]?.string ?? ""
+            let result = try await message.resend(to: to, key: key, client)
+            guard !location.json else { return Console.line(LogText.escapedJSON(result.json.bytes)) }
+            let id: String = result.id
             Console.line(
-                result.object?["sent"] == .bool(true)
-                    ? "\(result.object?["detail"]?.string ?? "Sent"), with the id \(id)."
+                result.isSent
+                    ? "\(result.detail ?? "Sent"), with the id \(id)."
                     : "Nothing was sent: message \(id) is already such a copy. For another one, give a new --key."
             )
         }

@@ -23,23 +23,23 @@ struct ShipCommand: AsyncParsableCommand {
     func run() async throws {
         let client = ServiceClient(try await location.locate())
         try await client.checkLiveness()
-        let body = JSONWriter.object { writer in
-            writer.member("carrier", carrier)
-            writer.member("tracking_number", trackingNumber)
-            writer.member("tracking_url", trackingURL)
-            writer.member("notify", notify ? nil : false)
-        }
         var failures: [String] = []
         for order in orders {
             do throws(CommandError) {
                 let id = try orderID(order)
-                let shipped = try await client.shipOrder(id, body: body)
-                let ignored: String? = shipped.object?["ignored"]?.array?.compactMap(\.string).joined(separator: ", ")
+                let shipped = try await client.shipOrder(
+                    id,
+                    carrier: carrier,
+                    trackingNumber: trackingNumber,
+                    trackingURL: trackingURL,
+                    notify: notify
+                )
+                let ignored: String? = shipped.ignored?.joined(separator: ", ")
                 let text: String = ignored.map { "was already shipped; ignored: \($0)" } ?? "is shipped"
-                if let payment = (try? ListedOrder(shipped))?.payment, [.unpaid, .refunded].contains(payment.status) {
+                if let payment = (try? shipped.decoded())?.payment, [.unpaid, .refunded].contains(payment.status) {
                     Console.error("Warning: order \(id) is \(payment.status.rawValue).")
                 }
-                Console.line(location.json ? LogText.escapedJSON(shipped.bytes) : "Order \(id) \(text).")
+                Console.line(location.json ? LogText.escapedJSON(shipped.json.bytes) : "Order \(id) \(text).")
             } catch {
                 failures.append("\(order): \(error.message)")
                 guard error.code == CommandError.negativeResult.code else {
