@@ -51,4 +51,17 @@ struct DrainTests {
         return try await system.metric(#"worker_events_total{outcome="done",service="inventory"}"#, at: admin)
             - system.metric(#"inventory_orders_total{outcome="sold"}"#, at: admin)
     }
+
+    @Test("a drain timeout names the events that it returns")
+    func drainTimeout() async throws {
+        try await Terminals.run { shop in
+            try await shop.startReady("order-service")
+            let worker = try await shop.startReady("JobWorker", ["WORKER_DRAIN": "300ms"])
+            try await shop.order("sleep", 150_000)
+            _ = try await worker.line(containing: "job begins")
+            await worker.stop()
+            let event = try await shop.rows("SELECT event_id AS x FROM orders", of: "order-service")[0]
+            #expect(try await worker.line(containing: "Drain timeout").contains(event))
+        }
+    }
 }

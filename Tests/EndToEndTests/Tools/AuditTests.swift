@@ -189,4 +189,21 @@ struct AuditTests {
     private func write(_ lines: [String], to path: String) throws {
         try Data(lines.map { $0 + "\n" }.joined().utf8).write(to: URL(filePath: path))
     }
+
+    @Test("the audit has one line for a service's backlog, and keeps the id of a dead letter")
+    func backlog() async throws {
+        try await OrderSystem.run(environment: ["NOTIFICATION_RATE": "0.1"]) { system in
+            for _ in 1...120 { _ = try await system.order() }
+            let dead = try await system.order(sku: "NEW")
+            try await system.journey(of: dead, has: "inventory", "dead-lettered")
+            try await system.waitForStatistics()
+            let audit = try await system.orderctl("audit")
+            #expect(audit.exit == .code(0) && audit.output.contains(/\nnotification: 1[0-9]{2} events waiting\n/))
+            #expect(
+                audit.output.contains("\(dead)  inventory: dead") && !audit.output.contains(": waiting: "),
+                "\(audit)"
+            )
+            #expect(try await system.orderctl("audit", "--json").output.ranges(of: ": waiting: ").count >= 99)
+        }
+    }
 }

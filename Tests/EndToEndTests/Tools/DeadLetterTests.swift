@@ -164,4 +164,20 @@ struct DeadLetterTests {
             #expect(try await up.exit() == .code(0))
         }
     }
+
+    @Test("a replay in steps reports that an unclear payment has failed again")
+    func unclearPayment() async throws {
+        try await Terminals.run { shop in
+            try await shop.startReady("order-service", ["EVENT_TYPES": "payment.completed"])
+            for _ in 1...2 {
+                let order = try await shop.order("8")
+                try await shop.paste(
+                    #"orderctl events publish payment.completed --subject \#(order) --data '{"amount":"n/a"}'"#
+                )
+            }
+            try await eventually("both are dead letters") { try await shop.messages(in: "order-service.dead") == 2 }
+            let replay = try await shop.orderctl("dead-letters", "replay", "order-service", "--rate", "5")
+            #expect(replay.exit == .code(1) && replay.error.contains("1 of 1 failed again"), "\(replay)")
+        }
+    }
 }

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 @Suite("Finding and repairing a loss in a busy system", .serialized, .broker, .tags(.postgreSQL, .rabbitMQ4, .long))
-struct RepairTests {
+struct ReplayMissingTests {
     /// Places orders that the queue of a service loses, and then starts its worker.
     @discardableResult
     private func lose(

@@ -5,7 +5,7 @@ import Testing
 @testable import Operations
 
 @Suite("The state of a job")
-struct JobFactsTests {
+struct JobLookupTests {
     private static let now = Timestamp(milliseconds: 1_767_322_800_000)
     private static let job = Job(service: "shop", state: .scheduled, id: "7", type: "shop.deadline", attempt: 1)
     private static let running = (job: job, worker: WorkerAddress(url: "http://127.0.0.1:1"))

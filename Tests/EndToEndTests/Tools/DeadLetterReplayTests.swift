@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 @Suite("Replayed dead letters without an order", .serialized, .broker, .tags(.postgreSQL))
-struct ReplayedJobTests {
+struct DeadLetterReplayTests {
     @Test(
         "a replay in steps stops after the first failure, and continues at once after a success",
         arguments: ["text", "id", "timer"]

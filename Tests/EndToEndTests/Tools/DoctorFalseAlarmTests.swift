@@ -9,7 +9,7 @@ import TestSupport
 import Testing
 
 @Suite("Events without a receipt that are not missing", .serialized, .broker, .tags(.core, .postgreSQL, .long))
-struct FalseAlarmTests {
+struct DoctorFalseAlarmTests {
     @Test("dead, discarded, edited, running, queued, retrying, skipped and earlier events raise no alarm")
     func explained() async throws {
         try await Terminals.run { shop in

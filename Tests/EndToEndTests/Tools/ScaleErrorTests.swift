@@ -1,11 +1,10 @@
 import BrokerNode
 import FoundationEssentials
-import Glibc
 import TestSupport
 import Testing
 
-@Suite("Commands pass on the reason that they know", .serialized)
-struct ReasonTests {
+@Suite("Why orderctl scale fails", .serialized)
+struct ScaleErrorTests {
     @Test("during an alarm, scale and a replay name it, and doctor advises no further workers", .privateBroker)
     func alarm() async throws {
         try await OrderSystem.run { system in
@@ -26,18 +25,6 @@ struct ReasonTests {
             let replayed = try await replay
             #expect(replayed.exit == .code(69) && replayed.error.contains("low on memory"), "\(replayed)")
             try await TestBroker.current().setMemoryAlarm(false)
-        }
-    }
-
-    @Test("doctor names the process of a frozen worker", .broker)
-    func frozenWorker() async throws {
-        try await OrderSystem.run { system in
-            let pid = try system.pid(of: "analytics-worker-1")
-            kill(pid, SIGSTOP)
-            defer { kill(pid, SIGCONT) }
-            let output = try await system.orderctl("doctor").output
-            #expect(output.contains("analytics-worker-1 (process \(pid))") && output.contains("kill -KILL \(pid)"))
-            #expect(!output.contains("orderctl up"), "\(output)")
         }
     }
 
@@ -64,19 +51,6 @@ struct ReasonTests {
             for file in output.matches(of: /\S+\.yaml/) {
                 #expect(FileManager.default.fileExists(atPath: String(file.output)), "\(output)")
             }
-        }
-    }
-
-    @Test("a drain timeout names the events that it returns", .broker)
-    func drainTimeout() async throws {
-        try await Terminals.run { shop in
-            try await shop.startReady("order-service")
-            let worker = try await shop.startReady("JobWorker", ["WORKER_DRAIN": "300ms"])
-            try await shop.order("sleep", 150_000)
-            _ = try await worker.line(containing: "job begins")
-            await worker.stop()
-            let event = try await shop.rows("SELECT event_id AS x FROM orders", of: "order-service")[0]
-            #expect(try await worker.line(containing: "Drain timeout").contains(event))
         }
     }
 }

@@ -3,8 +3,8 @@ import Curl
 import TestSupport
 import Testing
 
-@Suite("The mistakes of a beginner", .serialized, .broker)
-struct FirstStepsTests {
+@Suite("Mistakes in commands, keys and addresses", .serialized, .broker)
+struct UsageErrorTests {
     @Test("an unknown key, a misspelled name and the root page each name the next step")
     func mistakes() async throws {
         try await OrderSystem.run { system in
@@ -31,20 +31,14 @@ struct FirstStepsTests {
         }
     }
 
-    @Test("the audit has one line for a service's backlog, and keeps the id of a dead letter")
-    func backlog() async throws {
-        try await OrderSystem.run(environment: ["NOTIFICATION_RATE": "0.1"]) { system in
-            for _ in 1...120 { _ = try await system.order() }
-            let dead = try await system.order(sku: "NEW")
-            try await system.journey(of: dead, has: "inventory", "dead-lettered")
-            try await system.waitForStatistics()
-            let audit = try await system.orderctl("audit")
-            #expect(audit.exit == .code(0) && audit.output.contains(/\nnotification: 1[0-9]{2} events waiting\n/))
-            #expect(
-                audit.output.contains("\(dead)  inventory: dead") && !audit.output.contains(": waiting: "),
-                "\(audit)"
-            )
-            #expect(try await system.orderctl("audit", "--json").output.ranges(of: ": waiting: ").count >= 99)
-        }
+    @Test("with the management port in RABBITMQ_URL, the advice is to check the port")
+    func managementPort() async throws {
+        let host = try TestBroker.current().host
+        let url = host.managementURL.replacing("http://", with: "amqp://")
+        let result = try await ProgramUnderTest.runOrderctl(
+            ["dead-letters", "list", "inventory"],
+            environment: ["RABBITMQ_URL": url]
+        )
+        #expect(result.error.contains("AMQP port") && !result.error.contains("amqps"), "\(result)")
     }
 }

@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 @Suite("What orderctl jobs cancel selects and says", .serialized, .broker, .tags(.postgreSQL))
-struct CancellationSelectionTests {
+struct JobCancellationSelectionTests {
     private func place(_ reference: String, in system: OrderSystem) async throws -> String {
         try await system.place(#"{"reference":"\#(reference)","items":[{"sku":"8","quantity":1,"price":2}]}"#)
             .accepted()

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 @Suite("Replaying history after dead letters were discarded or edited", .serialized, .broker)
-struct RepairedEventsTests {
+struct ReplayDiscardedTests {
     private struct Report: Decodable {
         var replayed: Int
         var total: Int

@@ -1,8 +1,8 @@
 import TestSupport
 import Testing
 
-@Suite("The tools report what they could not read", .serialized, .throttled, .tags(.long))
-struct ToolReportTests {
+@Suite("doctor, audit and other commands report what they could not read", .serialized, .throttled, .tags(.long))
+struct DoctorAndAuditScenarioTests {
     @Test("policies, stopped and retired services, and work in progress", .broker)
     func oneNode() async throws {
         try await Scenario.run("one_node")
