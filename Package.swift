@@ -216,11 +216,11 @@ let fuzzedModules: [Target.Dependency] = [
 ]
 
 package.targets += [
-    .target(name: "OrderPlan", dependencies: ["Curl"], path: "Tests/OrderPlan", swiftSettings: settings),
+    .target(name: "OrderPlan", dependencies: ["Curl"], path: "Tests/Support/OrderPlan", swiftSettings: settings),
     .target(
         name: "QueueDepths",
         dependencies: ["BrokerNode", system],
-        path: "Tests/QueueDepths",
+        path: "Tests/Support/QueueDepths",
         swiftSettings: settings
     ),
     .target(
@@ -229,7 +229,7 @@ package.targets += [
             "BrokerNode", "Curl", "OrderEvents", "OrderPlan", "QueueDepths", "RabbitMQ", "ServiceKit",
             "ServiceKitTesting", logging, nioCore, nioPosix, system,
         ],
-        path: "Tests/TestSupport",
+        path: "Tests/Support/TestSupport",
         swiftSettings: settings
     ),
     tests("RabbitMQTests", ["RabbitMQ", deque]),
@@ -292,7 +292,7 @@ package.targets += [
             "AnalyticsWorker", "FulfillmentWorker", "InventoryWorker", "NotificationWorker", "OrderCtl",
             "OrderService", "ServiceKit", "TestSupport", system,
         ],
-        exclude: ["Releases", "Scripts"],
+        exclude: ["Releases"],
         swiftSettings: settings
     ),
     readmeService(of: "3c00dd2"),
@@ -301,7 +301,7 @@ package.targets += [
     .executableTarget(
         name: "JobWorker",
         dependencies: ["OrderEvents", "ServiceKit"],
-        path: "Tests/JobWorker",
+        path: "Tests/Programs/JobWorker",
         packageAccess: false
     ),
     // Load generators and the soak test. They do not use TestSupport, because swift-testing has no static library.
@@ -311,7 +311,7 @@ package.targets += [
             "Curl", "OrderEvents", "OrderPlan", "QueueDepths", "RabbitMQ", "ServiceKit", arguments, logging, nioCore,
             nioHTTP1, nioPosix, signals, subprocess, system,
         ],
-        path: "Tests/Laboratory",
+        path: "Tests/Programs/Laboratory",
         swiftSettings: settings
     ),
     // Runs the fuzz tests over their saved inputs.

@@ -37,7 +37,7 @@ enum BrokerActions {
         let users = logins.map { User(user: $0.user, url: $0.url, actions: actions.map(\.words)) }
         let file = directory.text(of: "actions.json")
         try JSONEncoder().encode(users).write(to: URL(filePath: file))
-        let script = "\(PackageLayout.root)/Tests/Servers/broker_actions.py"
+        let script = "\(PackageLayout.root)/Tests/Programs/Servers/broker_actions.py"
         // Debian's Python has the required packages; another Python on the PATH may not.
         let finished = try await ProgramUnderTest.run("/usr/bin/python3", [script, file])
         guard finished.exit == .code(0) else { throw TestFailure(description: finished.error) }

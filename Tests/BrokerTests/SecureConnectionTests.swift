@@ -197,7 +197,7 @@ struct SecureConnectionTests {
     )
     func brokenRecord(way: String, records: Int) async throws {
         let secure = try SecureBroker.current()
-        let script = "\(PackageLayout.root)/Tests/Servers/breaking_proxy.py"
+        let script = "\(PackageLayout.root)/Tests/Programs/Servers/breaking_proxy.py"
         let arguments = [script, "\(secure.port)", way, "\(records)"]
         try await ProgramUnderTest.with("/usr/bin/python3", arguments) { proxy in
             let line = try await proxy.line(containing: "listening on")

@@ -4,7 +4,7 @@ import TestSupport
 
 /// An earlier release, whose fixtures are in `Releases`.
 struct Release {
-    /// The releases that `Tests/Scenarios/record.py` has recorded.
+    /// The releases that `Tests/Scripts/Scenarios/record.py` has recorded.
     static let recorded = [Release(name: "3c00dd2")] + withBackups
     /// The releases that have baskets and backups.
     static let withBackups = [Release(name: "34981c8")] + withTimers
@@ -26,7 +26,7 @@ struct Release {
 
     var folder: FilePath { PackageLayout.root.appending("Tests/CompatibilityTests/Releases/\(name)") }
 
-    /// Runs a function of `Tests/Scenarios/compatibility.py`.
+    /// Runs a function of `Tests/Scripts/Scenarios/compatibility.py`.
     ///
     /// The checks share their code with the recorder, and none with the programs, so they cannot change with them.
     func check(_ function: String) async throws {

@@ -7,7 +7,7 @@ import Testing
 struct HTTPClientTests {
     /// Uses one connection, so that the second request reuses the connection of the first.
     private func withServer(_ body: (HTTPClient, String) async throws -> Void) async throws {
-        let script = "\(PackageLayout.root)/Tests/Servers/rude_server.py"
+        let script = "\(PackageLayout.root)/Tests/Programs/Servers/rude_server.py"
         try await ProgramUnderTest.with("/usr/bin/python3", [script]) { program in
             let line = try await program.line(containing: "listening on")
             let port = try #require(line.split(separator: " ").last)
@@ -17,7 +17,7 @@ struct HTTPClientTests {
 
     @Test("a stream with less than one byte per second stays open, and times out only when it is silent")
     func quietStream() async throws {
-        let script = "\(PackageLayout.root)/Tests/Servers/quiet_server.py"
+        let script = "\(PackageLayout.root)/Tests/Programs/Servers/quiet_server.py"
         try await ProgramUnderTest.with("/usr/bin/python3", [script]) { server in
             let port = try #require(try await server.line(containing: "listening on").split(separator: " ").last)
             let stream = HTTPStream(HTTPRequest("GET", "http://127.0.0.1:\(port)"), idleTimeout: .seconds(4))

@@ -71,7 +71,7 @@ struct StorageFaultTests {
     func locked() async throws {
         let rig = try await OrderRig()
         let first = try await post(rig, key: "first")
-        let script = "\(PackageLayout.root)/Tests/Servers/hold_lock.py"
+        let script = "\(PackageLayout.root)/Tests/Programs/Servers/hold_lock.py"
         let database = rig.directory.text(of: "orders.db")
         try await ProgramUnderTest.with("/usr/bin/python3", [script, database]) { holder in
             _ = try await holder.line(containing: "held")

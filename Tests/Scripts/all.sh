@@ -25,8 +25,8 @@ distinct_closures() {
   local folder module command confused status=0
   needs build || return 1
   [ -f .build/debug.yaml ] || { cannot_run 'the check for confused closures, which needs the native build system'; return; }
-  for folder in Tests/*Tests Tests/TestSupport; do
-    module=${folder#Tests/}
+  for folder in Tests/*Tests Tests/Support/TestSupport; do
+    module=${folder##*/}
     mapfile -t command < <(grep -F "\"-module-name\",\"$module\"" .build/debug.yaml | grep -oP '[[,]"\K[^"]*' | sed -E '
       /^-(emit-.*-path|output-file-map|index-store-path|num-threads)$/,+1d
       /^-(c|emit-.*|incremental|serialize-diagnostics|parseable-output|index-.*|enable-batch-mode)$/d')

@@ -57,8 +57,8 @@ lint_javascript() { NODE_PATH=/usr/share/nodejs /usr/bin/eslint --format unix Co
 
 # The release build contains the catalog, and the manual shows its products.
 sample_data() {
-  cmp {Config,Tests/SampleData}/catalog.csv && cmp {Config,Tests/SampleData}/customers.csv && return
-  echo 'The shipped samples are checked: the CSV files in Config must equal those in Tests/SampleData.' >&2
+  cmp {Config,Tests/Support/SampleData}/catalog.csv && cmp {Config,Tests/Support/SampleData}/customers.csv && return
+  echo 'The shipped samples are checked: the CSV files in Config must equal those in Tests/Support/SampleData.' >&2
   return 1
 }
 

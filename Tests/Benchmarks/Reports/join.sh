@@ -1,4 +1,4 @@
-# Workers that join a backlog: Tests/JobWorker on SQLite, with a concurrency of 4 and a handler that waits 50 ms, 1 s or
+# Workers that join a backlog: Tests/Programs/JobWorker on SQLite, with a concurrency of 4 and a handler that waits 50 ms, 1 s or
 # 10 s. One worker starts with a backlog that would take it 60 to 80 s; when its first job begins, three more are started.
 # The time from that job to the last one counts, so it includes their start. One worker alone gets a quarter of the jobs.
 

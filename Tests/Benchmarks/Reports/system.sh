@@ -4,7 +4,7 @@
 declare -A peers=()
 
 # The reservation ends at once, because `orderctl up` does not take a port that another process has reserved.
-free_port() { python3 Tests/Scenarios/harness/ports.py; }
+free_port() { python3 Tests/Scripts/Scenarios/harness/ports.py; }
 
 answers() { curl -fs -o "$work/answer" "$1"; }
 

@@ -68,7 +68,7 @@ struct RetentionTests {
     func clockJump() async throws {
         let system = try await LooseSystem()
         let library = system.directory.text(of: "clock_ahead.so")
-        let source = "\(PackageLayout.root)/Tests/Servers/clock_ahead.c"
+        let source = "\(PackageLayout.root)/Tests/Programs/Servers/clock_ahead.c"
         let compiled = try await ProgramUnderTest.run("/usr/bin/gcc", ["-shared", "-fPIC", "-o", library, source])
         try #require(compiled.exit == .code(0), "\(compiled)")
         let settings = [

@@ -5,7 +5,7 @@ import OrderEvents
 import TestSupport
 import Testing
 
-/// A system whose only service has the jobs of `Tests/JobWorker/BackOffice.swift`. They fail until ``repair()``.
+/// A system whose only service has the jobs of `Tests/Programs/JobWorker/BackOffice.swift`. They fail until ``repair()``.
 struct BackOffice {
     /// A row of `orderctl jobs list --json`.
     struct Job: Decodable {

@@ -1,7 +1,7 @@
 import FoundationEssentials
 import TestSupport
 
-/// `Tests/Servers/endpoint_server.py`, which receives the requests of `webhooks-worker`.
+/// `Tests/Programs/Servers/endpoint_server.py`, which receives the requests of `webhooks-worker`.
 extension PythonServer {
     /// One request, whatever the response was.
     struct Delivery: Decodable, Sendable {

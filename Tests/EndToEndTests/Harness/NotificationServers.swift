@@ -48,7 +48,7 @@ final class PythonServer: Sendable {
         _ body: (PythonServer) async throws -> Result
     ) async throws -> Result {
         let directory = try directory ?? TemporaryDirectory("python-server")
-        let path = "\(PackageLayout.root)/Tests/Servers/\(script).py"
+        let path = "\(PackageLayout.root)/Tests/Programs/Servers/\(script).py"
         // Debian's Python has the required packages; another Python on the PATH may not.
         let all = [path, directory.text] + arguments
         return try await ProgramUnderTest.with(python, all) { program in
@@ -76,7 +76,7 @@ final class PythonServer: Sendable {
         return directory
     }
 
-    /// Changes the behavior of the server. The scripts in `Tests/Servers` describe the JSON.
+    /// Changes the behavior of the server. The scripts in `Tests/Programs/Servers` describe the JSON.
     func control(_ json: String) throws {
         let file = URL(filePath: directory.text(of: "control.json"))
         try Data(json.utf8).write(to: file, options: .atomic)
@@ -113,7 +113,7 @@ struct ParsedMail: Decodable {
     static func read(_ path: String) async throws -> ParsedMail {
         let finished = try await ProgramUnderTest.run(
             "/usr/bin/python3",
-            ["\(PackageLayout.root)/Tests/Servers/parse_mail.py", path]
+            ["\(PackageLayout.root)/Tests/Programs/Servers/parse_mail.py", path]
         )
         return try decode(ParsedMail.self, finished.output)
     }

@@ -5,7 +5,7 @@ import OrderEvents
 import TestSupport
 
 extension OrderSystem {
-    /// The arguments of `up` that add `Tests/JobWorker`.
+    /// The arguments of `up` that add `Tests/Programs/JobWorker`.
     static let withJobs = ["--program", "\(PackageLayout.programs)/JobWorker"]
     /// The arguments of `up` for a system whose only worker is that one.
     static let onlyJobs = withJobs + ["inventory", "notification", "analytics"].map { "--\($0)-workers=0" }

@@ -47,7 +47,9 @@ struct MessageCommandTests {
     @Test("the files of a running system are found from any folder")
     func otherFolder() async throws {
         try write("Subject: Found\n\nText", to: "templates/order-created.en.text.mustache")
-        let environment = ["CONFIG_DIRECTORY": configuration.text, "CUSTOMERS_FILE": "Tests/SampleData/customers.csv"]
+        let environment = [
+            "CONFIG_DIRECTORY": configuration.text, "CUSTOMERS_FILE": "Tests/Support/SampleData/customers.csv",
+        ]
         try await OrderSystem.run(environment: environment) { system in
             let result = try await ProgramUnderTest.run(
                 "orderctl",

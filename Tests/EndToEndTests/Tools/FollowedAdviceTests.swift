@@ -60,7 +60,7 @@ struct FollowedAdviceTests {
     }
 }
 
-/// Puts jobs of `Tests/JobWorker` into states, and records what became of each.
+/// Puts jobs of `Tests/Programs/JobWorker` into states, and records what became of each.
 private final class History {
     enum Step: CaseIterable {
         case done, scheduled, skipped, canceled, running, retrying, dead, discarded, edited

@@ -161,7 +161,7 @@ struct DatabaseTests {
     @Test("without migrations, a database can be opened and read while another process writes", .sqliteOnly)
     func openWhileLocked() async throws {
         let rig = try DatabaseRig()
-        let script = "\(PackageLayout.root)/Tests/Servers/hold_lock.py"
+        let script = "\(PackageLayout.root)/Tests/Programs/Servers/hold_lock.py"
         guard case .sqlite(let path) = rig.database.location else { throw TestFailure(description: "not SQLite") }
         try await ProgramUnderTest.with("/usr/bin/python3", [script, path]) { holder in
             _ = try await holder.line(containing: "held")

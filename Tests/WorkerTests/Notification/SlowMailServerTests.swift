@@ -14,7 +14,7 @@ struct SlowMailServerTests {
     func waitForConnection() async throws {
         let directory = try TemporaryDirectory("slow-mail")
         try Data(#"{"delay": 0.5}"#.utf8).write(to: URL(filePath: directory.text(of: "control.json")))
-        let script = "\(PackageLayout.root)/Tests/Servers/smtp_server.py"
+        let script = "\(PackageLayout.root)/Tests/Programs/Servers/smtp_server.py"
         try await ProgramUnderTest.with("/usr/bin/python3", [script, directory.text]) { server in
             let port = try #require(await server.line(containing: "listening on").split(separator: " ").last)
             let settings = [

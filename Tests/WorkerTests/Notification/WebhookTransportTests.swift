@@ -35,7 +35,7 @@ struct WebhookTransportTests {
 
     /// Runs a server that misbehaves as the path of the request specifies.
     private func withServer(_ body: (String, ProgramUnderTest) async throws -> Void) async throws {
-        let script = "\(PackageLayout.root)/Tests/Servers/rude_server.py"
+        let script = "\(PackageLayout.root)/Tests/Programs/Servers/rude_server.py"
         try await ProgramUnderTest.with("/usr/bin/python3", [script]) { program in
             let line = try await program.line(containing: "listening on")
             let port = try #require(line.split(separator: " ").last)

@@ -6,7 +6,7 @@ import ServiceKit
 import SystemPackage
 
 // For scripts that were written when `orderctl` contained the load generators and the soak test. These commands
-// translate their flags, and start the program in Tests/Laboratory.
+// translate their flags, and start the program in Tests/Programs/Laboratory.
 
 struct BenchCommand: AsyncParsableCommand {
     static let configuration: CommandConfiguration = CommandConfiguration(

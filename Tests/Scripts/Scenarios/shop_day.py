@@ -1,6 +1,6 @@
 """Runs a shop's day from the checkout to the parcel, with faults, and checks the results from the outside.
 
-usage: .build/test-python/bin/python Tests/Scenarios/shop_day.py [--orders FILE] [--restore]
+usage: .build/test-python/bin/python Tests/Scripts/Scenarios/shop_day.py [--orders FILE] [--restore]
 
 FILE has the columns of the data set Online Retail; without it, the orders are generated. Each service has two instances.
 Some products are short. Payments are whole, split, doubled, short, refunded, late or missing. Each program and the broker are

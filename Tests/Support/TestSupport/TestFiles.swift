@@ -16,8 +16,8 @@ package enum PackageLayout {
     package static var configuration: FilePath { root.appending("Config") }
 
     // Tests use copies of the sample data, because a shop edits the files in Config.
-    package static var catalog: String { "\(root)/Tests/SampleData/catalog.csv" }
-    package static var customers: String { "\(root)/Tests/SampleData/customers.csv" }
+    package static var catalog: String { "\(root)/Tests/Support/SampleData/catalog.csv" }
+    package static var customers: String { "\(root)/Tests/Support/SampleData/customers.csv" }
 
     /// The programs under test: those in the folder `TEST_PROGRAMS`, or else the ones that were built with the tests.
     package static let programs: FilePath =

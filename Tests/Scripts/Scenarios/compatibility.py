@@ -315,7 +315,7 @@ class Orders:
 
 def deprecations():
     """The compiler compares its warnings with the comments in the file."""
-    file = ROOT / "Tests/Scenarios/releases/Deprecations.swift"
+    file = ROOT / "Tests/Scripts/Scenarios/releases/Deprecations.swift"
     flags = ["-typecheck", "-swift-version", "6", "-Xfrontend", "-verify"]
     run("swiftc", *flags, *interfaces.import_flags(PROGRAMS), file, timeout=600)
 

@@ -46,7 +46,7 @@ class Servers:
     def run(self, python, name, *arguments):
         """Returns the port."""
         (self.work / name).mkdir()
-        command = [python, ROOT / f"Tests/Servers/{name}.py", self.work / name, *arguments]
+        command = [python, ROOT / f"Tests/Programs/Servers/{name}.py", self.work / name, *arguments]
         return self.stack.enter_context(process(command, r"listening on (\d+)\n", {}))[1]
 
     def log(self, name):

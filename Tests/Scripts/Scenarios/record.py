@@ -1,6 +1,6 @@
 """Records the fixtures of a release with its own programs.
 
-usage: Config/postgresql python3 Tests/Scenarios/record.py CHECKOUT NAME
+usage: Config/postgresql python3 Tests/Scripts/Scenarios/record.py CHECKOUT NAME
 
 CHECKOUT is a clone of the release after `swift build`. The fixtures go to the new folder NAME in
 Tests/CompatibilityTests/Releases, and its new commands and declarations are added to the lists there.

@@ -12,7 +12,7 @@ import urllib.request
 from pathlib import Path
 from types import SimpleNamespace
 
-ROOT = Path(__file__).resolve().parents[3]
+ROOT = Path(__file__).resolve().parents[4]
 TIMEOUT = 120
 OPENER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 

@@ -27,7 +27,7 @@ VARIABLES = (
 
 def observe(system, readme_service):
     add_language(system)
-    webhook = [sys.executable, ROOT / "Tests/Servers/webhook_server.py", system.directory, "secret"]
+    webhook = [sys.executable, ROOT / "Tests/Programs/Servers/webhook_server.py", system.directory, "secret"]
     with process(webhook, r"listening on (\d+)", {}) as port:
         system.settings |= {
             "NOTIFICATION_SMS_TRANSPORT": "webhook",

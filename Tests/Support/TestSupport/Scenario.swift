@@ -2,10 +2,10 @@ import BrokerNode
 import FoundationEssentials
 package import SystemPackage
 
-/// A black-box test in `Tests/Scenarios`.
+/// A black-box test in `Tests/Scripts/Scenarios`.
 package enum Scenario {
     package static let systemPython: String = "/usr/bin/python3"
-    /// Has the packages of `Tests/Servers/requirements.txt`.
+    /// Has the packages of `Tests/Programs/Servers/requirements.txt`.
     package static let pythonWithPackages: String = "\(PackageLayout.root)/.build/test-python/bin/python3"
 
     /// Runs a script with the programs and the servers of the current test, and returns its output if it passes.
@@ -23,7 +23,7 @@ package enum Scenario {
         environment["TMPDIR"] = TestStorage.folder.string
         let finished: FinishedProgram = try await ProgramUnderTest.run(
             python,
-            ["-B", "\(PackageLayout.root)/Tests/Scenarios/\(script).py"] + arguments,
+            ["-B", "\(PackageLayout.root)/Tests/Scripts/Scenarios/\(script).py"] + arguments,
             environment: environment,
             within: timeout
         )
