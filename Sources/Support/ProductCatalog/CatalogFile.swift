@@ -37,6 +37,9 @@ public struct CatalogFile: Sendable {
     /// The positions of products without a count of their own that must not be unlimited.
     public private(set) var limited: [Int] = []
 
+    /// Whether its counts were left out because some are invalid. Naming their column would only get the file refused.
+    package private(set) var hasInvalidCounts: Bool = false
+
     /// Whether the file has a column with counts.
     public var hasCounts: Bool { ["stock", "on_hand", "stock_on_hand"].contains { columns[$0] != nil } }
 
@@ -46,8 +49,8 @@ public struct CatalogFile: Sendable {
         var reader: CatalogRowReader = CatalogRowReader(options: options)
         var withoutStockOnHand: ColumnNames = options.columns
         withoutStockOnHand.ignore(CatalogColumn.stockOnHand.rawValue)
-        let names: ColumnNames =
-            options.columns.contains(CatalogColumn.stock.rawValue) ? withoutStockOnHand : options.columns
+        let ignoresCounts: Bool = options.columns.contains(CatalogColumn.stock.rawValue) && !options.isOnHand
+        let names: ColumnNames = ignoresCounts ? withoutStockOnHand : options.columns
         func read(_ names: ColumnNames, skipsBadRows: Bool) -> Result<Table<CatalogRow>, SettingsError> {
             reader = CatalogRowReader(options: options, seenMarks: reader.seenMarks)
             return Result { () throws(SettingsError) in
@@ -72,8 +75,10 @@ public struct CatalogFile: Sendable {
             try self.init(rest, reader)
             let alternative: String = options.skipFlag.map { ", or add \($0)" } ?? ""
             let advice: String = "The column stockOnHand is not used. To use it, correct these rows\(alternative):"
-            // Naming the column, as the warning about a missing count advises, would only get the file refused.
-            warnings = [advice] + error.problems + warnings.filter { !$0.contains("no column for stock;") }
+            let others: [String] = warnings.filter { !$0.contains("no column for stock;") }
+                .map { $0.replacing("no column for name, stock;", with: "no column for name;") }
+            warnings = [advice] + error.problems + others
+            hasInvalidCounts = true
             return
         }
         if case .failure(let error) = table, let flag = options.skipFlag,

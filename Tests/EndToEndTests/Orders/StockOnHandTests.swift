@@ -28,6 +28,25 @@ struct StockOnHandTests {
         }
     }
 
+    @Test("the warnings about an invalid value do not advise naming the column")
+    func advice() async throws {
+        try await Terminals.run { shop in
+            for program in ["order-service", "inventory-worker"] { try await shop.startReady(program) }
+            try await write(secondCount: "2.5", in: shop)
+            #expect(try await !shop.paste("orderctl stock --import a.csv").error.contains("--columns"))
+        }
+    }
+
+    @Test("--on-hand reads the column despite --columns stock=")
+    func onHand() async throws {
+        try await Terminals.run { shop in
+            for program in ["order-service", "inventory-worker"] { try await shop.startReady(program) }
+            try await write(secondCount: "3", in: shop)
+            try await shop.paste("orderctl stock --import a.csv --columns stock= --on-hand")
+            #expect(try await shop.stock() == 7)
+        }
+    }
+
     @Test("inventory starts despite an invalid value, and names its row")
     func start() async throws {
         try await Terminals.run { shop in

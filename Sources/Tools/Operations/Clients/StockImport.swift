@@ -76,7 +76,8 @@ package struct StockImport: Codable {
         let mayHaveUnreadCounts: Bool = !file.hasCounts && file.columnAdvice != nil
         if mayHaveUnreadCounts {
             let effect: String = options.isEmptyStockUnlimited ? "are unlimited" : "have a stock of 0"
-            warnings.append("No count was read, so new products \(effect); \(file.columnAdvice ?? "")")
+            let advice: String = file.hasInvalidCounts ? "." : "; \(file.columnAdvice ?? "")"
+            warnings.append("No count was read, so new products \(effect)\(advice)")
         }
         for warning in warnings { Progress.note("Warning: \(warning)") }
         for problem in file.skipped { Progress.note("Skipped: \(problem)") }
