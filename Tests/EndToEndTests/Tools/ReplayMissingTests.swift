@@ -122,8 +122,9 @@ struct ReplayMissingTests {
             let orders = try await shop.startReady("order-service")
             let known = try await lose(2, at: "notification", in: shop)
             try await shop.startReady("notification-worker")
-            let remedy = try #require(try await shop.finding("notification: 2 events are missing").remedy)
-            #expect(remedy.contains("let a backlog drain first"))
+            let finding = try await shop.finding("notification: 2 events are missing")
+            #expect(finding.detail.contains("let a backlog drain"))
+            let remedy = try #require(finding.remedy)
             let replay = try await ProgramUnderTest.runOrderctl(
                 remedy.prefix { $0 != "#" }.split(separator: " ").dropFirst().map(String.init),
                 environment: shop.addresses(of: ["ORDER_SERVICE_URL": orders, "NOTIFICATION_URL": known])

@@ -14,9 +14,7 @@ package struct MissingEvents: Sendable {
     package let cancellation: String?
 
     /// A line that can be pasted into a shell.
-    package var remedy: String {
-        "\(command)  # let a backlog drain first" + (cancellation.map { "; or, if the loss was intended: \($0)" } ?? "")
-    }
+    package var remedy: String { command + (cancellation.map { "  # or, if the loss was intended: \($0)" } ?? "") }
 
     /// Another service may have been retired for a while.
     package var isProblem: Bool { [.inventory, .notification].contains(StandardService(rawValue: service)) }
@@ -34,6 +32,7 @@ package struct MissingEvents: Sendable {
         let others: String = events.count > count ? "; \(events.count - count) more may still be in its queues" : ""
         text =
             "\(service): \(counted(count, "event")) \(count == 1 ? "is" : "are") missing, from \(first) to \(last)\(others)"
+            + "; let a backlog drain before you replay"
         let type: String =
             events.allSatisfy { $0.type == events[0].type } ? " --type \(events[0].type.shellQuoted)" : ""
         command = "orderctl events replay --to \(service.shellQuoted) --since \(first) --until \(last)\(type) --missing"
