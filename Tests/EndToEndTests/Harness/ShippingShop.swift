@@ -7,6 +7,7 @@ import Testing
 struct ShippingShop {
     let terminals: Terminals
     let carrier: PythonServer
+    let orders: ProgramUnderTest
     private let orderService: String
 
     static func run(_ body: (ShippingShop) async throws -> Void) async throws {
@@ -17,7 +18,9 @@ struct ShippingShop {
                 try await terminals.startReady("inventory-worker")
                 try await terminals.startReady("notification-worker")
                 try await terminals.paste("orderctl stock 8 --set 10000")
-                try await body(ShippingShop(terminals: terminals, carrier: carrier, orderService: orders.address()))
+                try await body(
+                    ShippingShop(terminals: terminals, carrier: carrier, orders: orders, orderService: orders.address())
+                )
             }
         }
     }

@@ -62,6 +62,21 @@ struct AbandonedBookingTests {
         }
     }
 
+    @Test("the dashboard keeps its warning while the order service is down")
+    func orderServiceDown() async throws {
+        try await ShippingShop.run { shop in
+            let system = shop.terminals
+            try await shop.startWorker(["RETRY_DELAYS": "100ms"])
+            let order = try await refusedOrder(shop)
+            try await system.paste("orderctl dead-letters discard fulfillment --all")
+            let dashboard = try await system.startDashboard(["DASHBOARD_CHECK_INTERVAL": "2s"])
+            _ = try await dashboard.program.line(containing: "A paid order will not be shipped")
+            await shop.orders.stop()
+            _ = try await dashboard.program.line(containing: "the failed bookings")
+            #expect(try await reported(in: system.http.send(HTTPRequest("GET", dashboard.url)).text) == [order])
+        }
+    }
+
     @Test("a replayed or edited booking causes no warning while it waits, but does if a purge takes it")
     func waiting() async throws {
         try await ShippingShop.run { shop in

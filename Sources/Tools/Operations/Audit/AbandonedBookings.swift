@@ -9,8 +9,8 @@ struct AbandonedBookings: Sendable {
         var warnings: [Finding] = []
         /// Why there may be further such orders.
         var gap: String?
-        /// The warnings that were neither confirmed nor ruled out.
-        var undecided: [Finding] = []
+        /// The warnings that were neither confirmed nor ruled out; nil if that applies to every order.
+        var undecided: [Finding]?
     }
 
     private struct Booking {
@@ -30,11 +30,11 @@ struct AbandonedBookings: Sendable {
 
     func check(_ known: KnownServices) async -> Result {
         var result = Result()
-        guard known.names.contains(Self.service) else { return result }
+        guard known.names.contains(Self.service) else { return Result(undecided: []) }
         guard known.errors.records == nil else { return Result(gap: "the order service cannot be read") }
         do {
             let orders: [ListedOrder] = try await readOrders()
-            guard !orders.isEmpty else { return result }
+            guard !orders.isEmpty else { return Result(undecided: []) }
             let repairs: RepairHistory? = try await client.location.repairHistory()
             var others: [Booking] = []
             for booking in orders.compactMap({ Self.failedBooking(of: $0, repairs) }) {

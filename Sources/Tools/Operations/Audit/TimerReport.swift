@@ -2,10 +2,12 @@ import ServiceKit
 
 /// The results of ``LostTimers`` for all services, and of ``AbandonedBookings``.
 package struct TimerReport: Sendable {
-    private var lost: [String: [LostTimers.Timer]] = [:]
+    private static let timeout: Duration = .seconds(120)
+
+    private var lost: [String: [QueuedTimer]] = [:]
     /// One warning per order.
     package private(set) var abandonedBookings: [Finding] = []
-    private var undecidedBookings: [Finding] = []
+    private var undecidedBookings: [Finding]?
     /// The last findings of services that could not be checked again.
     package private(set) var earlierLosses: [Finding] = []
     /// What was left out, each with the reason.
@@ -22,7 +24,7 @@ package struct TimerReport: Sendable {
     package mutating func keepFindings(of previous: TimerReport, services: [String]) {
         earlierLosses = (previous.losses + previous.earlierLosses)
             .filter { lost[$0.check] == nil && services.contains($0.check) }
-        abandonedBookings += undecidedBookings.filter(previous.abandonedBookings.contains)
+        abandonedBookings += previous.abandonedBookings.filter { undecidedBookings?.contains($0) ?? true }
     }
 
     @concurrent static func read(
@@ -31,10 +33,19 @@ package struct TimerReport: Sendable {
         _ deadLetters: DeadLetterCache
     ) async -> TimerReport {
         var report = TimerReport()
-        async let bookings = AbandonedBookings(client: client, deadLetters: deadLetters).check(known)
+        let tooSlow = "the check took more than \(timeout.text)"
+        async let bookings =
+            withTimeout(timeout) { await AbandonedBookings(client: client, deadLetters: deadLetters).check(known) }
+            ?? AbandonedBookings.Result(gap: tooSlow)
         await withTaskGroup(of: (String, LostTimers.Result?).self) { group in
             for service in known.names {
-                group.addTask { (service, await LostTimers(of: service, client).check(deadLetters)) }
+                group.addTask {
+                    let result: LostTimers.Result?? = await withTimeout(timeout) {
+                        await LostTimers(of: service, client).check(deadLetters)
+                    }
+                    guard let result else { return (service, .notChecked(tooSlow)) }
+                    return (service, result)
+                }
             }
             for await (service, result) in group {
                 switch result {

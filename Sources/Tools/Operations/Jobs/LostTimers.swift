@@ -8,11 +8,9 @@ import ServiceKit
 /// The row of a lost timer is the same as that of a queued one, so a ``TimerWatch`` must look for its message.
 package struct LostTimers: Sendable {
     enum Result: Sendable {
-        case checked(lost: [Timer])
+        case checked(lost: [QueuedTimer])
         case notChecked(String)
     }
-
-    typealias Timer = QueuedTimer
 
     private let service: String
     private let client: ServiceClient
@@ -64,7 +62,7 @@ package struct LostTimers: Sendable {
     func queuedCount() async -> Int? { try? await queued().count }
 
     private func search(
-        for timers: [Timer],
+        for timers: [QueuedTimer],
         with watch: TimerWatch,
         deadLetters: (_ wanted: Set<String>) async throws -> Set<String>
     ) async throws -> Result {
@@ -85,12 +83,12 @@ package struct LostTimers: Sendable {
         }
     }
 
-    private func queued() async throws(CommandError) -> [Timer] { try await client.queuedTimers(of: service) }
+    private func queued() async throws(CommandError) -> [QueuedTimer] { try await client.queuedTimers(of: service) }
 }
 
 extension Finding {
     /// Nil if there are none.
-    static func lost(_ timers: [LostTimers.Timer], of service: String) -> Finding? {
+    static func lost(_ timers: [QueuedTimer], of service: String) -> Finding? {
         guard !timers.isEmpty else { return nil }
         let names: [String] = timers.prefix(3).map { "\($0.type) \($0.orderId.map { "of order \($0)" } ?? $0.id)" }
         let detail: String =

@@ -32,7 +32,7 @@ enum TimerVerdict: Equatable {
     }
 
     private static let unlistedJobs: String =
-        "a worker does not list its jobs: it is frozen, is not among the addresses of <SERVICE>_URL, or was built before 1.7.0"
+        "a worker does not list its jobs: it is frozen, has no known address, or was built before 1.7.0"
 
     /// - Parameters:
     ///   - open: The timers that were unfinished before and after the readings, and are not dead, discarded or edited.

@@ -14,7 +14,7 @@ struct TimersCommand: AsyncParsableCommand {
             abstract: "Sends the due timers again that were lost with a purged or deleted queue.",
             discussion: """
                 A worker of the service must be running. A timer counts as lost if it is not a dead letter, and each \
-                message in the service's queues is known to be another job for 12 s. If that cannot be determined, as during \
+                message in the service's queues is known to be another job; that takes 12 s. If that cannot be determined, as during \
                 a backlog, nothing is sent, and the exit code is 1.
                 """
         )
