@@ -114,7 +114,7 @@ struct AuditVerdictTests {
         #expect(report.clean != isFinding && report.notJudged.isEmpty == isFinding)
     }
 
-    private static let doubts: [(SumsAudit.Doubts, AuditReport.Category, String, String?)] = [
+    private static let doubts: [(SumComparison.Doubts, AuditReport.Category, String, String?)] = [
         (.init(), .missing, "analytics", nil),
         (.init(hasChanged: true, isPruned: true), .double, "inventory", "its data changed during the audit"),
         (.init(lacksRejections: true), .missing, "analytics", "some rejections are not in the event log"),
@@ -127,7 +127,7 @@ struct AuditVerdictTests {
     ]
 
     @Test("a different sum is a finding unless something else can explain it", arguments: doubts)
-    func sums(doubts: SumsAudit.Doubts, kind: AuditReport.Category, service: String, expected: String?) {
+    func sums(doubts: SumComparison.Doubts, kind: AuditReport.Category, service: String, expected: String?) {
         #expect(doubts.reason(toIgnore: kind, at: service) == expected)
     }
 }

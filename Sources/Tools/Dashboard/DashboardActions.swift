@@ -24,7 +24,7 @@ struct DashboardActions: Sendable {
         // A whole price is valid in every default currency.
         let body = Array(#"{"user_id":123,"product_id":\#(product),"quantity":1,"price":999}"#.utf8)
         guard example == "many" else {
-            let id = try await client.placeOrder(body).object?["id"]?.string
+            let id = try await OrderResponse(json: client.placeOrder(body)).id
             return .redirect(from: request, to: "?order=\(id ?? "")")
         }
         try await withThrowingTaskGroup(of: Void.self) { group in

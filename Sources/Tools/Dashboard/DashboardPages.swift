@@ -46,7 +46,7 @@ struct DashboardPages: Sendable {
         root: String,
         mayChange: Bool = false
     ) async -> OrderSummary {
-        let repairs: RepairHistory? = await discards.history(for: Journey(order.json).entries, in: store)
+        let repairs: RepairHistory? = await discards.history(for: order.journey.entries, in: store)
         return OrderSummary(order, state, repairs: repairs, root: root, mayChange: mayChange)
     }
 

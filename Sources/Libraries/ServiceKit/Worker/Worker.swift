@@ -96,7 +96,7 @@ package struct Worker: Service {
 
     // MARK: - Settle
 
-    /// Acks the message, or publishes a copy of it first.
+    /// Acks the message, or publishes a copy of it first. The closures run only if the copy has replaced the message.
     func settle(_ delivery: Delivery, _ event: EventEnvelope, after run: HandlerRun) async {
         var delivery = delivery
         if case .returned(_, let note?) = run { note.history.write(to: &delivery.properties.headers) }

@@ -97,7 +97,7 @@ struct AbandonedBookings: Sendable {
     /// Nil unless the order's booking was dead-lettered, and has not finished since. Only a paid order gets a booking.
     private static func failedBooking(of order: ListedOrder, _ repairs: RepairHistory?) -> Booking? {
         guard order.payment?.status != .refunded else { return nil }
-        let entries = Journey(order.json).entries.filter { $0.service == service && $0.eventType == type }
+        let entries = order.journey.entries.filter { $0.service == service && $0.eventType == type }
         let failures = entries.reversed().prefix(while: \.isFailure)
         guard failures.contains(where: { $0.state == .deadLettered }), let last = failures.first, let id = last.eventId
         else { return nil }

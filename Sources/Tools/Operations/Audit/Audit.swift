@@ -6,7 +6,7 @@ import ServiceKit
 ///
 /// 1. ``UnhandledEvents``: where are the events without a receipt?
 /// 2. ``UnmatchedReceipts``: why does a receipt have no event?
-/// 3. ``SumsAudit`` and ``StatusAudit``: do the effects agree with the receipts?
+/// 3. ``SumComparison`` and ``StatusAudit``: do the effects agree with the receipts?
 ///
 /// With a start, it compares only the events since then, and leaves out the last two, which need the whole log.
 package struct Audit {
@@ -66,7 +66,7 @@ package struct Audit {
         if scope.readsQueues { await checkBookings(known) }
         try await checkAcceptedOrders()
         if scope.since == nil {
-            try await checkEffects(SumsAudit(scope: scope, sums: sums, lastEvent: lastEvent, unhandled: unhandled))
+            try await checkEffects(SumComparison(scope: scope, sums: sums, lastEvent: lastEvent, unhandled: unhandled))
         } else {
             report.notChecked += ["sums", "statuses", "payments", "receipts without an event"]
         }
@@ -185,7 +185,7 @@ package struct Audit {
         }
     }
 
-    private mutating func checkEffects(_ sums: SumsAudit) async throws {
+    private mutating func checkEffects(_ sums: SumComparison) async throws {
         try await unlessUnavailable("receipts without an event") {
             try await $0.unmatched.checkSuspects(except: $0.unhandled.editedCopies, $0.scope, &$0.report)
         }

@@ -23,6 +23,10 @@ struct AuditScope {
         handledTypes[service]?.includes(event.type, at: Timestamp(event.time) ?? period.end) == true
     }
 
+    func queues(of service: String) async throws -> ServiceQueues {
+        readsQueues ? try await ServiceQueues.read(of: service, client.location) : ServiceQueues(waiting: 0, dead: [:])
+    }
+
     func receipts(of service: String, after id: String?) -> ReceiptReader {
         ReceiptReader(after: id, skipsGaps: since != nil) { try await client.receipts(of: service, after: $0) }
     }

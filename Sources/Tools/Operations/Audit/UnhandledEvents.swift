@@ -35,10 +35,7 @@ struct UnhandledEvents {
                 try await readReceiptsAgain(of: service, scope, &orders, &report)
             }
             guard let entries = open[service] else { return }
-            let queues =
-                scope.readsQueues
-                ? try await ServiceQueues.read(of: service, scope.client.location)
-                : ServiceQueues(waiting: 0, dead: [:])
+            let queues: ServiceQueues = try await scope.queues(of: service)
             await readRepairs(at: scope.client.location, &report)
             let kept = withoutDiscarded(entries, of: service, dead: queues.dead, &report)
             let (expected, missing) = Self.expected(among: kept, in: queues) { scope.isExpected($0, by: service) }

@@ -15,6 +15,7 @@ package struct ListedOrder: Sendable {
     /// All members, including the event and the journey.
     package let json: JSONValue
 
+    package var journey: Journey { Journey(json) }
     /// The id of its `order.created`, and whether the broker has confirmed that event.
     package var eventID: String? { json.object?["event"]?.object?["id"]?.string }
     package var isPublished: Bool { json.object?["event"]?.object?["state"]?.string == "published" }

@@ -54,14 +54,14 @@ extension ServiceClient {
         trackingNumber: String?,
         trackingURL: String?,
         notify: Bool
-    ) async throws(CommandError) -> StoredOrder {
+    ) async throws(CommandError) -> OrderResponse {
         let body = JSONWriter.object { writer in
             writer.member("carrier", carrier)
             writer.member("tracking_number", trackingNumber)
             writer.member("tracking_url", trackingURL)
             writer.member("notify", notify ? nil : false)
         }
-        return StoredOrder(json: try await changeOrder(body, "/orders/\(id)/ship"))
+        return OrderResponse(json: try await changeOrder(body, "/orders/\(id)/ship"))
     }
 
     private func changeOrder(_ body: [UInt8], _ path: String) async throws(CommandError) -> JSONValue {
@@ -86,9 +86,9 @@ extension ServiceClient {
     package func order(
         _ id: some CustomStringConvertible,
         withPersonalData: Bool = false
-    ) async throws(CommandError) -> StoredOrder? {
+    ) async throws(CommandError) -> OrderResponse? {
         let path = "/orders/\(id.description.percentEncoded)\(withPersonalData ? "?personal=true" : "")"
-        return try await json(path).map(StoredOrder.init)
+        return try await json(path).map(OrderResponse.init)
     }
 
     /// The URL of an order's journey as server-sent events.

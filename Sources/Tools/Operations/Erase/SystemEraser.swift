@@ -10,15 +10,12 @@ import ServiceKit
 /// The orders are changed last, so that the search finds them again after an interruption. After a failure, the order
 /// service keeps what the search needs.
 package struct SystemEraser {
-    private typealias Found = ErasureClient.Found
-    private typealias Retry = ErasureClient.Retry
-
     private let erasure: Erasure
     private let client: ServiceClient
     private var report: ErasureReport
     /// The event ids of the person's dead letters without an order. Only they show whose timers these were.
     private var failedJobs: [String] = []
-    private var retries: Set<Retry> = []
+    private var retries: Set<ErasureClient.Retry> = []
     /// What the next run needs in order to complete this one; nil while no step has failed.
     private var kept: Erasure.Kept?
 
@@ -173,7 +170,7 @@ package struct SystemEraser {
 
     /// A timer's key can be an address from an order, also if the command was given only the customer id. Other people
     /// can use the same address, so it selects no orders or events.
-    private mutating func eraseJobResults(withAddressesIn found: Found) async throws {
+    private mutating func eraseJobResults(withAddressesIn found: ErasureClient.Found) async throws {
         let texts: [String] = found.emails + found.customerIds + [erasure.customerID].compactMap(\.self)
         let addresses: [String] = Set(texts.filter(Contact.isEmail).map { $0.lowercased() })
             .filter { $0 != erasure.email }.sorted()
@@ -199,7 +196,7 @@ package struct SystemEraser {
 
     /// Changes the order service's rows about orders, other subjects, and the event ids of jobs.
     private mutating func apply(_ erasure: Erasure, to subjects: [String], keeping kept: Erasure.Kept?) async throws {
-        var overdue: [Retry] = []
+        var overdue: [ErasureClient.Retry] = []
         for start in stride(from: 0, to: subjects.count, by: 100) {
             let changes = try await erasures.apply(erasure, to: subjects[start...].prefix(100), keeping: kept)
             report.events += changes.events
@@ -212,7 +209,7 @@ package struct SystemEraser {
     }
 
     /// An overdue retry has ended if it has a receipt, or if the queues are empty. Only its last result was lost.
-    private func unfinished(_ jobs: [Retry], at service: String) async -> [Retry] {
+    private func unfinished(_ jobs: [ErasureClient.Retry], at service: String) async -> [ErasureClient.Retry] {
         guard await !WaitingEvents(client: client).hasEmptyQueues(service) else { return [] }
         guard let worker = await client.runningJobs(of: service).workers.first?.address else { return jobs }
         for (index, job) in jobs.enumerated() {
@@ -238,7 +235,8 @@ package struct SystemEraser {
     }
 
     /// The standard services need neither of these routes, and a worker of an earlier release may lack them.
-    private mutating func erase(_ found: Found, in service: String, _ record: ServiceRecord?) async throws {
+    private mutating func erase(_ found: ErasureClient.Found, in service: String, _ record: ServiceRecord?) async throws
+    {
         guard record.map({ $0.hasTimers || $0.hasErasure }) == true || !client.addresses(of: service).isEmpty else {
             return
         }

@@ -43,8 +43,8 @@ struct WaitingEvents {
             client.location.isUp ? Set(StandardService.names).subtracting(known.records.keys) : known.neverStarted
         silent = silent.intersection(services).filter { client.addresses(of: $0).isEmpty }
         guard !silent.isEmpty else { return [] }
-        let oldest: [LoggedEvent] = try await client.events(EventQuery(), after: nil, limit: 1).events
-        for order in oldest.map(\.subject) + orders.prefix(100) where UUIDv7(order) != nil {
+        let oldest: LoggedEvent? = try await client.firstEvent(EventQuery())
+        for order in [oldest?.subject].compactMap(\.self) + orders.prefix(100) where UUIDv7(order) != nil {
             guard let stored = try await client.order(order) else { continue }
             silent.subtract(stored.journey.entries.map(\.service))
         }

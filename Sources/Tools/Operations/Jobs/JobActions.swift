@@ -39,13 +39,13 @@ package struct JobActions: Sendable {
     // MARK: - Run
 
     package func run(_ id: String) async throws -> Result {
-        let facts: JobLookup = await client.lookUp(job: id, at: service)
-        if facts.state == .scheduled, let timer = facts.timer { return try await run(timer) }
+        let lookup: JobLookup = await client.lookUp(job: id, at: service)
+        if lookup.state == .scheduled, let timer = lookup.timer { return try await run(timer) }
         let rule = "Only a retrying or scheduled job can be run now."
-        try await replaceRetry(id, facts, rule: rule, with: copyForQueue)
+        try await replaceRetry(id, lookup, rule: rule, with: copyForQueue)
         guard !isDryRun else { return result(id, "Would run the retrying job \(id) now.") }
         var message = "Job \(id) is in the queue of \(service) now."
-        if let last = facts.retry, await !reporter.reportAsDue([last]) { message += Self.staleListNote }
+        if let last = lookup.retry, await !reporter.reportAsDue([last]) { message += Self.staleListNote }
         return result(id, message)
     }
 
@@ -87,16 +87,16 @@ package struct JobActions: Sendable {
     // MARK: - Fail
 
     package func fail(_ id: String) async throws -> Result {
-        let facts: JobLookup = await client.lookUp(job: id, at: service)
-        if let (job, worker) = facts.running { return try await stop(job, at: worker) }
+        let lookup: JobLookup = await client.lookUp(job: id, at: service)
+        if let (job, worker) = lookup.running { return try await stop(job, at: worker) }
         // An earlier run of the command may have ended before this step.
-        if facts.state == .deadLettered, !isDryRun, await !forgetTimer(id), await mayBeTimer(id) {
+        if lookup.state == .deadLettered, !isDryRun, await !forgetTimer(id), await mayBeTimer(id) {
             throw CommandError.negativeResult(
                 "Job \(id) of \(service) is dead-lettered. If it is a timer, repeat this while a worker is running, to remove its row."
             )
         }
         var abandoned: AbandonedRetry?
-        try await replaceRetry(id, facts, rule: "Only a retrying or running job can be failed.") { message in
+        try await replaceRetry(id, lookup, rule: "Only a retrying or running job can be failed.") { message in
             let retry = AbandonedRetry(message, of: topology)
             abandoned = retry
             return retry.deadLetter
@@ -165,23 +165,23 @@ package struct JobActions: Sendable {
     /// Throws an error that names the job's state and the rule, unless the job is in a retry queue.
     private func replaceRetry(
         _ id: String,
-        _ facts: JobLookup,
+        _ lookup: JobLookup,
         rule: String,
         with copy: (Delivery) -> OutgoingMessage
     ) async throws {
         func refusal(_ state: String) -> CommandError { .negativeResult("Job \(id) of \(service) \(state). \(rule)") }
-        switch facts.state {
-        case .running: throw refusal("is running on \(facts.running?.job.worker ?? "a worker")")
+        switch lookup.state {
+        case .running: throw refusal("is running on \(lookup.running?.job.worker ?? "a worker")")
         case .deadLettered: throw refusal("is dead-lettered, unless it was replayed, edited or discarded since")
-        case .scheduled, .due, .done, .rejected, .skipped: throw refusal("is \(facts.state.rawValue)")
+        case .scheduled, .due, .done, .rejected, .skipped: throw refusal("is \(lookup.state.rawValue)")
         case .retrying:
             guard !isDryRun else { return }
             let found: Set<String> = try await RetryQueues.withLock(of: service, at: client.location) {
-                try await $0.replace(id, delay: facts.retry?.retryDelay, through: $1, with: copy)
+                try await $0.replace(id, delay: lookup.retry?.retryDelay, through: $1, with: copy)
             }
             guard !found.isEmpty else { throw refusal("has left its retry queue, so it is queued or running") }
         case .unknown:
-            let error: CommandError = facts.reasonForUnknownState(of: "Job \(id) of \(service)")
+            let error: CommandError = lookup.reasonForUnknownState(of: "Job \(id) of \(service)")
             guard !isDryRun else { throw error.adding(rule) }
             // A mistyped id must not cause all retries to be read. So search only if outcomes are missing, or cannot be counted.
             let known: Int? = try? await client.retries(of: service, limit: 1).count

@@ -33,20 +33,20 @@ package struct JobDetails: Sendable {
         _ client: ServiceClient
     ) async {
         self.service = service
-        var facts: JobLookup = await client.lookUp(job: id, at: service, within: timeout)
+        var lookup: JobLookup = await client.lookUp(job: id, at: service, within: timeout)
         // If the outcome could not be read, the reading of the results fails, too, and adds a note.
-        let last: Journey.Entry? = facts.lastOutcome
-        let found: Job? = facts.running?.job ?? facts.timer
+        let last: Journey.Entry? = lookup.lastOutcome
+        let found: Job? = lookup.running?.job ?? lookup.timer
         type = found?.type ?? last?.eventType
         subject = found?.subject ?? last?.subject
         do {
             try await readResults(of: id, order: subject ?? order, client)
-            facts.lastOutcome = last ?? results.last
-            facts.outcomeError = nil
+            lookup.lastOutcome = last ?? results.last
+            lookup.outcomeError = nil
         } catch {
             notes.append("Its results are unknown. \(error)")
         }
-        if let stored = facts.stored, let state = stored.state, let time = stored.handledAt,
+        if let stored = lookup.stored, let state = stored.state, let time = stored.handledAt,
             !results.contains(where: { $0.state == state })
         {
             results.append(
@@ -61,11 +61,11 @@ package struct JobDetails: Sendable {
                 )
             )
         }
-        state = facts.state
-        job = facts.job?.masked
+        state = lookup.state
+        job = lookup.job?.masked
         guard state == .unknown else { return }
-        notes.append(facts.reasonForUnknownState(of: "This job").message)
-        lacksWorker = facts.hasSilentWorker || facts.stored == nil
+        notes.append(lookup.reasonForUnknownState(of: "This job").message)
+        lacksWorker = lookup.hasSilentWorker || lookup.stored == nil
     }
 
     private mutating func readResults(of id: String, order: String?, _ client: ServiceClient) async throws(CommandError)

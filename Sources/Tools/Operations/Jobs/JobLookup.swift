@@ -58,15 +58,15 @@ extension ServiceClient {
             guard let job = worker.jobs.first(where: { $0.id == id }), let address = worker.address else { continue }
             return JobLookup(running: (job, address))
         }
-        var facts = JobLookup(hasSilentWorker: running.isIncomplete)
+        var lookup = JobLookup(hasSilentWorker: running.isIncomplete)
         do {
-            facts.lastOutcome = try await lastOutcome(of: service, by: .id, id)
+            lookup.lastOutcome = try await lastOutcome(of: service, by: .id, id)
         } catch {
-            facts.outcomeError = error
+            lookup.outcomeError = error
         }
-        facts.time = .now
-        guard facts.retry == nil, let worker = running.workers.first?.address else { return facts }
-        facts.stored = await storedJob(id, at: worker)
-        return facts
+        lookup.time = .now
+        guard lookup.retry == nil, let worker = running.workers.first?.address else { return lookup }
+        lookup.stored = await storedJob(id, at: worker)
+        return lookup
     }
 }

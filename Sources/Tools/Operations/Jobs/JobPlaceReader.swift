@@ -6,8 +6,8 @@ import ServiceKit
 /// Collects the ``JobPlaceFacts`` about a batch of logged events. Each method reads one source, and only about the events that no
 /// fact has explained yet.
 ///
-/// No method needs an earlier call. But jobs move during the reading, so a caller finds more of them if it reads the places in
-/// the order in which a job passes them.
+/// No method needs an earlier call. But jobs move during the reading, so read each place after those from which a job can move
+/// to it. Otherwise, a job that moves can be missed in both, and count as lost.
 struct JobPlaceReader {
     /// A fact cannot be read. The reason continues a sentence about the service after "because".
     struct Unreadable: Error {

@@ -13,7 +13,7 @@ package struct MissingReports: Sendable {
     package init(of order: ListedOrder, _ client: ServiceClient) async throws {
         let known = await KnownServices(client)
         if let error = known.errors.records { throw error }
-        let entries: [Journey.Entry] = Journey(order.json).entries
+        let entries: [Journey.Entry] = order.journey.entries
         // Outcomes arrive a little after a job has ended.
         let isNew: Bool = Timestamp(order.order.createdAt).map { .now < $0 + .seconds(10) } ?? false
         for service in known.names {

@@ -1,7 +1,7 @@
 import OrderEvents
 
 /// The audit's third question: do the stock and the statistics equal the sums of the orders that have receipts?
-struct SumsAudit {
+struct SumComparison {
     /// What can cause a difference although each event took effect exactly once.
     struct Doubts {
         var hasChanged: Bool = false
