@@ -39,6 +39,15 @@ struct MetricsTests {
         )
     }
 
+    @Test(
+        "a label is escaped inside a character of several scalars",
+        arguments: [("a\r\nb", "a\r\\nb"), ("\"\u{301}", "\\\"\u{301}"), ("\\\u{301}", "\\\\\u{301}")]
+    )
+    func scalars(label: String, escaped: String) {
+        Counter(label: "a_total", dimensions: [("b", label)], factory: registry).increment()
+        #expect(registry.text().contains("a_total{b=\"\(escaped)\"} 1\n"))
+    }
+
     @Test("a timer is a histogram in seconds with cumulative buckets")
     func timer() {
         let timer = Timer(label: "handle", dimensions: [("type", "t")], factory: registry)

@@ -114,7 +114,7 @@ public final class PrometheusRegistry: MetricsFactory, Sendable {
         let name = Self.name(label)
         let labels = dimensions.map { (Self.name($0.0), $0.1) }
             .sorted { $0.0 < $1.0 }
-            .map { "\($0.0)=\"\(Self.escaped($0.1).replacing("\"", with: "\\\""))\"" }
+            .map { "\($0.0)=\"\(Self.escaped($0.1, isLabel: true))\"" }
             .joined(separator: ",")
         return state.withLock { state in
             var family = state.families[name] ?? Family(kind: kind)
@@ -173,8 +173,16 @@ public final class PrometheusRegistry: MetricsFactory, Sendable {
         return (name.first?.isNumber == false ? "" : "_") + String(name)
     }
 
-    private static func escaped(_ text: String) -> String {
-        text.replacing("\\", with: "\\\\").replacing("\n", with: "\\n")
+    /// It compares scalars, because CR LF is one `Character`, and so is a quotation mark before a combining mark.
+    private static func escaped(_ text: String, isLabel: Bool = false) -> String {
+        text.unicodeScalars.reduce(into: "") { result, scalar in
+            switch scalar {
+            case "\n": result += "\\n"
+            case "\\": result += "\\\\"
+            case "\"" where isLabel: result += "\\\""
+            default: result.unicodeScalars.append(scalar)
+            }
+        }
     }
 
     /// The shortest text of a number; whole numbers without a decimal point.
