@@ -80,14 +80,14 @@ struct NotificationSettings: Sendable {
         )
         webhookConnections = reader.integer("webhook.connections", in: 1...64, default: 4, "concurrent requests")
         if transport == .smtp, smtp.server == nil {
-            reader.refuse("smtp.url", because: "must be set for the transport smtp")
+            reader.refuseMissing("smtp.url", because: "must be set for the transport smtp")
         }
 
         webhookURL = reader.url("webhook.url", "URL that receives the text messages")
         webhookSecret = reader.optional("webhook.secret", isSecret: true, "HMAC key for the header X-Signature") { $0 }
         for (key, value) in [("webhook.url", webhookURL), ("webhook.secret", webhookSecret)]
         where usesWebhook && value == nil {
-            reader.refuse(key, because: "must be set for the transport webhook")
+            reader.refuseMissing(key, because: "must be set for the transport webhook")
         }
     }
 

@@ -23,8 +23,8 @@ struct EndpointSettings: Sendable {
             "signing secrets of the form whsec_…, separated by commas",
             parse: Self.keys
         )
-        if url == nil { reader.refuse("endpoint.url", because: "must be set") }
-        if keys == nil { reader.refuse("endpoint.secret", because: "must be set") }
+        if url == nil { reader.refuseMissing("endpoint.url") }
+        if keys == nil { reader.refuseMissing("endpoint.secret") }
         (self.url, self.keys) = (url ?? "", keys ?? [])
         events = reader.optional("endpoint.events", shownAs: "all", "types to send, separated by commas") {
             text throws(InvalidValue) in

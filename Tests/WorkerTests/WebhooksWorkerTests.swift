@@ -101,6 +101,7 @@ struct WebhooksWorkerTests {
         let error = await #expect(throws: SettingsError.self) {
             try await TestWorker(WebhooksWorker.program(service: "webhooks"), settings: settings)
         }
+        #expect(error?.problems.count == 1)
         #expect(error?.problems.allSatisfy { $0.hasPrefix(key) && !$0.contains("hidden") } == true)
     }
 

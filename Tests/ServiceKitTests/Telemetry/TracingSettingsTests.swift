@@ -64,6 +64,16 @@ struct TracingSettingsTests {
         #expect(warnings.count == 1 && !warnings[0].contains("madeup"))
     }
 
+    @Test(
+        "a protocol other than ours causes a warning",
+        arguments: ["PROTOCOL", "TRACES_PROTOCOL"],
+        ["grpc", "http/json"]
+    )
+    func otherProtocol(name: String, value: String) throws {
+        let warnings = try read(["OTEL_EXPORTER_OTLP_\(name)": value]).warnings
+        #expect(warnings.joined().contains("only as JSON over HTTP") == (value == "grpc"))
+    }
+
     @Test("an argument that is not a ratio causes a warning", arguments: ["endpoint=http://madeup:14250", "2", "nan"])
     func samplerArgument(text: String) throws {
         let (settings, warnings) = try read(["OTEL_TRACES_SAMPLER_ARG": text])

@@ -270,6 +270,11 @@ public struct SettingsReader {
         problems.append(sources.addingOrigin(to: "\(key): \(rule)"))
     }
 
+    /// Refuses a required setting that has no value, unless it is already refused as invalid.
+    package mutating func refuseMissing(_ key: String, because rule: String = "must be set") {
+        if !problems.contains(where: { $0.hasPrefix("\(key): ") }) { refuse(key, because: rule) }
+    }
+
     /// Adds a warning about a valid setting, for the log.
     public mutating func warn(_ key: String, because rule: String) {
         warnings.append("\(key) \(rule)")
@@ -283,10 +288,10 @@ public struct SettingsReader {
         return value
     }
 
-    /// Accepts a key that no longer has an effect, with a warning if it is set.
-    package mutating func ignore(_ key: String, because reason: String) {
+    /// Accepts a key that has no effect, with a warning if it is set to anything but the value that applies anyway.
+    package mutating func ignore(_ key: String, unless actual: String? = nil, because reason: String) {
         ignoredKeys.append(key)
-        if sources.text(for: key) != nil { warn(key, because: "is ignored: \(reason)") }
+        if let text = sources.text(for: key), text != actual { warn(key, because: "is ignored: \(reason)") }
     }
 
     /// Call this before reading a key that is also a section in the file, where all its keys may be commented out.

@@ -37,6 +37,9 @@ struct TracingSettings: Sendable {
     private init(_ reader: inout SettingsReader, program: String, isEnabled: Bool) {
         let endpoint = Self.readEndpoint(&reader)
         self.endpoint = isEnabled ? endpoint : nil
+        for key in ["otel.exporter.otlp.protocol", "otel.exporter.otlp.traces.protocol"] {
+            reader.ignore(key, unless: "http/json", because: "traces are sent only as JSON over HTTP (http/json)")
+        }
         headers = Self.readPairs(&reader, "otel.exporter.otlp.headers", isSecret: true, "headers for the receiver")
         let key = "otel.exporter.otlp.certificate"
         authorities = reader.file(key, shownAs: "system", "PEM file of trusted CA certificates for the receiver")
