@@ -79,7 +79,7 @@ final class SMTPDialogue {
         case let code where [530, 534, 535, 538].contains(code) && !isContentRequested:
             return SMTPError(.unavailable, "the mail server requires a different login\(replyStatus)")
         // Gmail and others report an exhausted sending quota with "mail system congestion" (RFC 3463, section 3.5).
-        case 500...599 where statusDetail == "4.5":
+        case 500...599 where statusDetail == "4.5" || namesQuotaOfSender:
             return SMTPError(.unavailable, "the mail server is congested, or the quota is used up\(replyStatus)")
         // A refusal of the sender concerns all emails. Postfix delays it until RCPT TO (RFC 3463, section 3.2).
         case 400...599 where acceptedCommands == 0 || statusDetail == "1.7" || statusDetail == "1.8":
@@ -114,6 +114,13 @@ final class SMTPDialogue {
     private var namesSendingLimit: Bool {
         let text: String = replyStatus.lowercased()
         return text.contains("throttl") || text.contains("quota") && !text.contains(/mailbox|recipient|over quota/)
+    }
+
+    /// Microsoft 365 and Google's relay report it with a status that otherwise concerns one email, such as `5.2.0` or `5.7.1`.
+    private var namesQuotaOfSender: Bool {
+        let text: String = replyText.lowercased()
+        return text.contains("submissionquotaexceeded")
+            || text.contains(/(relay|sending)\s+(limit|quota)\s+exceeded/) && !text.contains("recipient")
     }
 
     /// Whether the reply has a status for a bad destination (RFC 3463, section 3.2, and RFC 7505). A bare 550 does not

@@ -214,6 +214,22 @@ struct NotificationSMTPTests {
     }
 
     @Test(
+        "the sender's quota makes the server unavailable, but that of a mailbox does not",
+        arguments: [
+            ("554 5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException; Failed", true),
+            ("550 5.7.1 Daily SMTP relay limit exceeded for customer", true),
+            ("554 5.2.2 mailbox full; STOREDRV.Deliver.Exception:QuotaExceededException", false),
+            ("552 5.3.4 Message size limit exceeded", false), ("550 5.7.1 Relay access denied", false),
+        ]
+    )
+    func quota(reply: String, waits: Bool) async throws {
+        try await PythonServer.run("smtp_server") { python in
+            try python.control(#"{"DATA": "\#(reply)"}"#)
+            #expect(try await error(client(python.port), mail()).kind == (waits ? .unavailable : .rejected))
+        }
+    }
+
+    @Test(
         "the name in EHLO is the path of the URL, or the domain of the sender",
         arguments: [("", "x.example"), ("/", "x.example"), ("/out-1.shop.example", "out-1.shop.example")]
     )
