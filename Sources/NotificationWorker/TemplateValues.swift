@@ -28,14 +28,18 @@ struct TemplateValues: MustacheParent, Sendable {
             switch kind {
             case .confirmation: []
             case .rejection:
-                ["shortages", "shortages_summary", "product_name", "remaining", "rejected_at", "rejected_on"]
+                [
+                    "shortages", "shortages_summary", "shortages_summary_plain", "product_name", "remaining",
+                    "rejected_at", "rejected_on",
+                ]
             case .cancellation: ["reason", "canceled_at", "canceled_on"]
             case .shipment: ["carrier", "tracking_number", "tracking_url", "shipped_at", "shipped_on"]
             }
         let common: [String] = [
             "order_id", "reference", "customer_id", "user_id", "name", "language", "currency", "created_at",
             "created_on",
-            "basket", "items", "items_summary", "quantity", "product_id", "tax_included", "metadata", "shop",
+            "basket", "items", "items_summary", "items_summary_plain", "quantity", "product_id", "tax_included",
+            "metadata", "shop",
         ]
         let amounts: [String] = ["total", "price", "shipping", "tax", "discount"].flatMap { [$0, "\($0)_local"] }
         return own + common + amounts + Shop.keys.map { "shop.\($0)" }
@@ -87,6 +91,7 @@ struct TemplateValues: MustacheParent, Sendable {
         case ("quantity", .rejected(let rejection)): rejection.shortages.first?.quantity.description
         case ("remaining", .rejected(let rejection)): rejection.shortages.first?.remaining.description
         case ("shortages_summary", .rejected(let rejection)): summary(rejection.shortages) { shortened($0.name) }
+        case ("shortages_summary_plain", _): eventText("shortages_summary").map(plain)
         case ("rejected_at", .rejected(let rejection)): rejection.rejectedAt
         case ("rejected_on", .rejected(let rejection)): date(rejection.rejectedAt)
         case ("reason", .canceled(let cancellation)): cancellation.reason.map { destination == .log ? "[reason]" : $0 }
@@ -126,6 +131,7 @@ struct TemplateValues: MustacheParent, Sendable {
         case "tax", "tax_local": amountUnlessZero(order.tax, isLocal: isLocal)
         case "discount", "discount_local": amountUnlessZero(order.discount, isLocal: isLocal)
         case "items_summary": summary(order.items) { "\($0.quantity) × \(shortened($0.name ?? $0.sku))" }
+        case "items_summary_plain": orderText("items_summary").map(plain)
         case "quantity": String(order.units)
         case "product_id": summary(order.items) { $0.sku }
         case "price", "price_local": summary(order.items) { amount($0.price, isLocal: isLocal) }
@@ -161,6 +167,9 @@ struct TemplateValues: MustacheParent, Sendable {
     private func shortened(_ name: String) -> String {
         name.singleLine(limit: Self.summaryNameBytes) + (name.utf8.count > Self.summaryNameBytes ? "…" : "")
     }
+
+    /// One character outside the GSM alphabet (3GPP TS 23.038) shrinks a text message's segment from 160 characters to 70.
+    private func plain(_ summary: String) -> String { summary.replacing("×", with: "x").replacing("…", with: "...") }
 
     private var isGerman: Bool { language.prefix(while: \.isLetter).lowercased() == "de" }
 

@@ -66,7 +66,7 @@ struct BasketMessageTests {
                 for part in ["$", ".00", "{{", "Moved house"] { #expect(!text.contains(part)) }
             }
         }
-        let lines = "2 × Lamp <b>, 3 × 007"
+        let lines = "2 x Lamp <b>, 3 x 007"
         for (sms, products) in zip(try messages(order, sms: true), [lines, "Bulb", lines]) {
             for part in ["R-77", "\(yen(30)) ", products] { #expect(sms.text.contains(part)) }
         }
@@ -80,6 +80,8 @@ struct BasketMessageTests {
         #expect(email.text.split(separator: "\n").count { $0.hasPrefix("1 × ") } == 2_000)
         #expect(email.html?.contains("S-2000") == true)
         #expect(email.announcement.description.utf8.count < 3_000)
+        #expect(try messages(order, sms: true)[0].text.hasSuffix("1 x S-5, ... (+1995)"))
+        try write("order-created.en.sms", "{{items_summary}}")
         #expect(try messages(order, sms: true)[0].text.hasSuffix("1 × S-5, … (+1995)"))
     }
 

@@ -87,7 +87,7 @@ struct MessageComposerTests {
                 let confirmation = composer.message(about: .short(order(currency: "EUR")), eventID: "e1")
                 let apology = composer.message(about: .rejected(rejection), eventID: "e2")
                 #expect(confirmation.text.contains(language == "de" ? "1.999,98 €" : "EUR 1999.98"))
-                #expect(apology.text.contains("2 × Laptop"))
+                #expect(apology.text.contains(channel == .sms ? "2 x Laptop" : "2 × Laptop"))
                 for message in [confirmation, apology] {
                     #expect(!message.text.contains("{") && message.html?.contains("{{") != true)
                     #expect(message.subject.isEmpty == (channel == .sms))
