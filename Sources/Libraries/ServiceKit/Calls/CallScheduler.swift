@@ -143,7 +143,10 @@ struct CallScheduler: Sendable {
 
     private var handlers: Int { isOpen && limits.sharesOutages ? limits.handlers / 2 : limits.handlers }
 
-    private var occupied: Int { admitted.count + waiting.count }
+    /// The events that call or wait.
+    var occupied: Int { admitted.count + waiting.count }
+
+    var lastFailedAt: Duration? { latest.failed == Time.beforeStart ? nil : latest.failed }
 
     // MARK: - Waiting
 

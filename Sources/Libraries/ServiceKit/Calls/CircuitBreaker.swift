@@ -103,6 +103,14 @@ public final class CircuitBreaker: Sendable {
         }
     }
 
+    /// How many events in this worker need the server, and how long ago a call failed. Nil while the breaker is closed.
+    var stall: (events: Int, sinceLastFailure: Duration?)? {
+        state.withLock { state in
+            guard state.scheduler.isOpen else { return nil }
+            return (state.scheduler.occupied, state.scheduler.lastFailedAt.map { origin.duration(to: .now) - $0 })
+        }
+    }
+
     /// Handles an event as soon as the breaker permits it, repeatedly if the server stays unavailable.
     ///
     /// - Parameter attempt: Receives the time until which the event may wait.

@@ -63,8 +63,12 @@ struct LiveJobRoutes: Sendable {
         let waits: [String: CircuitBreaker.Wait] = breakers.reduce(into: [:]) { all, breaker in
             all.merge(breaker.waitingEvents) { $1 }
         }
+        let stalls = breakers.compactMap(\.stall)
         return Response.json { json in
             json.member("worker", name)
+            json.member("youngest_age_ms", worker.metrics.youngestAge)
+            json.member("stalled_jobs", stalls.map(\.events).reduce(0, +))
+            json.member("since_last_failure_ms", stalls.compactMap(\.sinceLastFailure).min()?.milliseconds)
             json.member("refused_dead_letters", refused.count)
             json.member("is_connected", worker.consumer.status.isOpen)
             json.member("prefetched", prefetched.map { JSONValue.array($0.map { .string($0) }) })

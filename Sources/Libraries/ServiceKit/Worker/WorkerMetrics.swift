@@ -100,6 +100,9 @@ final class WorkerMetrics: Sendable {
         oldestEvent.set(times.min().map { Double(max(0, Timestamp.now.milliseconds - $0)) / 1_000 } ?? 0)
     }
 
+    /// The age of the newest event in progress, in milliseconds. Unlike that of the oldest, an old retry does not change it.
+    var youngestAge: Int64? { inProgress.withLock { $0.values.max() }.map { max(0, Timestamp.now.milliseconds - $0) } }
+
     /// The time from the event to its effect.
     func recordAge(_ delivery: Delivery) {
         guard let time = inProgress.withLock({ $0[delivery.tag] }) else { return }

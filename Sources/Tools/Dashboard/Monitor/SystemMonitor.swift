@@ -19,10 +19,8 @@ actor SystemMonitor {
         /// The types of events that it handles, if it has announced them.
         var types: [String]?
         var hasTimers: Bool = false
-        /// The jobs whose handlers are running, in the workers that respond.
-        var running: [Job] = []
-        /// Set while its dead-letter queue refuses failed events.
-        var waitForRoom: String?
+        /// The jobs in the workers that respond.
+        var running: RunningJobs = RunningJobs()
         var unacknowledged: Int?
         /// Messages in its queue that no worker holds.
         var waiting = 0
@@ -36,8 +34,10 @@ actor SystemMonitor {
         var rate = 0.0
         /// The age of the oldest event that a worker holds.
         var oldest: Duration?
-        /// Servers that are unavailable, according to the circuit breakers.
-        var outages: [String] = []
+
+        var load: ServiceLoad {
+            ServiceLoad(of: name, ready: isCounted ? waiting : nil, running: running, metrics: metrics)
+        }
     }
 
     struct State: Sendable {
@@ -218,7 +218,8 @@ actor SystemMonitor {
     private func service(_ name: String, _ client: ServiceClient, _ reader: QueueReader?) async -> Service {
         var service = Service(name: name, types: records[name]?.types)
         async let running: RunningJobs =
-            name == OrderEvents.orderService ? RunningJobs() : client.runningJobs(of: name, within: .seconds(2))
+            name == OrderEvents.orderService
+            ? RunningJobs() : client.runningJobs(of: name, withPrefetched: true, within: .seconds(2))
         service.hasTimers = records[name]?.hasTimers ?? !client.addresses(of: name).isEmpty
         service.isQueueMissing = reader != nil && !queues.isEmpty && !queues.contains(name)
         do {
@@ -239,9 +240,7 @@ actor SystemMonitor {
             service.metrics.add(samples)
             service.measuredWorkers += 1
         }
-        service.running = await running.jobs.filter { $0.waitsFor == nil }
-        service.waitForRoom = await running.waitForRoom(of: name)
-        service.outages = Set(service.metrics.labels("transport", of: "circuit_breaker_open")).sorted()
+        service.running = await running
         if let age = service.metrics.max("worker_oldest_event_seconds"), age > 0 { service.oldest = .seconds(age) }
         return service
     }

@@ -31,6 +31,8 @@ struct Flow {
         let workers: String
         let retrying: Int
         let dead: Int
+        let deadLetters: String
+        let waitForServer: String?
         let isRetrying: Bool
         let hasDead: Bool
         let rate: String
@@ -60,6 +62,8 @@ struct Flow {
                     workers: service.isCounted ? counted(service.workers, "worker") : "? workers",
                     retrying: service.retrying,
                     dead: service.dead,
+                    deadLetters: counted(service.dead, "dead letter"),
+                    waitForServer: service.load.waitForServer,
                     isRetrying: service.retrying > 0,
                     hasDead: service.dead > 0,
                     rate: service.rate.shortText

@@ -97,7 +97,8 @@ struct OrderSummary {
         let entries = Journey(json).entries
         let accepted = Timestamp(at)?.milliseconds ?? 0
         let age = Duration.milliseconds(now.milliseconds - accepted)
-        let running: [Job] = state.services.flatMap(\.running).filter { $0.subject == order.id }
+        let running: [Job] = state.services.flatMap(\.running.jobs).filter { $0.waitsFor == nil }
+            .filter { $0.subject == order.id }
         let discarded: [Journey.Entry] = entries.filter { entry in
             entry.isDiscarded(repairs)
                 && entries.last { ($0.service, $0.eventId) == (entry.service, entry.eventId) } == entry

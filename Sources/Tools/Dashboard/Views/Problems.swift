@@ -73,7 +73,7 @@ struct Problems {
         for node in state.offlineNodes { problems.append(Problem("RabbitMQ's node \(node) is down", isError: false)) }
         for service in state.services {
             if let outage = service.outage { problems.append(Problem(outage)) }
-            if let wait = service.waitForRoom { problems.append(Problem(wait)) }
+            if let wait = service.running.waitForRoom(of: service.name) { problems.append(Problem(wait)) }
             if service.dead > 0 {
                 problems.append(
                     Problem(
@@ -94,33 +94,22 @@ struct Problems {
                     service.measuredWorkers > 0 ? "a worker is running, but is not consuming" : "no worker is running"
                 problems.append(Problem("\(service.name): \(cause)\(consequence)", isError: waiting > 0))
             }
-            for outage in service.outages {
-                problems.append(
-                    Problem(
-                        "\(service.name): \(outage) is unavailable; events are waiting and will be retried",
-                        isError: false
-                    )
-                )
+            let load: ServiceLoad = service.load
+            let hasEvents: Bool = load.waitForServer != nil || service.retrying > 0
+            for server in load.unavailableServers {
+                let effect: String = hasEvents ? "events are waiting and will be retried" : load.lastFailure
+                problems.append(Problem("\(service.name): \(server) is unavailable; \(effect)", isError: false))
             }
             let jobsOf: String? = page.section == "jobs" ? nil : service.name
             if service.retrying >= JobList.manyRetries, service.name != OrderEvents.orderService {
                 let text: String = "\(service.name): \(service.retrying) jobs wait for a retry"
                 problems.append(Problem(text, isError: false, jobsOf: jobsOf))
             }
-            let longest: Duration = .milliseconds(service.running.compactMap(\.runningMs).max() ?? 0)
-            if longest > .seconds(60) {
-                let text: String = "\(service.name): a job has been running for \(longest.shortText)"
+            if load.longestRun > .seconds(60) {
+                let text: String = "\(service.name): a job has been running for \(load.longestRun.shortText)"
                 problems.append(Problem(text, isError: false, jobsOf: jobsOf))
             }
-            // The age of an event includes the time for which it has run.
-            if let oldest = service.oldest.map({ $0 - longest }), oldest > .seconds(60) {
-                problems.append(
-                    Problem(
-                        "\(service.name): the oldest event has been waiting for \(oldest.shortText)",
-                        isError: false
-                    )
-                )
-            }
+            if let backlog = load.backlog { problems.append(Problem("\(service.name): \(backlog)", isError: false)) }
         }
         isHealthy = problems.isEmpty
         // The page that a problem links to shows it in more detail.

@@ -19,9 +19,27 @@ extension HTTPResponse {
     package func result(ofCheck name: String) -> String? { checks?[name]?.string }
 
     /// The reasons in a response of `/health/ready`, each with the name of its check.
-    package var failingChecks: String {
-        (checks?.members ?? [])
-            .compactMap { name, value in value.string.flatMap { $0 == "ok" ? nil : "\(name): \($0)" } }
-            .joined(separator: "; ")
+    package var failingChecks: String { failures.map { "\($0): \($1)" }.joined(separator: "; ") }
+
+    /// The same, but an outage reads `smtp is unavailable: …`. Its check says that events wait, even after the last has left.
+    var causes: (outages: [String], others: [String]) {
+        var outages: [String] = []
+        var others: [String] = []
+        for (check, reason) in failures {
+            if let error = reason.wholeMatch(of: /events wait: (.*)/)?.1 {
+                outages.append("\(check) is unavailable: \(error)")
+            } else if let list = reason.wholeMatch(of: /messages are waiting for unavailable transports: (.*)/)?.1 {
+                outages.append(
+                    String(list).replacing(/(?:^|; )(?:smtp|webhook|file)(?=: )/) { "\($0.output) is unavailable" }
+                )
+            } else {
+                others.append("\(check): \(reason)")
+            }
+        }
+        return (outages, others)
+    }
+
+    private var failures: [(check: String, reason: String)] {
+        (checks?.members ?? []).compactMap { name, value in value.string.flatMap { $0 == "ok" ? nil : (name, $0) } }
     }
 }

@@ -1,3 +1,5 @@
+import ServiceKit
+
 /// What the workers of a service are doing.
 package struct RunningJobs: Sendable {
     struct Worker: Decodable, Sendable {
@@ -11,6 +13,11 @@ package struct RunningJobs: Sendable {
         /// The ids of the events that wait for a handler, if they were requested. A worker before 1.7.0 reports neither member.
         var prefetched: [String]?
         var isConnected: Bool?
+        /// The age of the newest event among its jobs. A worker before 1.8.0 reports none of these three members.
+        var youngestAgeMs: Int64?
+        /// The jobs whose server is unavailable, and the time since a call to it failed.
+        var stalledJobs: Int?
+        var sinceLastFailureMs: Int64?
     }
 
     var workers: [Worker] = []
@@ -28,6 +35,12 @@ package struct RunningJobs: Sendable {
 
     /// Whether each consumer of the service's queue has responded.
     func covers(consumers: Int) -> Bool { !isIncomplete && workers.count { $0.isConnected != false } >= consumers }
+
+    /// For example `the last call failed 3 min ago`; nil unless a server is unavailable.
+    package var lastFailure: String? {
+        workers.compactMap(\.sinceLastFailureMs).min()
+            .map { "the last call failed \(Duration.milliseconds($0).shortText) ago" }
+    }
 
     /// Nil unless the service's dead-letter queue refuses failed events.
     package func waitForRoom(of service: String) -> String? {

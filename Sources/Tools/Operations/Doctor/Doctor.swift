@@ -1,5 +1,4 @@
 import BrokerNode
-import Curl
 import FoundationEssentials
 import OrderEvents
 package import RabbitMQ
@@ -32,17 +31,11 @@ package struct Doctor {
         let known: KnownServices = await KnownServices(client, timeout: .seconds(5))
         let check = MissingEventsCheck(location)
         async let events = check.newestEvents(known)
-        let (ofBroker, consumers) = await broker(known)
-        var findings = await services(known.addressed) + ambiguousPayments() + undecidedOrders(known)
+        let (ofBroker, consumers, queues) = await broker(known)
+        var findings: [Finding] = await ProgramChecks(client: client, queues: queues).findings(for: known.addressed)
+        findings += await ambiguousPayments() + undecidedOrders(known)
         findings += await AwaitedTypes(at: location)
             .findings(for: known.addressed, records: known.records, consumers: consumers)
-        for service in known.addressed {
-            if let wait = await client.runningJobs(of: service, within: .seconds(2)).waitForRoom(of: service) {
-                let remedy: String =
-                    "orderctl dead-letters list \(service)  # replay or discard some, or raise the queue's limit"
-                findings.problem(service, wait, remedy)
-            }
-        }
         findings += await check.run(known, on: events).doctorFindings
         findings += ofBroker
         findings += SettingDifference.all(among: consumers)
@@ -54,55 +47,7 @@ package struct Doctor {
         return findings
     }
 
-    private func services(_ services: [String]) async -> [Finding] {
-        let http = HTTPClient(connections: 1)
-        var findings: [Finding] = []
-        var workers = 0
-        for service in [OrderEvents.orderService] + services {
-            let isOrderService = service == OrderEvents.orderService
-            let check = isOrderService ? "order service" : service
-            for address in client.addresses(of: service) {
-                guard let response = await http.readiness(at: address, timeout: .seconds(5)) else {
-                    findings.append(noResponse(of: service, at: address, check: check))
-                    continue
-                }
-                if response.status != 200 {
-                    let remedy = "curl \(address)/health/ready  # shows which check fails; the log has the reason"
-                    findings.problem(check, "not ready: \(response.text)", remedy)
-                } else if isOrderService {
-                    findings.append(.ok(check, "ready at \(address)"))
-                } else {
-                    workers += 1
-                }
-                findings += await problemsInMetrics(of: service, at: address, check: check)
-                guard isOrderService else { continue }
-                findings += Finding.clock(of: "the order service", date: response.header("Date"), now: .now)
-            }
-        }
-        return findings + (workers > 0 ? [.ok("workers", "\(workers) ready")] : [])
-    }
-
-    private func noResponse(of service: String, at address: String, check: String) -> Finding {
-        guard let (name, pid, isSupervised) = location.process(of: service, at: address) else {
-            let unit: String = service == OrderEvents.orderService ? service : "\(service)@1"
-            let start: String =
-                if location.isUp {
-                    "orderctl scale  # shows the workers that run;"
-                } else if ProcessInfo.processInfo.isDebianPackage {
-                    "sudo systemctl start order-events-\(unit)  #"
-                } else {
-                    "orderctl up  #"
-                }
-            return .problem(check, "no response at \(address)", "\(start) or set \(ServiceClient.setting(of: service))")
-        }
-        return .problem(
-            check,
-            "no response at \(address): \(name) (process \(pid)) is frozen, or still starting",
-            "kill -KILL \(pid)  # if it stays so; \(isSupervised ? "it is restarted" : "then start it again")"
-        )
-    }
-
-    /// `services` reports an order service that does not respond or refuses the key.
+    /// ``ProgramChecks`` reports an order service that does not respond or refuses the key.
     private func ambiguousPayments() async -> [Finding] {
         ((try? await client.referencesOfAmbiguousPayments()) ?? [])
             .map { reference in
@@ -122,18 +67,9 @@ package struct Doctor {
         return [.warning("inventory", "is retired, so orders stay accepted, and none is reserved", remedy)]
     }
 
-    private func problemsInMetrics(of service: String, at address: String, check: String) async -> [Finding] {
-        let instance = location.instance(of: service, at: address)
-        guard let metrics = await client.metrics(at: address, timeout: .seconds(5)) else {
-            let detail = "cannot read the metrics of \(instance), so its database errors are unknown"
-            return [.warning(check, detail, "curl \(address)/metrics  # if it requires a key, set ORDER_SERVICE_KEY")]
-        }
-        return Finding.databaseErrors(in: metrics, of: instance, check: check)
-            + Finding.oversizedEvents(in: metrics, of: instance, check: check) + Finding.payments(in: metrics)
-            + Finding.heldOutbox(in: metrics, of: instance, check: check)
-    }
-
-    private func broker(_ known: KnownServices) async -> ([Finding], [BrokerFacts.Consumer]) {
+    private func broker(
+        _ known: KnownServices
+    ) async -> ([Finding], [BrokerFacts.Consumer], [String: QueueReader.Counts]) {
         let endpoint = location.broker.endpoints[0]
         let refusal = await LoginChecks.refusal(of: location.broker)
         var findings: [Finding] = []
@@ -149,7 +85,7 @@ package struct Doctor {
                             error.message,
                             "export RABBITMQ_URL=…  # the URL of a RabbitMQ broker"
                         )
-                    ], []
+                    ], [], [:]
                 )
             } else if !error.isRefusedLogin {
                 let remedy = "rabbitmq-plugins enable rabbitmq_management  # or set MANAGEMENT_URL"
@@ -175,7 +111,7 @@ package struct Doctor {
         let consumers: [BrokerFacts.Consumer] = facts?.consumers ?? []
         if let refusal {
             let remedy = LoginChecks.remedy(for: refusal, at: endpoint)
-            return ([.problem("broker", "\(endpoint): \(refusal)", remedy)] + findings, consumers)
+            return ([.problem("broker", "\(endpoint): \(refusal)", remedy)] + findings, consumers, [:])
         }
         if let logins = logins() {
             findings += await LoginChecks.findings(
@@ -186,7 +122,7 @@ package struct Doctor {
         }
         let closed: [Finding] = await closedNodes(facts)
             .filter { node in !findings.contains { $0.check == node.check } }
-        return (queues.findings + closed + findings, consumers)
+        return (queues.findings + closed + findings, consumers, queues.counts)
     }
 
     /// Tries each node of the URL, because the API of RabbitMQ 3.10 does not show that one is drained.

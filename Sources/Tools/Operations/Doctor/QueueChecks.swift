@@ -13,6 +13,7 @@ struct QueueChecks {
     var facts: BrokerFacts?
     private(set) var findings: [Finding] = []
     private(set) var ofOthers: [Finding] = []
+    private(set) var counts: [String: QueueReader.Counts] = [:]
 
     mutating func run() async {
         do {
@@ -37,7 +38,7 @@ struct QueueChecks {
         let expected: Set<String> = Set(topology.queues.map(\.name))
         let existing: [String] = facts.map { $0.objects?.queues.map(\.name) ?? [] } ?? Array(expected)
         var findings: [Finding] = []
-        var (counts, unread): ([String: QueueReader.Counts], [String: [String]]) = ([:], [:])
+        var unread: [String: [String]] = [:]
         for name in Set(existing.filter(isOwn) + services.names.flatMap { [$0, "\($0).dead"] }).sorted() {
             do {
                 counts[name] = try await reader.counts(of: name)

@@ -33,6 +33,7 @@ struct JobsGroupsCommand: AsyncParsableCommand {
             for group in retries.groups { table.add("\(group.count)", group.service, group.type, group.cause) }
             Console.line(table.text)
         }
+        for wait in await ServiceLoad.waitsForServers(of: try known.selecting(service), client) { Console.error(wait) }
         if !location.json {
             Console.error(
                 "Dead letters and most jobs that wait for a server are not counted, but purged retries are; see `orderctl doctor`."

@@ -1,0 +1,123 @@
+import ServiceKit
+
+/// Whether a service keeps up with its events, and what holds it back. `doctor`, `jobs groups` and the dashboard share it.
+package struct ServiceLoad: Sendable {
+    private static let maxWait: Duration = .seconds(60)
+    /// The only rate limit that applies to each worker separately.
+    private static let limitPerWorker: String = "notification.rate"
+
+    private let service: String
+    private let ready: Int?
+    private let running: RunningJobs
+    private let metrics: MetricSamples
+
+    /// - Parameters:
+    ///   - ready: The messages in the service's queue that no worker holds; nil if that is unknown.
+    ///   - running: With the prefetched events.
+    ///   - metrics: Those of all workers.
+    package init(of service: String, ready: Int?, running: RunningJobs, metrics: MetricSamples) {
+        self.service = service
+        self.ready = ready
+        self.running = running
+        self.metrics = metrics
+    }
+
+    // MARK: - Backlog
+
+    /// How long the handler with the longest job has run.
+    package var longestRun: Duration {
+        .milliseconds(running.jobs.filter { $0.waitsFor == nil }.compactMap(\.runningMs).max() ?? 0)
+    }
+
+    /// Nil if the service keeps up.
+    package var backlog: String? {
+        // The age of an event includes the time for which it has run.
+        guard let ready, ready > 0, let wait = age.map({ $0 - longestRun }), wait > Self.maxWait else { return nil }
+        return
+            "a backlog of \(counted(ready, "event")); the oldest event has been waiting for at least \(wait.shortText)"
+            + (obstacle.map { ", because \($0)" } ?? "")
+    }
+
+    /// - Parameter isScalable: Whether `orderctl scale` can start its workers.
+    func backlogWarning(workers: Int, isScalable: Bool) -> Finding? {
+        guard let backlog else { return nil }
+        let remedy: String =
+            if obstacle == nil {
+                isScalable
+                    ? "orderctl scale \(service)=\(workers + 1)"
+                    : "orderctl services  # start another worker of \(service)"
+            } else if unavailableServers.isEmpty, rateLimit == Self.limitPerWorker {
+                "orderctl jobs list \(service)  # raise the limit, or add a worker, because each has its own"
+            } else {
+                "orderctl jobs list \(service)  # further workers do not help"
+            }
+        return .warning(service, backlog, remedy)
+    }
+
+    /// The youngest job came from the head of the queue, whereas the oldest can be a retry. Workers before 1.8.0 report only that.
+    private var age: Duration? {
+        running.workers.compactMap(\.youngestAgeMs).min().map { .milliseconds($0) }
+            ?? metrics.max("worker_oldest_event_seconds").map { .seconds($0) }
+    }
+
+    /// Nil if only the number of workers limits the service.
+    private var obstacle: String? {
+        if isQueueStalled { return unavailableServers.map { "\($0) is unavailable" }.joined(separator: " and ") }
+        if running.waitForRoom(of: service) != nil { return "\(service).dead is full" }
+        return rateLimit.map { "it is at a rate limit (\($0))" }
+    }
+
+    /// The name of the limit, if at least half of the jobs wait for one.
+    private var rateLimit: String? {
+        let jobs: [Job] = running.jobs.filter { $0.waitsFor == CircuitBreaker.Wait.Cause.rateLimit.rawValue }
+        return jobs.count * 2 >= running.jobs.count ? jobs.first.map { $0.rateLimit ?? "name unknown" } : nil
+    }
+
+    // MARK: - Outages
+
+    /// According to the circuit breakers, which stay open until a call succeeds.
+    package var unavailableServers: [String] { Set(metrics.labels("transport", of: "circuit_breaker_open")).sorted() }
+
+    /// For example `60 events wait for smtp`. It leaves out those in retry queues, and is nil if there are no others.
+    package var waitForServer: String? {
+        guard stalledJobs > 0 else { return nil }
+        let count: Int = isQueueStalled ? running.held.count + (ready ?? 0) : stalledJobs
+        return "\(ready == nil ? "at least " : "")\(counted(count, "event")) \(count == 1 ? "waits" : "wait") for "
+            + unavailableServers.joined(separator: " or ")
+    }
+
+    /// What is known about an outage during which no event waits.
+    package var lastFailure: String { running.lastFailure ?? "the last call failed" }
+
+    private var stalledJobs: Int {
+        guard !unavailableServers.isEmpty else { return 0 }
+        if unavailableServers.contains("database") { return running.jobs.count }
+        return running.workers.reduce(0) { sum, worker in
+            sum + (worker.stalledJobs ?? worker.jobs.count { $0.waitsFor == CircuitBreaker.Wait.Cause.server.rawValue })
+        }
+    }
+
+    /// A service can have other jobs that still pass, such as text messages while the mail server is down.
+    private var isQueueStalled: Bool { stalledJobs * 2 > running.jobs.count }
+}
+
+extension ServiceLoad {
+    /// One line for each service whose events wait for a server, such as `notification: 60 events wait for smtp`.
+    package static func waitsForServers(of services: [String], _ client: ServiceClient) async -> [String] {
+        var lines: [String] = []
+        for service in services {
+            var metrics = MetricSamples()
+            for address in client.addresses(of: service) {
+                if let samples = await client.metrics(at: address, timeout: .seconds(2)) { metrics.add(samples) }
+            }
+            guard metrics.sum("circuit_breaker_open") > 0 else { continue }
+            let ready: Int?? = await withTimeout(.seconds(5)) {
+                try? await QueueReader.with(client.location) { try await $0.counts(of: service)?.ready }
+            }
+            let running: RunningJobs = await client.runningJobs(of: service, withPrefetched: true, within: .seconds(2))
+            let load = ServiceLoad(of: service, ready: ready ?? nil, running: running, metrics: metrics)
+            if let wait = load.waitForServer { lines.append("\(service): \(wait)") }
+        }
+        return lines
+    }
+}
