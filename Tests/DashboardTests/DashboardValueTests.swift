@@ -27,6 +27,19 @@ struct DashboardValueTests {
         #expect(result.cause == cause && result.values == values)
     }
 
+    @Test(
+        "the title of a group keeps what its errors share",
+        arguments: [
+            (["(450 4.2.1 Busy for 7 seconds)", "(450 4.2.1 Busy for 90 seconds)"], "(450 4.2.1 Busy for … seconds)"),
+            ([#"no "a b" in "c""#, #"no "a b" in "d e""#], #"no "a b" in …"#),
+            (["550 … is gone", "550 7 is gone"], "550 … is gone"), (["error 7"], "error 7"),
+            (["unknown product A", "unknown products A, B"], "unknown product …"),
+        ]
+    )
+    func title(errors: [String], expected: String) {
+        #expect(FailureGroup.title(of: Set(errors), cause: FailureGroup.generalized(errors[0]).cause) == expected)
+    }
+
     @Test("metrics are summed over instances, and a quantile covers only the time between two reads")
     func metrics() {
         func text(_ fast: Int, _ slow: Int) -> String {

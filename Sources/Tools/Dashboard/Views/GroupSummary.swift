@@ -36,10 +36,10 @@ struct GroupSummary {
         reason = Self.explanation(of: group.reason)
         from = (group.letters.first?.lastFailedAt ?? "").readableTime
         to = (group.letters.last?.lastFailedAt ?? "").readableTime
-        let frequent = group.values.prefix(3).map { $0.count == 1 ? $0.text : "\($0.text) × \($0.count)" }
-        let rest = group.values.count > 3 ? ["…"] : []
-        // The exact error contains the values already.
-        values = cause == group.cause ? (frequent + rest).joined(separator: ", ") : ""
+        // The title contains the values that all messages share.
+        let hidden = group.values.filter { group.title == group.cause || $0.count < group.letters.count }
+        let frequent = hidden.prefix(3).map { $0.count == 1 ? $0.text : "\($0.text) × \($0.count)" }
+        values = (frequent + (hidden.count > 3 ? ["…"] : [])).joined(separator: ", ")
         hasValues = !values.isEmpty
     }
 

@@ -17,11 +17,8 @@ package struct FailureGroup: Sendable {
     /// The values that `…` stands for, with their counts, most frequent first.
     package let values: [(text: String, count: Int)]
 
-    /// The cause, or the exact error if all messages have the same one.
-    package var title: String {
-        let error = letters.first?.error
-        return letters.allSatisfy { $0.error == error } ? error ?? cause : cause
-    }
+    /// The error, with `…` only in place of the words that differ between the messages.
+    package let title: String
 
     /// Groups messages by reason, type and error, largest group first.
     package static func groups(_ letters: [DeadLetter]) -> [FailureGroup] {
@@ -50,7 +47,8 @@ package struct FailureGroup: Sendable {
                     cause: key.cause,
                     letters: group.letters.sorted { ($0.lastFailedAt ?? "", $0.key) < ($1.lastFailedAt ?? "", $1.key) },
                     values: group.values.sorted { ($1.value, $0.key) < ($0.value, $1.key) }
-                        .map { (text: $0.key, count: $0.value) }
+                        .map { (text: $0.key, count: $0.value) },
+                    title: title(of: Set(group.letters.compactMap(\.error)), cause: key.cause)
                 )
             }
             .sorted { ($1.letters.count, $0.id) < ($0.letters.count, $1.id) }
@@ -63,22 +61,39 @@ package struct FailureGroup: Sendable {
         if let message = InventoryMessage(error), message.kind == .unknownProduct {
             return (unknownProduct, message.skus)
         }
-        var values: [String] = []
-        func placeholder(for value: some StringProtocol) -> String {
-            values.append(String(value))
-            return "…"
-        }
+        let words: [Word] = words(in: error)
+        return (words.map { $0.value == nil ? $0.text : "…" }.joined(), words.compactMap(\.value))
+    }
+
+    /// What errors with the same cause have in common.
+    static func title(of errors: Set<String>, cause: String) -> String {
+        guard errors.count > 1 else { return errors.first ?? cause }
+        guard cause != unknownProduct else { return cause }
+        let all: [[String]] = errors.map { words(in: $0).map(\.text) }
+        guard all.allSatisfy({ $0.count == all[0].count }) else { return cause }
+        return all[0].enumerated().map { index, word in all.allSatisfy { $0[index] == word } ? word : "…" }.joined()
+    }
+
+    /// A word, a space or a quoted text.
+    private struct Word {
+        let text: String
+        /// Nil unless it can differ between errors with the same cause.
+        var value: String?
+    }
+
+    private static func words(in error: String) -> [Word] {
         let parts = error.split(separator: "\"", omittingEmptySubsequences: false)
-        let cause = parts.enumerated()
-            .map { index, part in
-                if !index.isMultiple(of: 2), index < parts.count - 1 { return placeholder(for: part) }
-                return part.split(separator: " ", omittingEmptySubsequences: false)
+        return parts.enumerated()
+            .flatMap { index, part -> [Word] in
+                if !index.isMultiple(of: 2), index < parts.count - 1 {
+                    return [Word(text: "\"\(part)\"", value: String(part))]
+                }
+                let words: [[Word]] = part.split(separator: " ", omittingEmptySubsequences: false)
                     .map { word in
                         let isValue = word.utf8.contains { (0x30...0x39).contains($0) || $0 == UInt8(ascii: "@") }
-                        return isValue ? placeholder(for: word) : String(word)
+                        return [Word(text: String(word), value: isValue ? String(word) : nil)]
                     }
-                    .joined(separator: " ")
+                return Array(words.joined(separator: [Word(text: " ")]))
             }
-        return (cause.joined(), values)
     }
 }

@@ -49,7 +49,7 @@ package struct RetryGroups: Sendable {
             .append(error)
         }
         return errors.map { key, errors in
-            let cause: String = Set(errors).count == 1 ? errors[0] : key.cause
+            let cause: String = FailureGroup.title(of: Set(errors), cause: key.cause)
             return Group(service: service, count: errors.count, type: key.type, cause: cause, example: errors[0])
         }
     }

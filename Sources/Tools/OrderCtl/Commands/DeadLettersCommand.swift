@@ -55,7 +55,7 @@ struct DeadLettersCommand: AsyncParsableCommand {
             var table = Table("MESSAGES", "CAUSE", "TYPE", "REASON", "FIRST", "LAST")
             for row in rows {
                 let times = [row.firstFailedAt, row.lastFailedAt].map { $0 ?? "-" }
-                table.add(["\(row.count)", row.cause.shortened(to: 80), row.type, row.reason] + times)
+                table.add(["\(row.count)", row.cause.shortened(to: 120), row.type, row.reason] + times)
             }
             Console.line(table.text)
         }
