@@ -28,10 +28,9 @@ package struct Scaling {
             throw CommandError.settings("Another version of `orderctl up` runs in \(directory); restart it.")
         }
         for request in requests where !services.contains(request.service) {
-            let suggestion: String = serviceSuggestion(for: request.service, among: services)
             throw CommandError.usage(
                 "unknown service \(request.service); the system in \(directory) has \(services.joined(separator: ", "))."
-                    + (suggestion.isEmpty ? " To add a new service, restart `orderctl up`." : suggestion)
+                    + advice(onUnknown: request.service, among: services)
             )
         }
         if requests.contains(where: { $0.service == ProgramFolder.webhooks && $0.count > 0 }), !before.hasEndpoint {
@@ -84,6 +83,17 @@ package struct Scaling {
             .map {
                 "\($0.service) is not stopped: a worker that was started by hand (\($0.process)) still handles its events."
             }
+    }
+
+    private func advice(onUnknown service: String, among services: [String]) -> String {
+        if ProgramFolder.own.builtServices().contains(service) {
+            return " To add a new service, restart `orderctl up`."
+        }
+        let suggestion: String = serviceSuggestion(for: service, among: services)
+        guard suggestion.isEmpty else { return suggestion }
+        return
+            " `orderctl up` needs a program \(service)-worker, beside orderctl or given with --program. To scale a service in "
+            + "another language, start more of its processes yourself."
     }
 
     private func runningSystem() throws(CommandError) -> UpFile {

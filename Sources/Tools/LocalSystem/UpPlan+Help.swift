@@ -28,13 +28,22 @@ extension UpPlan {
             let version: String = await output(of: path, "--version", environment: environment).first ?? ""
             guard let service = version.prefixMatch(of: /(\S+)-worker\s/).map({ String($0.1) }), service.isServiceName
             else {
-                throw CommandError.usage("--program: \(path) does not exist, or is not a worker. \(version)")
+                throw CommandError.usage("--program: \(path) \(problem(of: path, firstLine: version))")
             }
             guard !["orders", "order-service", "dashboard", BrokerLogins.operatorName].contains(service),
                 folder.added.updateValue(path, forKey: service) == nil
             else { throw CommandError.usage("--program: the name \(service) of \(path) is taken.") }
         }
         return folder
+    }
+
+    private static func problem(of program: FilePath, firstLine: String) -> String {
+        guard program.exists else { return "does not exist." }
+        // The dynamic loader reports a missing library in this form.
+        if firstLine.hasPrefix("\(program): error") { return "cannot start. \(firstLine)" }
+        return
+            "is not a worker. It must be an executable that is built with ServiceKit, or a link to webhooks-worker that is named "
+            + "<service>-worker. Start a program in another language yourself; see \"Use another language\" in Guides/Services.md."
     }
 
     private static func output(of program: FilePath, _ flag: String, environment: [String: String]) async -> [String] {

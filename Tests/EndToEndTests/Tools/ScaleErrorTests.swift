@@ -28,6 +28,22 @@ struct ScaleErrorTests {
         }
     }
 
+    @Test("scale and up say what a service in another language needs", .broker)
+    func otherLanguage() async throws {
+        try await OrderSystem.run { system in
+            let scale = try await system.orderctl("scale", "counter=2")
+            #expect(scale.exit == .code(64) && scale.error.contains("start more of its processes yourself"), "\(scale)")
+        }
+        try await Terminals.run { shop in
+            try await shop.paste(#"printf '#!/usr/bin/python3\n1/0\n' >a.py; chmod +x a.py"#)
+            let up = try await shop.orderctl("up", "--program", "a.py")
+            #expect(
+                up.exit == .code(64) && up.error.contains("webhooks-worker") && !up.error.contains("Traceback"),
+                "\(up)"
+            )
+        }
+    }
+
     @Test("with programs that were started by hand, scale says so, and retire names only what exists", .broker)
     func startedByHand() async throws {
         try await Terminals.run { shop in
