@@ -186,7 +186,7 @@ let package = Package(
         .executableTarget(
             name: "Examples",
             dependencies: ["Curl", "OrderEvents", "ServiceKit", hummingbird, metrics],
-            exclude: ["counter.py", "shipping.py", "stripe_webhooks.py"],
+            exclude: ["counter.py", "shipping.py", "stripe_webhooks.py", "tally.py"],
             packageAccess: false,
             swiftSettings: settings
         ),

@@ -9,7 +9,7 @@ import Testing
 struct DocumentationTests {
     private static let byHand = "## One terminal per program"
 
-    private static let shortPython = "## Use another language"
+    private static let shortPython = "### Consume the queue yourself"
     private static let python = "### Add retries and results"
 
     static func page(_ name: String) throws -> DocumentationPage {
@@ -22,7 +22,8 @@ struct DocumentationTests {
             try await PageWalk.run(
                 DocumentationPage().without(Self.byHand),
                 Self.page("Guides/Troubleshooting"),
-                Self.page("Guides/Services").without(Self.shortPython).without(Self.python),
+                Self.page("Guides/Services").without("## Use another language").without(Self.shortPython)
+                    .without(Self.python),
                 Self.page("Guides/Orders"),
                 Self.page("Guides/Stock"),
                 Self.page("Guides/Reports"),

@@ -1,0 +1,28 @@
+import base64
+import hmac
+import json
+import os
+import sqlite3
+from http.server import BaseHTTPRequestHandler, HTTPServer
+
+key: bytes = base64.b64decode(os.environ["TALLY_SECRET"].removeprefix("whsec_"))
+store = sqlite3.connect("tally.db")
+store.execute("CREATE TABLE IF NOT EXISTS orders (event_id TEXT PRIMARY KEY, order_id TEXT)")
+
+
+class Handler(BaseHTTPRequestHandler):
+    def do_POST(self) -> None:
+        event_id, body = self.headers["webhook-id"], self.rfile.read(int(self.headers["Content-Length"]))
+        signed = f"{event_id}.{self.headers['webhook-timestamp']}.".encode() + body
+        expected = "v1," + base64.b64encode(hmac.digest(key, signed, "sha256")).decode()
+        if not any(hmac.compare_digest(expected, s) for s in self.headers.get("webhook-signature", "").split()):
+            return self.send_error(401)
+        # The id is stored with the effect, so an event that arrives again changes nothing.
+        with store:
+            store.execute("INSERT OR IGNORE INTO orders VALUES (?, ?)", (event_id, json.loads(body)["subject"]))
+        print("Orders:", store.execute("SELECT COUNT(*) FROM orders").fetchone()[0])
+        self.send_response(204)  # only after the commit
+        self.end_headers()
+
+
+HTTPServer(("127.0.0.1", 9000), Handler).serve_forever()
