@@ -42,6 +42,7 @@ extension DashboardPages {
             lists.append(
                 JobTables.List(
                     list,
+                    references: await orderReferences.references(of: list.jobs, client),
                     previous: page > 1 ? query(page: page - 1) : nil,
                     next: list.hasMore && page < lastPage ? query(page: page + 1) : nil
                 )
@@ -99,6 +100,7 @@ struct JobTables {
         let subject: String?
         /// Not shortened, so that a reader can search for it.
         let fullSubject: String?
+        let reference: String?
         /// The page for a subject that is an id.
         let link: String?
         /// The job's own page.
@@ -158,11 +160,11 @@ struct JobTables {
 }
 
 extension JobTables.List {
-    init(_ list: JobList, previous: String?, next: String?) {
+    init(_ list: JobList, references: [String: String], previous: String?, next: String?) {
         self.previous = previous
         self.next = next
         rows = list.jobs.map { job in
-            let id: String? = job.subject.flatMap { UUIDv7($0) }?.description
+            let id: String? = job.orderID
             return JobTables.Row(
                 service: job.service,
                 id: job.id,
@@ -170,6 +172,7 @@ extension JobTables.List {
                 type: job.type,
                 subject: id?.shortID ?? job.subject,
                 fullSubject: job.subject,
+                reference: id.flatMap { references[$0] },
                 link: PageAddress.subject(job.subject, of: job.type),
                 jobLink: PageAddress.job(job.id, at: job.service, subject: job.subject),
                 cells: JobCell.cells(of: job, at: .now),

@@ -29,6 +29,9 @@ package struct Job: Codable, Sendable {
     package var isRepeating: Bool?
     package var lastResult: Journey.Entry?
 
+    /// The subject, if it can be the id of an order.
+    package var orderID: String? { subject.flatMap { UUIDv7($0) }?.description }
+
     /// As lists show it.
     var masked: Job {
         var job: Job = self

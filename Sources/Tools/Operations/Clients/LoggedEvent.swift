@@ -71,7 +71,7 @@ package struct LoggedEvent: Encodable, Sendable {
 /// The filter of `GET /events`.
 package struct EventQuery: Codable, Equatable {
     var type: String?
-    var subject: String?
+    package var subject: String?
     var since: String?
     package var until: String?
 
@@ -119,7 +119,7 @@ extension ServiceClient {
         Pages(after: id) { id throws(CommandError) in try await events(query, after: id, limit: LoggedEvent.pageSize) }
     }
 
-    func firstEvent(_ query: EventQuery, after id: String? = nil) async throws(CommandError) -> LoggedEvent? {
+    package func firstEvent(_ query: EventQuery, after id: String? = nil) async throws(CommandError) -> LoggedEvent? {
         try await events(query, after: id, limit: 1).events.first
     }
 

@@ -94,6 +94,22 @@ extension ServiceClient {
     /// The URL of an order's journey as server-sent events.
     package func journeyStream(ofOrder id: String) -> String { "\(location.orderService)/orders/\(id)/events" }
 
+    /// The newest orders with a reference. The order service would take an empty one for no filter.
+    func orders(
+        withReference text: String,
+        withJourneys: Bool = false,
+        limit: Int
+    ) async throws(CommandError) -> ListedOrder.Page {
+        let reference: String = text.withoutOuterSpaces
+        guard reference.isOneLine(limit: String.maxIdentifierLength) else {
+            return ListedOrder.Page(orders: [], next: nil)
+        }
+        let page = try await orders([.reference: reference], withJourneys: withJourneys, limit: limit)
+        // An order service from before references ignores the filter.
+        let matches: [ListedOrder] = page.orders.filter { $0.order.reference != nil }
+        return ListedOrder.Page(orders: matches, next: matches.isEmpty ? nil : page.next)
+    }
+
     /// Reads a page of orders, newest first.
     package func orders(
         _ filters: OrderFilter.Values,

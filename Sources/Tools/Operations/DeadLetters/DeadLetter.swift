@@ -73,6 +73,23 @@ package struct DeadLetter: Hashable, Sendable {
     }
 }
 
+extension DeadLetter {
+    /// A discarded message, which is in no queue.
+    package init(_ details: MessageDetails) {
+        let message = details.message(exchange: details.exchange, routingKey: details.routingKey)
+        self.init(
+            Delivery(
+                tag: DeliveryTag(epoch: 0, number: 0),
+                wasRedelivered: false,
+                exchange: message.exchange,
+                routingKey: message.routingKey,
+                properties: message.properties,
+                body: message.body
+            )
+        )
+    }
+}
+
 /// An entry of `dead-letters list`, without the message.
 extension DeadLetter: Encodable {
     private enum CodingKeys: CodingKey {

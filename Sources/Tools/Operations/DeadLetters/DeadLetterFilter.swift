@@ -10,6 +10,8 @@ package struct DeadLetterFilter: Hashable, Sendable {
     package var error: String?
     /// Measured from the last failure.
     package var olderThan: Duration?
+    /// The ids of the orders.
+    package var orders: [String]?
 
     package init(
         id: String? = nil,
@@ -27,6 +29,7 @@ package struct DeadLetterFilter: Hashable, Sendable {
 
     package func selects(_ letter: DeadLetter, now: Timestamp = .now) -> Bool {
         if let id, letter.id != id { return false }
+        if let orders, letter.orderID.map(orders.contains) != true { return false }
         if let type, letter.type != type { return false }
         if let reason, letter.reason != reason { return false }
         if let error, letter.error?.lowercased().contains(error.lowercased()) != true { return false }

@@ -60,19 +60,3 @@ extension RepairStore {
         }
     }
 }
-
-extension DeadLetter {
-    fileprivate init(_ details: MessageDetails) {
-        let message = details.message(exchange: details.exchange, routingKey: details.routingKey)
-        self.init(
-            Delivery(
-                tag: DeliveryTag(epoch: 0, number: 0),
-                wasRedelivered: false,
-                exchange: message.exchange,
-                routingKey: message.routingKey,
-                properties: message.properties,
-                body: message.body
-            )
-        )
-    }
-}

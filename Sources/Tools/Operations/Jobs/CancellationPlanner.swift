@@ -26,7 +26,7 @@ struct CancellationPlanner {
         facts = JobPlaceFacts(service: service)
 
         var selection = selection
-        selection.subject = try await selection.resolvedSubject(receipts, client)
+        selection.subject = try await subject(of: selection)
         let stored: JobCancellation.Candidates = try await receipts.candidates(selection)
         if let timer = stored.timers.first(where: \.isRepeating) {
             throw CommandError.negativeResult(
@@ -55,6 +55,16 @@ struct CancellationPlanner {
         plan.report.notes.append(
             "If the handler is one of onExternalWithoutReceipt, it must read the receipt itself to skip a canceled job."
         )
+    }
+
+    private func subject(of selection: JobCancellation.Selection) async throws -> String? {
+        guard let subject = selection.subject, let type = selection.type else { return selection.subject }
+        let name = try await OrderName(subject, client, verifiesID: true) {
+            if try await client.firstEvent(EventQuery(type: type, subject: subject)) != nil { return true }
+            return try await !receipts.candidates(.init(type: type, subject: subject, since: nil, until: nil)).timers
+                .isEmpty
+        }
+        return try name.onlySubject()
     }
 
     private mutating func select(_ id: String, timer: Candidate?, _ stored: JobCancellation.Candidates) async throws {

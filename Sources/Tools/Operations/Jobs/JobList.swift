@@ -110,17 +110,17 @@ package struct JobList: Sendable {
         return list
     }
 
-    /// A selection for each order that has the subject as its reference, or as its id in capitals.
+    /// A selection for each order that has the subject as its reference, or as its id in capitals. Unlike ``OrderName``, a list
+    /// has room for every meaning of a name.
     private mutating func ordersNamed(by selection: Selection, _ client: ServiceClient) async -> [Selection] {
         guard let subject = selection.subject else { return [] }
         var ids: Set<String> = Set([UUIDv7(subject)?.description].compactMap(\.self))
         do {
-            let page = try await client.orders([.reference: subject], limit: Self.maxOrders)
+            let page = try await client.orders(withReference: subject, limit: Self.maxOrders)
             ids.formUnion(page.orders.map(\.order.id))
             if page.next != nil { notes.append("Older orders with this reference are left out; search for their ids.") }
         } catch {
-            // The order service refuses a text that cannot be a reference.
-            if error.code != CommandError.negativeResult.code, ids.isEmpty {
+            if ids.isEmpty {
                 notes.append("It is unknown whether the subject is the reference of an order. \(error)")
             }
         }

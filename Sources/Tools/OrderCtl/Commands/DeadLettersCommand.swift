@@ -1,5 +1,6 @@
 import ArgumentParser
 import Operations
+import OrderEvents
 import RabbitMQ
 import SystemPackage
 
@@ -17,10 +18,19 @@ struct DeadLettersCommand: AsyncParsableCommand {
             abstract: "Lists dead letters; every message stays in the queue."
         )
         @OptionGroup var options: DeadLetterOptions
+        @Flag(help: "Add a column with each order's reference, or its id if it has none.") var wide: Bool = false
 
         func run() async throws {
             let letters = try await options.read()
-            if options.location.json { try Console.json(letters) } else { Console.line(letters.text) }
+            guard !options.location.json else { return try Console.json(letters) }
+            guard wide else { return Console.line(letters.text) }
+            let orders = OrderReferences(timeout: .seconds(30))
+            Console.line(
+                letters.text(
+                    references: await orders.references(of: letters, ServiceClient(try await options.location.locate()))
+                )
+            )
+            if let note = await orders.note { Console.error(note) }
         }
     }
 
@@ -134,7 +144,9 @@ struct DeadLettersCommand: AsyncParsableCommand {
         @OptionGroup var options: DeadLetterOptions
 
         func validate() throws {
-            guard options.id != nil else { throw ValidationError("edit requires --id") }
+            guard options.id != nil || options.order != nil else {
+                throw ValidationError("edit requires --id or --order")
+            }
         }
 
         func run() async throws {
@@ -145,8 +157,16 @@ struct DeadLettersCommand: AsyncParsableCommand {
                     throw CommandError.usage("The body is larger than \(OutgoingMessage.maxBodySize >> 20) MiB.")
                 }
             }
-            guard let letter = try await options.read().first else {
-                throw CommandError.negativeResult("\(options.service) has no dead letter \(options.id ?? "").")
+            let letters = try await options.read(toChange: true)
+            guard let letter = letters.first else {
+                throw CommandError.negativeResult(
+                    "\(options.service) has no dead letter \(options.id ?? "of this order")."
+                )
+            }
+            guard letters.allSatisfy({ $0.key == letter.key }) else {
+                throw CommandError.negativeResult(
+                    "The order has several dead letters; choose one with --id:\n\(letters.text)"
+                )
             }
             let location: SystemLocation = try await options.location.locate()
             location.warnOfOwnRepairs()
@@ -166,12 +186,18 @@ struct DeadLettersCommand: AsyncParsableCommand {
             abstract: "Returns a service's messages to its dead-letter queue if they were discarded in the past week."
         )
         @Argument(help: "The service, for example inventory.", transform: textArgument) var service: String
+        @Option(help: "Only events of the order with this id or reference.", transform: textArgument) var order: String?
         @OptionGroup var location: LocationOptions
 
         func run() async throws {
-            let count = try await location.locate()
+            let system: SystemLocation = try await location.locate()
+            let id: String? =
+                if let order { try await OrderName.id(of: order, ServiceClient(system)).description } else { nil }
+            let count =
+                try await system
                 .withRepair { repair in
                     let discarded = try await repair.store.discarded(of: service, limit: .max)
+                        .filter { id == nil || DeadLetter($0.message).orderID == id }
                     try await repair.restore(discarded)
                     return discarded.count
                 }
@@ -189,7 +215,7 @@ struct DeadLettersCommand: AsyncParsableCommand {
         @OptionGroup var options: DeadLetterOptions
 
         func validate() throws {
-            guard all || options.filter != DeadLetterFilter() || options.limit != nil else {
+            guard all || options.filter != DeadLetterFilter() || options.order != nil || options.limit != nil else {
                 throw ValidationError("discard requires a filter, or --all to delete all dead letters")
             }
         }
@@ -205,7 +231,7 @@ struct DeadLettersCommand: AsyncParsableCommand {
 
 extension DeadLettersCommand.Replay {
     fileprivate func replayInSteps(_ rate: Int) async throws {
-        let letters = try await options.read()
+        let letters = try await options.read(toChange: true)
         let location = try await options.location.locate()
         let result = try await location.withRepair { repair in
             try await ReplayEngine(store: repair.store, locate: { location })

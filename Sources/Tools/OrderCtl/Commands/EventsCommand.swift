@@ -25,7 +25,26 @@ struct EventsCommand: AsyncParsableCommand {
 
         func run() async throws {
             let client = ServiceClient(try await options.location.locate())
-            let query = options.query(now: .now)
+            let subjects: [String]? = try await options.orderName(client)?.subjects()
+            var query = options.query(now: .now)
+            var events: [LoggedEvent] = subjects == nil ? try await newest(query, client) : []
+            for subject in subjects ?? [] {
+                query.subject = subject
+                events += try await newest(query, client)
+            }
+            if subjects?.count ?? 0 > 1 { events = events.sorted { $0.id < $1.id }.suffix(limit) }
+            guard !options.location.json else { return try Console.json(events) }
+            guard !events.isEmpty else { return Console.line("No events.") }
+            var table = Table("TIME", "ID", "TYPE", "VERSION", "SUBJECT", "STATE")
+            for event in events {
+                let subject = event.subject.isEmpty ? "-" : event.subject
+                table.add(event.time, event.id, event.type, "\(event.version)", subject, event.state)
+            }
+            Console.line(table.text)
+        }
+
+        /// Newest last.
+        private func newest(_ query: EventQuery, _ client: ServiceClient) async throws -> [LoggedEvent] {
             var events: [LoggedEvent] = []
             let pages = Pages<LoggedEvent.Page> { id throws(CommandError) in
                 let count = min(limit - events.count, LoggedEvent.pageSize)
@@ -39,15 +58,7 @@ struct EventsCommand: AsyncParsableCommand {
                 }
                 guard events.count < limit else { break }
             }
-            events.reverse()
-            guard !options.location.json else { return try Console.json(events) }
-            guard !events.isEmpty else { return Console.line("No events.") }
-            var table = Table("TIME", "ID", "TYPE", "VERSION", "SUBJECT", "STATE")
-            for event in events {
-                let subject = event.subject.isEmpty ? "-" : event.subject
-                table.add(event.time, event.id, event.type, "\(event.version)", subject, event.state)
-            }
-            Console.line(table.text)
+            return events.reversed()
         }
     }
 

@@ -43,8 +43,9 @@ struct EventsReplayCommand: AsyncParsableCommand {
         try check("--rate", rate, in: 1...100_000)
     }
 
-    func run() async throws {
+    mutating func run() async throws {
         let location = try await options.location.locate()
+        if let name = try await options.orderName(ServiceClient(location)) { options.order = try name.onlySubject() }
         let including: (Bool, Bool) = (includeDiscarded, includeEdited)
         let replay = EventReplay(
             to: to,

@@ -33,6 +33,7 @@ struct JobsCommand: AsyncParsableCommand {
         )
         var subject: String?
         @Option(help: "Maximum number of jobs in each state.") var limit: Int = 50
+        @Flag(help: "Add a column with each order's reference.") var wide: Bool = false
         @OptionGroup var location: LocationOptions
 
         func validate() throws {
@@ -52,7 +53,11 @@ struct JobsCommand: AsyncParsableCommand {
                 try Console.json(lists.flatMap(\.jobs))
                 for list in lists { for note in list.notes { Console.error("\(list.state.rawValue): \(note)") } }
             } else {
-                Console.line(lists.map(\.text).joined(separator: "\n\n"))
+                let orders = OrderReferences(timeout: .seconds(30))
+                let references: [String: String]? =
+                    wide ? await orders.references(of: lists.flatMap(\.jobs), client) : nil
+                Console.line(lists.map { $0.text(references: references) }.joined(separator: "\n\n"))
+                if let note = await orders.note { Console.error(note) }
                 if state == nil {
                     let title: String = subject == nil ? "Queued" : "Queued, with any subject"
                     Console.line((["", title] + services.map(\.queueSummary)).joined(separator: "\n"))

@@ -23,7 +23,8 @@ struct MessageCommand: ParsableCommand {
                 """
         )
 
-        @Argument(help: "The id of an order. The default is an example.", transform: textArgument) var order: String?
+        @Argument(help: "The id or reference of an order. The default is an example.", transform: textArgument)
+        var order: String?
         @Option(help: "The message.") var kind: CustomerMessage.Kind = .confirmation
         @Option(help: "The email's subject and text, its HTML, or the text message.") var format: Format = .text
         @Option(help: "The language, such as de. The default is the customer's.") var language: String?
@@ -42,7 +43,7 @@ struct MessageCommand: ParsableCommand {
             var message = CustomerMessage(example: kind, metadata: metadataObject)
             if let order {
                 let client = ServiceClient(try await location.locate())
-                message = try await CustomerMessage(kind, about: orderID(order), client)
+                message = try await CustomerMessage(kind, about: OrderName.id(of: order, client), client)
             }
             let (json, warnings) = try await message.render(
                 channel: format == .sms ? "sms" : "email",
@@ -74,7 +75,7 @@ struct MessageCommand: ParsableCommand {
                 """
         )
 
-        @Argument(help: "The id of the order.", transform: textArgument) var order: String
+        @Argument(help: "The order's id or reference.", transform: textArgument) var order: String
         @Option(help: "The message.") var kind: CustomerMessage.Kind = .confirmation
         @Option(help: "An email address to use instead of the customer's. It is not stored.") var to: String?
         @Option(help: "Any text. The message is sent once for each key.") var key: String?
@@ -86,7 +87,7 @@ struct MessageCommand: ParsableCommand {
 
         func run() async throws {
             let client = ServiceClient(try await location.locate())
-            let message = try await CustomerMessage(kind, about: orderID(order), client)
+            let message = try await CustomerMessage(kind, about: OrderName.id(of: order, client), client)
             let result = try await message.resend(to: to, key: key, client)
             guard !location.json else { return Console.line(LogText.escapedJSON(result.json.bytes)) }
             let id: String = result.id

@@ -9,11 +9,11 @@ struct ShipCommand: AsyncParsableCommand {
         abstract: "Marks reserved orders as shipped.",
         discussion: """
             Shipping is final, and repeating it has no effect. The options apply to all orders. If an order does not \
-            exist or is not reserved, the others are still shipped, and the exit code is 1.
+            exist or is not reserved, or a reference is shared, the others are still shipped, and the exit code is 1.
             """
     )
 
-    @Argument(help: "The ids of the orders.", transform: textArgument) var orders: [String]
+    @Argument(help: "The ids or references of the orders.", transform: textArgument) var orders: [String]
     @Option(help: "The name of the carrier.") var carrier: String?
     @Option(help: "The carrier's number of the parcel.") var trackingNumber: String?
     @Option(help: "The http or https address at which the customer can track the parcel.") var trackingURL: String?
@@ -25,8 +25,8 @@ struct ShipCommand: AsyncParsableCommand {
         try await client.checkLiveness()
         var failures: [String] = []
         for order in orders {
-            do throws(CommandError) {
-                let id = try orderID(order)
+            do {
+                let id = try await OrderName.id(of: order, client)
                 let shipped = try await client.shipOrder(
                     id,
                     carrier: carrier,
@@ -40,7 +40,7 @@ struct ShipCommand: AsyncParsableCommand {
                     Console.error("Warning: order \(id) is \(payment.status.rawValue).")
                 }
                 Console.line(location.json ? LogText.escapedJSON(shipped.json.bytes) : "Order \(id) \(text).")
-            } catch {
+            } catch let error as CommandError {
                 failures.append("\(order): \(error.message)")
                 guard error.code == CommandError.negativeResult.code else {
                     throw failures.dropLast().reduce(error) { $0.adding($1) }

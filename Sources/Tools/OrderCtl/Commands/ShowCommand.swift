@@ -54,15 +54,14 @@ struct ShowCommand: AsyncParsableCommand {
     }
 
     /// If several orders have the reference, lists them and throws.
-    private func find(_ text: String, _ client: ServiceClient) async throws(CommandError) -> ListedOrder {
-        if let id = UUIDv7(text), let order = try await client.order(id) { return try order.decoded() }
-        let page = try await client.orders([.reference: text], withJourneys: true, limit: 50)
-        let matches = page.orders
+    private func find(_ text: String, _ client: ServiceClient) async throws -> ListedOrder {
+        let name = try await OrderName(text, client, verifiesID: true)
+        let matches = name.orders
         guard let newest = matches.first else {
             let hint: String = text.contains("@") ? " To search for an address, use `orderctl orders --email`." : ""
-            throw .negativeResult("Order \(text) does not exist.\(hint)")
+            throw CommandError.negativeResult("Order \(text) does not exist.\(hint)")
         }
-        guard matches.count > 1 || page.next != nil else { return newest }
+        guard matches.count > 1 || name.hasMore else { return newest }
         if location.json {
             let json = JSONWriter.object { $0.member("orders", JSONValue.array(matches.map(\.json))) }
             Console.line(LogText.escapedJSON(json))
@@ -74,8 +73,8 @@ struct ShowCommand: AsyncParsableCommand {
             }
             Console.line(table.text)
         }
-        let count = (page.next == nil ? "" : "More than ") + counted(matches.count, "order")
-        throw .negativeResult("\(count) have the reference \(text). To show one of them, give its id.")
+        let count = (name.hasMore ? "More than " : "") + counted(matches.count, "order")
+        throw CommandError.negativeResult("\(count) have the reference \(text). To show one of them, give its id.")
     }
 
     /// The fields of the order without its lines and its journey.

@@ -1,11 +1,13 @@
 import ArgumentParser
 import Operations
+import OrderEvents
 import RabbitMQ
 import ServiceKit
 
 struct DeadLetterOptions: ParsableArguments {
     @Argument(help: "The service, for example inventory.") var service: String
     @Option(help: "Only the event with this id.") var id: String?
+    @Option(help: "Only events of the order with this id or reference.", transform: textArgument) var order: String?
     @Option(help: "Only events of this type.") var type: String?
     @Option(help: "Only messages with this reason: exhausted, permanent, undecodable, rejected or delivery-limit.")
     var reason: String?
@@ -34,21 +36,41 @@ struct DeadLetterOptions: ParsableArguments {
         )
     }
 
+    /// The filter with the orders of `--order`.
+    private func completeFilter(toChange: Bool) async throws -> DeadLetterFilter {
+        guard let order else { return filter }
+        let name = try await OrderName(order, ServiceClient(location.locate())).existing()
+        var filter: DeadLetterFilter = filter
+        filter.orders = toChange ? [try name.onlySubject()] : name.subjects()
+        return filter
+    }
+
     /// Reads the matching dead letters, and leaves them in their queue.
-    func read() async throws -> [DeadLetter] {
-        let filter = filter
+    func read(toChange: Bool = false) async throws -> [DeadLetter] {
+        let filter = try await completeFilter(toChange: toChange)
         let letters = try await withQueue { queue, location in
             try await queue.read(limit: 200_000, with: location.broker)
         }
         let selected: [DeadLetter] = letters.filter { filter.selects($0) }
-        if selected.isEmpty { mentionJobs() }
+        if selected.isEmpty { await explainEmptyResult(among: letters) }
         return Array(selected.sorted { ($0.lastFailedAt ?? "") < ($1.lastFailedAt ?? "") }.prefix(limit ?? .max))
     }
 
-    private func mentionJobs() {
+    private func explainEmptyResult(among letters: [DeadLetter]) async {
+        if let id = id.flatMap({ UUIDv7($0) })?.description, await isOrder(id, among: letters) {
+            return Console.error(
+                "\(id) is an order, but --id takes the id of an event. Use --order: orderctl dead-letters list \(service) --order \(id)"
+            )
+        }
         Console.error(
             "An event that is running or waits for a retry is not a dead letter; see `orderctl jobs list \(service)`."
         )
+    }
+
+    private func isOrder(_ id: String, among letters: [DeadLetter]) async -> Bool {
+        if letters.contains(where: { $0.orderID == id }) { return true }
+        guard let client = try? await ServiceClient(location.locate()) else { return false }
+        return await withTimeout(.seconds(2)) { (try? await client.order(id)) != nil } ?? false
     }
 
     /// Connects to the broker and waits for other readers. Messages that the body takes but does not settle return to the queue.
@@ -81,6 +103,7 @@ struct DeadLetterOptions: ParsableArguments {
         note: String? = nil,
         _ work: ([DeadLetter], DeadLetterQueue, SystemLocation) async throws -> DeadLetterQueue.Result
     ) async throws {
+        let filter = try await completeFilter(toChange: true)
         let (letters, result) = try await withQueue { queue, location in
             var progress = Progress("dead letters read", total: try await queue.count() ?? 0)
             let letters = try await queue.take(where: { filter.selects($0) }, limit: limit ?? .max) {
@@ -90,7 +113,7 @@ struct DeadLetterOptions: ParsableArguments {
             let result = dryRun ? nil : try await work(letters, queue, location)
             return (letters, result)
         }
-        if letters.isEmpty { mentionJobs() }
+        if letters.isEmpty { await explainEmptyResult(among: []) }
         let (done, failed) = (result?.done ?? 0, result?.failed ?? 0)
         if location.json {
             let ids = letters.map(\.id)

@@ -1,6 +1,4 @@
 import ArgumentParser
-import Operations
-import OrderEvents
 
 /// Parses an argument that can be any text, such as a reference or a SKU.
 ///
@@ -11,14 +9,4 @@ import OrderEvents
     // The parser's message quotes the argument, which `OrderCtl.hidingURLs` then hides.
     guard !text.contains(login) else { throw ValidationError("must not be a URL with a login") }
     return text
-}
-
-/// Parses the id of an order for a command that is final, and therefore accepts no reference.
-func orderID(_ text: String) throws(CommandError) -> UUIDv7 {
-    guard let id = UUIDv7(text) else {
-        throw .negativeResult(
-            "There is no order with the id \"\(text)\". To find the id for a reference, use `orderctl show`."
-        )
-    }
-    return id
 }

@@ -1,7 +1,10 @@
 import Operations
 
 extension [DeadLetter] {
-    var text: String {
+    var text: String { text(references: nil) }
+
+    /// - Parameter references: By the id of the order. They add a column.
+    func text(references: [String: String]?) -> String {
         guard !isEmpty else { return "No dead letters." }
         var table = Table("ID", "TYPE", "REASON", "ATTEMPTS", "LAST FAILED", "ERROR")
         for letter in self {
@@ -13,6 +16,9 @@ extension [DeadLetter] {
                 String((letter.lastFailedAt ?? "-").prefix(40)),
                 (letter.error ?? "-").shortened(to: 80)
             )
+        }
+        if let references {
+            table.insert("ORDER", map { $0.orderID.map { references[$0] ?? $0 } ?? "-" }, after: "TYPE")
         }
         return table.text
     }

@@ -3,7 +3,8 @@ import OrderEvents
 import ServiceKit
 
 extension JobList {
-    var text: String {
+    /// - Parameter references: By the id of the order. They add a column.
+    func text(references: [String: String]?) -> String {
         let headings: [String] =
             switch state {
             case .running: ["WORKER", "FOR", "ACTIVITY"]
@@ -22,6 +23,9 @@ extension JobList {
                 default: [job.dueAt?.text, last ?? (job.isRepeating == true ? "none known" : nil)]
                 }
             table.add(([job.service, job.id, job.type, job.subject, "\(job.attempt)"] + cells).map { $0 ?? "-" })
+        }
+        if let references {
+            table.insert("REFERENCE", jobs.map { $0.orderID.flatMap { references[$0] } ?? "-" }, after: "SUBJECT")
         }
         let rows: [String] = jobs.isEmpty ? (notes.isEmpty ? ["None."] : []) : [table.text]
         return ([title] + rows + notes.map(LogText.escaped)).joined(separator: "\n")

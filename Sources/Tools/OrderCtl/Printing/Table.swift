@@ -5,7 +5,7 @@ import ServiceKit
 
 /// Text in columns, each as wide as its widest cell. Numbers are aligned to the right.
 struct Table {
-    let headings: [String]
+    private(set) var headings: [String]
     private(set) var rows: [[String]] = []
 
     init(_ headings: String...) {
@@ -26,6 +26,13 @@ struct Table {
         rows.append(
             cells.map { LogText.escaped($0.split(whereSeparator: \.isNewline).joined(separator: " ")) }
         )
+    }
+
+    /// Inserts a column with a cell for each row.
+    mutating func insert(_ heading: String, _ cells: [String], after existing: String) {
+        let column: Int = headings.firstIndex(of: existing).map { $0 + 1 } ?? headings.count
+        headings.insert(heading, at: column)
+        for (row, cell) in zip(rows.indices, cells) { rows[row].insert(LogText.escaped(cell), at: column) }
     }
 
     var text: String {

@@ -1,0 +1,59 @@
+import OrderEvents
+import RabbitMQ
+import ServiceKit
+
+/// Finds the shop's references of the orders that jobs or dead letters concern.
+///
+/// Results and failures are kept for 30 s, because an open page is rendered every second.
+package actor OrderReferences {
+    private let timeout: Duration
+    /// By the id of the order; nil if it has no reference.
+    private var known: [String: String?] = [:]
+    private var hasFailed: Bool = false
+    private var expiry: ContinuousClock.Instant = .now
+    /// Says how many references the last call has left out.
+    package private(set) var note: String?
+
+    /// - Parameter timeout: For all requests of one call.
+    package init(timeout: Duration) {
+        self.timeout = timeout
+    }
+
+    /// By the id of the order.
+    package func references(of jobs: [Job], _ client: ServiceClient) async -> [String: String] {
+        expire()
+        return await references(ofOrders: jobs.compactMap(\.orderID), client)
+    }
+
+    /// By the id of the order.
+    package func references(of letters: [DeadLetter], _ client: ServiceClient) async -> [String: String] {
+        expire()
+        for letter in letters {
+            guard let id = letter.orderID, known[id] == nil else { continue }
+            // A payment or a timer does not contain the order. Its own `reference` would be something else.
+            let body = (try? JSONValue(letter.message.body))?.object
+            if body?["id"]?.string == id { known[id] = .some(body?["reference"]?.string) }
+        }
+        return await references(ofOrders: letters.compactMap(\.orderID), client)
+    }
+
+    private func expire() {
+        guard expiry < .now else { return }
+        known = [:]
+        hasFailed = false
+        expiry = .now + .seconds(30)
+    }
+
+    private func references(ofOrders ids: [String], _ client: ServiceClient) async -> [String: String] {
+        let deadline = ContinuousClock.now + timeout
+        for id in ids where known[id] == nil && !hasFailed && .now < deadline {
+            let result: Result<String?, any Error>? = await withTimeout(.seconds(2)) {
+                do { return .success(try await client.order(id)?.reference) } catch { return .failure(error) }
+            }
+            if case .success(let reference) = result { known[id] = .some(reference) } else { hasFailed = true }
+        }
+        let unknown: Int = Set(ids).count { known[$0] == nil }
+        note = unknown == 0 ? nil : "The order service has not returned the references of \(counted(unknown, "order"))."
+        return ids.reduce(into: [:]) { $0[$1] = known[$1] ?? nil }
+    }
+}
