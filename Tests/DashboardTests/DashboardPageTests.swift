@@ -123,7 +123,7 @@ struct DashboardPageTests {
         let service = SystemMonitor.Service(
             name: "export",
             types: ["export.requested"],
-            running: [job],
+            running: RunningJobs(workers: [RunningJobs.Worker(worker: "w", jobs: [job])]),
             workers: 1,
             oldest: .seconds(73)
         )

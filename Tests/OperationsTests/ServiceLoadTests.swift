@@ -22,8 +22,7 @@ struct ServiceLoadTests {
             var worker = RunningJobs.Worker(worker: "w", jobs: [job, job, job, job], prefetched: ["2", "3"])
             worker.youngestAgeMs = youngest.map { $0 * 1_000 }
             worker.stalledJobs = stalled
-            var jobs = RunningJobs()
-            jobs.workers = [worker]
+            let jobs = RunningJobs(workers: [worker])
             let breaker = unavailable.map { "circuit_breaker_open{transport=\"\($0)\"} 1" } ?? ""
             let metrics = MetricSamples("worker_oldest_event_seconds 300\n\(breaker)")
             return ServiceLoad(of: "mail", ready: ready, running: jobs, metrics: metrics)

@@ -26,6 +26,10 @@ package struct RunningJobs: Sendable {
 
     package init() {}
 
+    init(workers: [Worker]) {
+        self.workers = workers
+    }
+
     package var jobs: [Job] { workers.flatMap(\.jobs) }
 
     /// The event id of each message that the workers have listed.
