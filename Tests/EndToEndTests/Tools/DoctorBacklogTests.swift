@@ -12,8 +12,8 @@ struct DoctorBacklogTests {
                 try await shop.startReady("order-service")
                 var worker = try await shop.startReady("notification-worker", server.mailSettings)
                 for _ in 1...100 { try await shop.order("8") }
-                let outage = try await shop.finding("not ready: smtp is unavailable: the mail server")
-                #expect(outage.state == "problem" && outage.detail.contains("the last call failed"))
+                let outage = try await shop.finding("not ready: smtp is unavailable: ")
+                #expect(outage.state == "problem" && outage.detail.contains(/421.*the last call failed/))
                 #expect(!outage.detail.contains(/\{|wait/) && outage.remedy?.contains("curl") == false)
                 try await eventually("jobs groups counts the emails") {
                     try await shop.orderctl("jobs", "groups").error.contains("notification: 100 events wait for smtp")

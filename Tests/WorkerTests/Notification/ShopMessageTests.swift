@@ -43,7 +43,9 @@ struct ShopMessageTests {
             old.templates = try Templates(directory: released)
             for event in TemplateRig.events(about: order) where event.kind != .rejection {
                 let (before, now) = (old.message(about: event, eventID: ""), new.message(about: event, eventID: ""))
-                #expect([before.subject, before.text, before.html] == [now.subject, now.text, now.html])
+                // Text messages now stay within the GSM alphabet.
+                let text = before.channel == .sms ? before.text.replacing("×", with: "x") : before.text
+                #expect([before.subject, text, before.html] == [now.subject, now.text, now.html])
             }
         }
     }
