@@ -8,6 +8,10 @@ import ServiceKit
 /// * `counted_orders`: the category of each order and what it has added, so that it can move to another category.
 /// * `first_orders`: the earliest order of each customer, even if it was rejected or canceled.
 ///
+/// The sums save a report from reading every order. They are committed with the event's receipt, whereas counters in memory
+/// would count a redelivered event twice. A day is the sum of its minutes: the client sends the times at which its days
+/// begin, so the worker's time zone does not matter.
+///
 /// A value of this type holds the rows that one batch of events has read, and its changes to them.
 struct Totals {
     /// A row of `counted_orders`.

@@ -6,6 +6,9 @@ internal import Logging
 /// ``run()`` shows the order of events. It has its own thread, so it can simply wait for each reply. Every wait is a
 /// loop of ``turn(until:)``, which also handles the callers' commands and timeouts and never blocks on the socket: a
 /// broker that does not respond therefore delays no caller beyond its timeout.
+///
+/// `PublisherChannel`, `ConsumerChannel` and `AdminChannel` decide what is sent, and do no I/O. The folder `Wire` has the
+/// socket, TLS and the frames.
 struct Connection<Channel: BrokerChannel>: ~Copyable {
     private let handle: ConnectionHandle<Channel>
     private var channel: Channel

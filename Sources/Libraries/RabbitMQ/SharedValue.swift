@@ -3,6 +3,10 @@
 /// The value is an argument of an auto-delete exchange, to which each consumer binds an exclusive queue. The broker
 /// refuses to declare the exchange with another value until the last of these connections has ended. The argument is
 /// `alternate-exchange`, because the broker compares no other. No message passes through any of them.
+///
+/// The broker is the only thing that workers with different databases share. After a reconnect, a difference causes only a
+/// warning. Otherwise, a consumer with the wrong value that connects first after a restart of the broker would lock out all
+/// others.
 package struct SharedValue: Hashable, Sendable {
     let exchange: ExchangeDeclaration
     /// What a consumer with another value logs and reports as its status.

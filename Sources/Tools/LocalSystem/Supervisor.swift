@@ -12,6 +12,10 @@ import UnixSignals
 
 /// Runs the system: starts the broker, declares exchanges and queues, starts the programs, restarts them if they end,
 /// changes the number of workers, and stops everything.
+///
+/// The workers start before the order service, whose `event.types` needs the types that they handle. Other commands
+/// communicate with `up` through files in its directory. Only its owner can use those, so `up` needs neither a port nor an
+/// API key.
 package actor Supervisor {
     struct Running {
         var process: ChildProcess

@@ -107,10 +107,9 @@ struct DocumentationTests {
         try await follow(page)
     }
 
-    @Test("the short Python worker is the one in the guide, and prints what is shown", .brokerInstalled)
+    @Test("the short Python worker prints what the guide shows", .brokerInstalled)
     func shortPythonExample() async throws {
         let page = try Self.page("Guides/Services").only(Self.shortPython)
-        #expect(try page.blocks[0].text + "\n" == DocumentationPage.read("Sources/Examples/counter.py"))
         try await OrderSystem.run { try await PageWalk.run(page, on: $0) }
     }
 

@@ -125,7 +125,7 @@ struct GeneratedCase: CustomStringConvertible {
     /// The longest pause or retry delay.
     var longestWait: Duration { retryDelays.reduce(policy.maxPause, max) }
 
-    /// How long an event may wait once the server would accept it; `Calls.md` explains the terms.
+    /// How long an event may wait once the server would accept it; `CallScheduler` explains the terms.
     var limit: Duration {
         let greylisted = server.greylists.count { $0.value > policy.maxPause }
         let failing = server.refuses.count { $0.value != .final } + server.refusesOnce.count + greylisted

@@ -5,6 +5,9 @@ internal import Synchronization
 // task's timeout ends.
 
 /// Passes commands from any task to the thread that owns a resource, in the order in which they were accepted.
+///
+/// When it is full, a command fails at once. An actor would not do, because its queue of waiting calls would grow without
+/// limit while the broker is slow.
 final class Mailbox<Command: Sendable>: Sendable {
     /// The result of an offer; only an accepted command is stored.
     enum Offer: Equatable, Sendable {

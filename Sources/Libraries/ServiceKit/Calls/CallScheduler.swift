@@ -3,6 +3,27 @@
 /// ``BreakerState`` and ``CallWindow`` limit the calls, and ``CallVerdict`` decides about a failure. None of these types
 /// has a clock, a lock or a database; ``CircuitBreaker`` provides them, and `CallSimulation` runs them against many
 /// kinds of servers.
+///
+/// An event that uses up no attempts could wait forever, so failed events get every fifth call, and take turns as the probe. Once
+/// the server would accept an event, it is sent within the sum of these times, where *T* is the longest pause of the breaker or the
+/// longest of `retry.delays`:
+///
+/// * 3 *T*
+/// * 4 *T* for each other event that the server refuses in the meantime, because each takes its turns as the probe
+/// * five times what the server needs for the events that are waiting
+///
+/// These numbers come from the simulation, and are not proven. They do not apply to a message that is held after a missing reply.
+/// While more events arrive than a quota permits, chance decides which pass, so the limit applies from the end of that overload.
+///
+/// Bad events delay good ones little more than they would in a worker without breakers, except in these cases:
+///
+/// * Ten or more events fail in a row, and the replies do not name the recipient. That looks like an outage.
+/// * The server was down, or at its quota. The pause can outlast the outage.
+/// * Several workers have a backlog, and the breaker of one opens. It returns its events to the end of the queue.
+/// * The server is nearly at its capacity. Repeats that use no attempt add to its load.
+/// * The events are timers, which stay in the database while failed ones occupy the server's share.
+///
+/// `GeneratedCaseTests` checks both statements; `CALL_CASES=1000` makes it run that many cases.
 struct CallScheduler: Sendable {
     /// The place of one delivery, from its arrival until it leaves the worker.
     struct Ticket: Sendable {

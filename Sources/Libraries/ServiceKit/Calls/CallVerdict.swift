@@ -2,6 +2,9 @@
 ///
 /// A response rarely shows the cause: `400` is the reply to a bad event and to a wrong secret. So **a failure uses up an
 /// attempt only if the server has accepted another event since an earlier failure of this one**, at any instance.
+///
+/// The default retries last only 13 minutes, so if every failure counted, a longer outage would turn all waiting events into
+/// dead letters.
 enum CallVerdict: Equatable {
     case deadLetter
     case attempt

@@ -60,6 +60,8 @@ public struct Program<Settings: Sendable>: Sendable {
         // Databases and mail files contain personal data.
         umask(0o077)
         // A thread that wakes up does not interrupt a running one (`SCHED_BATCH`).
+        // A broker on the same machine can then deliver several messages before the worker runs, which handles them
+        // together.
         clinux_batch_process()
         // For a service's own calls of `print`; the log does not use this buffer.
         clinux_line_buffer_stdout()

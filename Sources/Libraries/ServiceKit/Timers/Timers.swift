@@ -7,6 +7,9 @@ internal import RabbitMQ
 ///
 /// ``TimerRelay`` publishes the due rows. A row stays until its event has a receipt or is a dead letter, so that a backup
 /// contains the timers that are in a queue.
+///
+/// Timers do not wait in the outbox, because that counts its rows every second, which would be too slow with a million
+/// timers.
 enum Timers {
     static let migrations: [Migration] = [
         Migration(

@@ -23,6 +23,9 @@ package struct ServiceTopology: Hashable, Sendable {
     package var deadLetters: String { "\(name).dead" }
 
     /// The delivery limit of retry and dead-letter queues.
+    ///
+    /// By default, RabbitMQ 4 drops a message that was returned 20 times, and each listing of dead letters returns them all.
+    /// RabbitMQ 3.10 has no value for "unlimited".
     package static let unlimitedDeliveries: FieldValue = 2_000_000_000
 
     package static let deadKey = "dead"

@@ -12,6 +12,9 @@ import Synchronization
 ///   failed attempt.
 /// * At ten returns without a crash of its own, a copy with a fresh count replaces the message. This happens before any
 ///   handler runs: otherwise, a worker that crashes on every message would never reach some of them.
+///
+/// A prefetch of 1 would also show which message causes the crashes, and so would storing each event's id before handling
+/// it. But both would slow down all events because of a rare fault.
 package final class PoisonMessages: Sendable {
     /// A lost connection causes one return, and a broker restart two. Three or more may be due to a crash.
     static let suspiciousReturns = 3

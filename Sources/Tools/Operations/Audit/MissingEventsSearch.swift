@@ -5,6 +5,9 @@ import ServiceKit
 ///
 /// An operator would soon ignore a check that raises false alarms. So an event is missing only if nothing else can explain that it
 /// has no receipt, and a service is not checked if one of the explanations cannot be read. The cheap explanations come first.
+///
+/// Reading dead letters hides them from others, so it happens only if the other queues cannot explain the events. The
+/// broker's statistics are up to 10 s old, so the queues are counted twelve times; see ``LossVerdict``.
 struct MissingEventsSearch: Sendable {
     struct Result: Sendable {
         var isChecked: Bool = true

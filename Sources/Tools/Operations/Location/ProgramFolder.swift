@@ -37,7 +37,8 @@ package struct ProgramFolder {
 
     /// The services whose worker has a settings file, `Config/<service>-worker.yaml`, or a built-in one.
     ///
-    /// A worker without this file is an example, or belongs to a service that was deleted.
+    /// A worker without this file is an example, or belongs to a service that was deleted, whose executable stays in `.build`.
+    /// With this rule, adding a service needs no central list.
     package func services(configuredIn configuration: FilePath, environment: [String: String] = [:]) -> [String] {
         let environment = environment.merging(["CONFIG_DIRECTORY": configuration.string]) { $1 }
         return builtServices()
