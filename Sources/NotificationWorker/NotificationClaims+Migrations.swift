@@ -56,6 +56,7 @@ extension NotificationClaims {
                 """
         ),
         .comparingBytes("notification-retention-1", in: ["notification_claims", "notification_closings"]),
+        // The tables `notification_acceptances` and `notification_refusals` are no longer used.
         Migration(
             "notification-5",
             sql: """

@@ -10,7 +10,7 @@ struct DocumentationTests {
     private static let byHand = "## One terminal per program"
 
     private static let shortPython = "### Consume the queue yourself"
-    private static let python = "### Add retries and results"
+    private static let python = "### Retries with an AMQP client"
 
     static func page(_ name: String) throws -> DocumentationPage {
         try DocumentationPage("\(DocumentationPage.folder)/\(name).md")

@@ -18,6 +18,7 @@ struct DoctorBacklogTests {
                 try await eventually("jobs groups counts the emails") {
                     try await shop.orderctl("jobs", "groups").error.contains("notification: 100 events wait for smtp")
                 }
+                #expect(try await shop.finding("notification 92").check == "queued")
                 #expect(try await shop.finding(", because smtp is unavailable").state == "warning")
 
                 await worker.stop()

@@ -23,7 +23,7 @@
 /// * The server is nearly at its capacity. Repeats that use no attempt add to its load.
 /// * The events are timers, which stay in the database while failed ones occupy the server's share.
 ///
-/// `GeneratedCaseTests` checks both statements; `CALL_CASES=1000` makes it run that many cases.
+/// `GeneratedCaseTests` checks the time limit and the delay of good events; `CALL_CASES=1000` runs that many cases.
 struct CallScheduler: Sendable {
     /// The place of one delivery, from its arrival until it leaves the worker.
     struct Ticket: Sendable {

@@ -104,7 +104,7 @@ final class CopyPublisher: Sendable {
         keptEvents.withLock { $0.removeValue(forKey: tag) }
     }
 
-    /// Replaces messages with copies while the worker stops. The broker would count a requeued message as returned, like
+    /// Replaces messages with copies while the worker stops. RabbitMQ before 4.3 would count a requeued message like
     /// one of a worker that has crashed. If it does not confirm a copy, the original is requeued nevertheless.
     func returnToQueue(_ deliveries: [Delivery]) async {
         let deliveries: [Delivery] = deliveries.filter { !consumer.isStale($0.tag) }

@@ -23,7 +23,7 @@ extension WorkerSetup {
             try $0.queryOne(sql: "SELECT id FROM database_id", as: String.self)
         }
         var id: String? = try await database.read(timeout: .seconds(10), select)
-        // A file's path or inode number would not do, because both can change while the database stays the same.
+        // The id is random, because a file's path or inode number can change while the database stays the same.
         if id == nil {
             id = try await database.write(timeout: .seconds(30)) { tx in
                 try tx.execute(sql: "INSERT INTO database_id VALUES (1, \(UUIDv7.next())) ON CONFLICT DO NOTHING")

@@ -85,17 +85,20 @@ struct QueueChecks {
             if !expected.contains(name), services.neverStarted.contains(name) { finding.state = .warning }
             findings.append(finding)
         }
+        let queued: [String] = services.names.compactMap { name in counts[name].map { "\(name) \($0.ready)" } }
         let addresses: [String] = location.broker.endpoints.map(\.description)
-        return [
+        var summary: [Finding] = [
             .ok(
                 "broker",
                 "accepts connections at \(addresses.count > 1 ? "one of " : "")\(addresses.joined(separator: ", "))"
             )
         ]
-            + (instances.isEmpty ? [] : [.ok("instances", instances.joined(separator: ", "))])
-            + (retries.isEmpty
-                ? [] : [.ok("retries", "events that wait in retry queues: \(retries.joined(separator: ", "))")])
-            + warnings
+        if !instances.isEmpty { summary.append(.ok("instances", instances.joined(separator: ", "))) }
+        if !queued.isEmpty { summary.append(.ok("queued", queued.joined(separator: ", "))) }
+        if !retries.isEmpty {
+            summary.append(.ok("retries", "events that wait in retry queues: \(retries.joined(separator: ", "))"))
+        }
+        return summary + warnings
             + (findings.isEmpty ? [.ok("queues", "no dead letters, and no messages without a consumer")] : findings)
     }
 

@@ -7,7 +7,7 @@ struct DoctorCommand: AsyncParsableCommand {
         abstract:
             "Reports what is wrong with the system and how to fix it; exit code 1 if there is a problem.",
         discussion: """
-            Examines the services, their timers and recent database errors, the broker (version, plugins, alarms, limits, \
+            Examines the services, their backlogs, timers and recent database errors, the broker (version, plugins, alarms, limits, \
             queues and their arguments, policies, consumers, logins and permissions) and the clocks. Also reports \
             events that a service has missed, among the newest 10,000 of the last seven days. Changes nothing.
             """

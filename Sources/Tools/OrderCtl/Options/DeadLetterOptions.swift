@@ -1,4 +1,5 @@
 import ArgumentParser
+import BrokerNode
 import Operations
 import OrderEvents
 import RabbitMQ
@@ -61,6 +62,9 @@ struct DeadLetterOptions: ParsableArguments {
             return Console.error(
                 "\(id) is an order, but --id takes the id of an event. Use --order: orderctl dead-letters list \(service) --order \(id)"
             )
+        }
+        if let order {
+            Console.error("`orderctl show \(order.shellQuoted)` shows what each service did with the order.")
         }
         Console.error(
             "An event that is running or waits for a retry is not a dead letter; see `orderctl jobs list \(service)`."

@@ -3,7 +3,7 @@ import Operations
 import RabbitMQ
 
 struct TopologyOptions: ParsableArguments {
-    @Argument(help: "Services. The default is all services that `orderctl up` starts.")
+    @Argument(help: "The services whose queues must exist. The default is all that `orderctl up` starts.")
     var services: [String] = []
     @Option(help: "Retry delays (RETRY_DELAYS; default 1s,5s,30s,2m,10m).") var retryDelays: String?
     @OptionGroup var location: LocationOptions
