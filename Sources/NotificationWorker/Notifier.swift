@@ -17,9 +17,8 @@ import Tracing
 /// does not respond, or a webhook returns `5xx`, after it has received the message. Both copies have the same id: the email's `Message-ID`, the
 /// webhook's `Idempotency-Key`, the name of the file.
 ///
-/// The claim is a row that keeps other workers from sending the message for 60 s, and is renewed during the call. It follows
-/// the waits, so that a waiting event can still go to another worker. A failed call releases it, and the receipt replaces
-/// it.
+/// The claim is a row that keeps other workers from sending the message for 60 s, and is renewed during the call. It is taken only
+/// after the waits, so that a waiting event can still go to another worker. A failed call releases it, and the receipt replaces it.
 final class Notifier: Sendable {
     private let composer: MessageComposer
     private let outlets: Outlets

@@ -110,6 +110,18 @@ struct OrderNameTests {
         }
     }
 
+    @Test("the requests for references wait for http.rate")
+    func rateLimit() async throws {
+        try await Terminals.run { shop in
+            try await shop.startReady("order-service", ["HTTP_RATE": "2"])
+            try await shop.paste(
+                "orderctl events list --order A; orderctl events replay --to inventory --order A --dry-run"
+            )
+            let ship = try await shop.orderctl("ship", "A", "B", "C", "D", "E", "F")
+            #expect(ship.exit == .code(1) && ship.error.contains("F: There is no order"), "\(ship)")
+        }
+    }
+
     @Test("lists name the reference on request, and work without the order service")
     func lists() async throws {
         try await withShop { shop, service in

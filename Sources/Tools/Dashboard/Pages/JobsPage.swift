@@ -9,7 +9,7 @@ extension DashboardPages {
     ///
     /// The rows move while a reader looks at them, so they have only links. The buttons are on the page of each job.
     func jobsPage(_ address: PageAddress, _ state: SystemMonitor.State) async throws -> Page {
-        let client = ServiceClient(try await location(), http: monitor.http)
+        let client = ServiceClient(try await location(), http: monitor.http).waitingForRateLimit()
         let selected: String? = address.query["service"]
         let all: [SystemMonitor.Service] = state.services.filter { $0.name != OrderEvents.orderService }
         let services: [JobList.Service] = all.filter { selected ?? $0.name == $0.name }

@@ -106,7 +106,7 @@ struct AbandonedBookings: Sendable {
 
     private static func warning(about booking: Booking, canRestore: Bool) -> Finding {
         let order: String = booking.order
-        let restore = "orderctl dead-letters restore \(service)"
+        let restore = "orderctl dead-letters restore \(service) --order \(order)"
         let replay = "orderctl dead-letters replay \(service) --id \(booking.id)"
         // After a timeout or a server error, the carrier may have booked the parcel.
         let byHand: String =
@@ -117,7 +117,7 @@ struct AbandonedBookings: Sendable {
             "order \(order) is reserved and paid, but will not be shipped: its booking has failed, and "
                 + (canRestore ? "the dead letter was discarded" : "is no longer a dead letter"),
             canRestore
-                ? "\(restore)  # restores all discards of the past week; then run `\(replay)`. Or \(byHand)"
+                ? "\(restore)  # then run `\(replay)`. Or \(byHand)"
                 : "orderctl show \(order)  # shows the error. Then \(byHand). `\(restore)` undoes only a discard of the past week"
         )
     }

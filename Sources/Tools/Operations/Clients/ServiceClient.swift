@@ -25,6 +25,13 @@ package struct ServiceClient: Sendable {
         self.http = http ?? HTTPClient(connections: connections)
     }
 
+    /// For work that takes several requests in a row.
+    package func waitingForRateLimit() -> ServiceClient {
+        var client: ServiceClient = self
+        client.waitsForRateLimit = true
+        return client
+    }
+
     /// The header with the API key, or with the login in the URL of the order service.
     package var authorization: [HTTPRequest.Header] {
         if let key = location.key { return [("Authorization", "Bearer \(key)")] }

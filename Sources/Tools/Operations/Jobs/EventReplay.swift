@@ -56,8 +56,7 @@ package struct EventReplay {
     ) {
         (to, self.rate, includes, self.again, client) = (service, rate, including, again, ServiceClient(location))
         missing = onlyMissing ? MissingJobs(of: service, ServiceClient(location, connections: 8)) : nil
-        // The rate does not limit batches in which nothing is missing.
-        client.waitsForRateLimit = onlyMissing
+        client.waitsForRateLimit = true
     }
 
     /// Asks a worker whether its service permits `--again`.

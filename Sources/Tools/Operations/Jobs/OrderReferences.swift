@@ -4,12 +4,12 @@ import ServiceKit
 
 /// Finds the shop's references of the orders that jobs or dead letters concern.
 ///
-/// Results and failures are kept for 30 s, because an open page is rendered every second.
+/// An open page is rendered every second, so results are kept for ten minutes, and no request follows a failure for 30 s.
 package actor OrderReferences {
     private let timeout: Duration
     /// By the id of the order; nil if it has no reference.
     private var known: [String: String?] = [:]
-    private var hasFailed: Bool = false
+    private var pausedUntil: ContinuousClock.Instant = .now
     private var expiry: ContinuousClock.Instant = .now
     /// Says how many references the last call has left out.
     package private(set) var note: String?
@@ -40,17 +40,22 @@ package actor OrderReferences {
     private func expire() {
         guard expiry < .now else { return }
         known = [:]
-        hasFailed = false
-        expiry = .now + .seconds(30)
+        expiry = .now + .seconds(600)
     }
 
     private func references(ofOrders ids: [String], _ client: ServiceClient) async -> [String: String] {
         let deadline = ContinuousClock.now + timeout
-        for id in ids where known[id] == nil && !hasFailed && .now < deadline {
+        for id in ids where known[id] == nil && pausedUntil <= .now && .now < deadline {
             let result: Result<String?, any Error>? = await withTimeout(.seconds(2)) {
-                do { return .success(try await client.order(id)?.reference) } catch { return .failure(error) }
+                do { return .success(try await client.waitingForRateLimit().order(id)?.reference) } catch {
+                    return .failure(error)
+                }
             }
-            if case .success(let reference) = result { known[id] = .some(reference) } else { hasFailed = true }
+            if case .success(let reference) = result {
+                known[id] = .some(reference)
+            } else {
+                pausedUntil = .now + .seconds(30)
+            }
         }
         let unknown: Int = Set(ids).count { known[$0] == nil }
         note = unknown == 0 ? nil : "The order service has not returned the references of \(counted(unknown, "order"))."

@@ -32,6 +32,7 @@ package struct OrderName: Sendable {
         isSubject: () async throws -> Bool = { false }
     ) async throws {
         self.text = text
+        let client = client.waitingForRateLimit()
         let id = UUIDv7(text.withoutOuterSpaces)
         // An id in its usual spelling is also the subject of its order's events, so both meanings are the same.
         if verifiesID || id?.description != text, try await isSubject() {

@@ -24,7 +24,7 @@ struct EventsCommand: AsyncParsableCommand {
         }
 
         func run() async throws {
-            let client = ServiceClient(try await options.location.locate())
+            let client = ServiceClient(try await options.location.locate()).waitingForRateLimit()
             let subjects: [String]? = try await options.orderName(client)?.subjects()
             var query = options.query(now: .now)
             var events: [LoggedEvent] = subjects == nil ? try await newest(query, client) : []

@@ -45,7 +45,9 @@ struct EventsReplayCommand: AsyncParsableCommand {
 
     mutating func run() async throws {
         let location = try await options.location.locate()
-        if let name = try await options.orderName(ServiceClient(location)) { options.order = try name.onlySubject() }
+        if let name = try await options.orderName(ServiceClient(location).waitingForRateLimit()) {
+            options.order = try name.onlySubject()
+        }
         let including: (Bool, Bool) = (includeDiscarded, includeEdited)
         let replay = EventReplay(
             to: to,

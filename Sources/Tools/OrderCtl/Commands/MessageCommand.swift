@@ -42,7 +42,7 @@ struct MessageCommand: ParsableCommand {
         func run() async throws {
             var message = CustomerMessage(example: kind, metadata: metadataObject)
             if let order {
-                let client = ServiceClient(try await location.locate())
+                let client = ServiceClient(try await location.locate()).waitingForRateLimit()
                 message = try await CustomerMessage(kind, about: OrderName.id(of: order, client), client)
             }
             let (json, warnings) = try await message.render(
@@ -86,7 +86,7 @@ struct MessageCommand: ParsableCommand {
         }
 
         func run() async throws {
-            let client = ServiceClient(try await location.locate())
+            let client = ServiceClient(try await location.locate()).waitingForRateLimit()
             let message = try await CustomerMessage(kind, about: OrderName.id(of: order, client), client)
             let result = try await message.resend(to: to, key: key, client)
             guard !location.json else { return Console.line(LogText.escapedJSON(result.json.bytes)) }
