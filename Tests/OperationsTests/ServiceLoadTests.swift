@@ -13,6 +13,7 @@ struct ServiceLoadTests {
         var waitsFor: String?
         var stalled: Int? = 0
         var unavailable: String?
+        var overdue = 0
 
         var load: ServiceLoad {
             var job = Job(service: "mail", state: .running, id: "1", type: "a", attempt: 1)
@@ -24,7 +25,9 @@ struct ServiceLoadTests {
             worker.stalledJobs = stalled
             let jobs = RunningJobs(workers: [worker])
             let breaker = unavailable.map { "circuit_breaker_open{transport=\"\($0)\"} 1" } ?? ""
-            let metrics = MetricSamples("worker_oldest_event_seconds 300\n\(breaker)")
+            let metrics = MetricSamples(
+                "worker_oldest_event_seconds 300\nworker_timers_overdue_seconds \(overdue)\n\(breaker)"
+            )
             return ServiceLoad(of: "mail", ready: ready, running: jobs, metrics: metrics)
         }
     }
@@ -45,6 +48,14 @@ struct ServiceLoadTests {
                 == ending.map { "a backlog of 54 events; the oldest event has been waiting for at least \($0)" }
         )
         #expect((warning?.remedy == "orderctl scale mail=3") == (ending?.contains("because") == false))
+    }
+
+    @Test("timers that wait in the database are a backlog, although the queue is empty")
+    func timers() {
+        #expect(Facts(ready: 0, overdue: 60).load.backlog == nil)
+        #expect(Facts(ready: nil, overdue: 82).load.backlog == nil)
+        let text = Facts(ready: 0, waitsFor: "rate-limit", overdue: 82).load.backlog
+        #expect(text?.contains(/due timers.*82 s, because it is at a rate limit/) == true)
     }
 
     private static let waits: [(Facts, String?)] = [

@@ -15,6 +15,7 @@ struct AbandonedBookings: Sendable {
 
     private struct Booking {
         let order: String
+        let reference: String?
         /// That of the last edited copy, if there is one.
         let id: String
         let lastOutcome: Timestamp
@@ -101,11 +102,17 @@ struct AbandonedBookings: Sendable {
         let failures = entries.reversed().prefix(while: \.isFailure)
         guard failures.contains(where: { $0.state == .deadLettered }), let last = failures.first, let id = last.eventId
         else { return nil }
-        return Booking(order: order.order.id, id: repairs?.lastCopy(of: id, for: service) ?? id, lastOutcome: last.at)
+        return Booking(
+            order: order.order.id,
+            reference: order.order.reference,
+            id: repairs?.lastCopy(of: id, for: service) ?? id,
+            lastOutcome: last.at
+        )
     }
 
     private static func warning(about booking: Booking, canRestore: Bool) -> Finding {
         let order: String = booking.order
+        let name: String = order + (booking.reference.map { " (\($0))" } ?? "")
         let restore = "orderctl dead-letters restore \(service) --order \(order)"
         let replay = "orderctl dead-letters replay \(service) --id \(booking.id)"
         // After a timeout or a server error, the carrier may have booked the parcel.
@@ -114,7 +121,7 @@ struct AbandonedBookings: Sendable {
             + "or run `orderctl cancel \(order)`"
         return .warning(
             service,
-            "order \(order) is reserved and paid, but will not be shipped: its booking has failed, and "
+            "order \(name) is reserved and paid, but will not be shipped: its booking has failed, and "
                 + (canRestore ? "the dead letter was discarded" : "is no longer a dead letter"),
             canRestore
                 ? "\(restore)  # then run `\(replay)`. Or \(byHand)"

@@ -31,11 +31,7 @@ package struct ServiceLoad: Sendable {
 
     /// Nil if the service keeps up.
     package var backlog: String? {
-        // The age of an event includes the time for which it has run.
-        guard let ready, ready > 0, let wait = age.map({ $0 - longestRun }), wait > Self.maxWait else { return nil }
-        return
-            "a backlog of \(counted(ready, "event")); the oldest event has been waiting for at least \(wait.shortText)"
-            + (obstacle.map { ", because \($0)" } ?? "")
+        (lateEvents ?? lateTimers).map { $0 + (obstacle.map { ", because \($0)" } ?? "") }
     }
 
     /// - Parameter isScalable: Whether `orderctl scale` can start its workers.
@@ -52,6 +48,24 @@ package struct ServiceLoad: Sendable {
                 "orderctl jobs list \(service)  # further workers do not help"
             }
         return .warning(service, backlog, remedy)
+    }
+
+    private var lateEvents: String? {
+        guard let ready, ready > 0, let wait = excessiveWait(age) else { return nil }
+        return "a backlog of \(counted(ready, "event")); the oldest event has been waiting for at least \(wait)"
+    }
+
+    /// Due timers, such as bookings, stay in the database until their server has room, so the queue does not show them.
+    private var lateTimers: String? {
+        // Without the broker, all timers are late.
+        guard ready != nil, !running.jobs.isEmpty else { return nil }
+        return excessiveWait(metrics.max("worker_timers_overdue_seconds").map { .seconds($0) })
+            .map { "a backlog of due timers; the oldest has been waiting for at least \($0)" }
+    }
+
+    /// The age of an event includes the time for which it has run.
+    private func excessiveWait(_ age: Duration?) -> String? {
+        age.flatMap { $0 - longestRun > Self.maxWait ? ($0 - longestRun).shortText : nil }
     }
 
     /// The youngest job came from the head of the queue, whereas the oldest can be a retry. Workers before 1.8.0 report only that.
