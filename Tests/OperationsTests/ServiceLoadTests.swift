@@ -64,6 +64,7 @@ struct ServiceLoadTests {
         (Facts(stalled: 1, unavailable: "smtp"), "1 event waits for smtp"),
         (Facts(ready: nil, stalled: 4, unavailable: "smtp"), "at least 6 events wait for smtp"),
         (Facts(waitsFor: "server", stalled: nil, unavailable: "smtp"), "60 events wait for smtp"),
+        (Facts(ready: 0, stalled: 4, unavailable: "carrier", overdue: 5), "at least 6 events wait for carrier"),
         (Facts(unavailable: "database"), "60 events wait for database"),
     ]
 

@@ -105,6 +105,6 @@ struct HostileMailTests {
     }
 
     private static var shortText: String {
-        "We are sorry: your order of 2 × \(malicious) could not be fulfilled."
+        "We are sorry: your order of 2 x \(malicious) could not be fulfilled."
     }
 }

@@ -69,7 +69,9 @@ struct AbandonedBookingTests {
             try await shop.startWorker(["RETRY_DELAYS": "100ms"])
             let order = try await refusedOrder(shop)
             try await system.paste("orderctl dead-letters discard fulfillment --all")
-            let dashboard = try await system.startDashboard(["DASHBOARD_CHECK_INTERVAL": "2s"])
+            var settings = try await system.addresses(of: ["ORDER_SERVICE_URL": shop.orders])
+            settings["DASHBOARD_CHECK_INTERVAL"] = "2s"
+            let dashboard = try await system.startDashboard(settings)
             _ = try await dashboard.program.line(containing: "A paid order will not be shipped")
             await shop.orders.stop()
             _ = try await dashboard.program.line(containing: "the failed bookings")

@@ -1,5 +1,6 @@
 import BrokerNode
 import Curl
+import Glibc
 import TestSupport
 import Testing
 
@@ -150,7 +151,8 @@ struct OrderNameTests {
                 #expect(try await browser.texts(of: ".services .error") == ["✗ 1 dead letter"])
             }
 
-            await service.stop()
+            // If it had ended, `orderctl` would try the default port, which another test may use.
+            kill(service.process.pid, SIGSTOP)
             let hint = try await shop.paste("orderctl dead-letters list notification --id \(order)").error
             let command = try #require(hint.firstMatch(of: /orderctl .*--order .*/)).0
             #expect(try await shop.paste("\(command) --wide").output.contains("WEB-1"))

@@ -128,6 +128,7 @@ package struct JobActions: Sendable {
         guard job.canStop == true else {
             throw CommandError.negativeResult(
                 "\(name) is running, and cannot be stopped: its handler is not one of onExternal, or is storing its result."
+                    + (job.canCancel == true ? " While it waits, `orderctl jobs cancel` can drop it for good." : "")
             )
         }
         let warning = "Its writes are not stored, but its effect on another system may still happen."

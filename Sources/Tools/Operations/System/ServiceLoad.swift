@@ -44,8 +44,10 @@ package struct ServiceLoad: Sendable {
                     : "orderctl services  # start another worker of \(service)"
             } else if unavailableServers.isEmpty, rateLimit == Self.limitPerWorker {
                 "orderctl jobs list \(service)  # raise the limit, or add a worker, because each has its own"
+            } else if !isQueueStalled {
+                "orderctl jobs list \(service)  # raise the limit if you can; further workers do not help"
             } else {
-                "orderctl jobs list \(service)  # further workers do not help"
+                "orderctl jobs list \(service)  # repair the server; further workers do not help"
             }
         return .warning(service, backlog, remedy)
     }
@@ -57,7 +59,7 @@ package struct ServiceLoad: Sendable {
 
     /// Due timers, such as bookings, stay in the database until their server has room, so the queue does not show them.
     private var lateTimers: String? {
-        // Without the broker, all timers are late.
+        // Timers are also late if no worker can reach the broker, which other checks report.
         guard ready != nil, !running.jobs.isEmpty else { return nil }
         return excessiveWait(metrics.max("worker_timers_overdue_seconds").map { .seconds($0) })
             .map { "a backlog of due timers; the oldest has been waiting for at least \($0)" }
@@ -65,7 +67,8 @@ package struct ServiceLoad: Sendable {
 
     /// The age of an event includes the time for which it has run.
     private func excessiveWait(_ age: Duration?) -> String? {
-        age.flatMap { $0 - longestRun > Self.maxWait ? ($0 - longestRun).shortText : nil }
+        guard let wait = age.map({ $0 - longestRun }), wait > Self.maxWait else { return nil }
+        return wait.shortText
     }
 
     /// The youngest job came from the head of the queue, whereas the oldest can be a retry. Workers before 1.8.0 report only that.
@@ -96,7 +99,8 @@ package struct ServiceLoad: Sendable {
     package var waitForServer: String? {
         guard stalledJobs > 0 else { return nil }
         let count: Int = isQueueStalled ? running.held.count + (ready ?? 0) : stalledJobs
-        return "\(ready == nil ? "at least " : "")\(counted(count, "event")) \(count == 1 ? "waits" : "wait") for "
+        let mayBeMore: Bool = ready == nil || metrics.sum("worker_timers_overdue_seconds") > 0
+        return "\(mayBeMore ? "at least " : "")\(counted(count, "event")) \(count == 1 ? "waits" : "wait") for "
             + unavailableServers.joined(separator: " or ")
     }
 

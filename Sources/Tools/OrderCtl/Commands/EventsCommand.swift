@@ -25,14 +25,14 @@ struct EventsCommand: AsyncParsableCommand {
 
         func run() async throws {
             let client = ServiceClient(try await options.location.locate()).waitingForRateLimit()
-            let subjects: [String]? = try await options.orderName(client)?.subjects()
+            let subjects: [String?] = try await options.orderName(client)?.subjects() ?? [nil]
             var query = options.query(now: .now)
-            var events: [LoggedEvent] = subjects == nil ? try await newest(query, client) : []
-            for subject in subjects ?? [] {
+            var events: [LoggedEvent] = []
+            for subject in subjects {
                 query.subject = subject
                 events += try await newest(query, client)
             }
-            if subjects?.count ?? 0 > 1 { events = events.sorted { $0.id < $1.id }.suffix(limit) }
+            if subjects.count > 1 { events = events.sorted { $0.id < $1.id }.suffix(limit) }
             guard !options.location.json else { return try Console.json(events) }
             guard !events.isEmpty else { return Console.line("No events.") }
             var table = Table("TIME", "ID", "TYPE", "VERSION", "SUBJECT", "STATE")
