@@ -31,7 +31,7 @@ private struct ParcelSent: EventPayload {
     func json() throws -> [UInt8] { Array(#"{"weight":\#(weight),"unit":"\#(unit)"}"#.utf8) }
 }
 
-@Suite("Versions of an event on a real broker", .broker)
+@Suite("Versions of an event on a real broker", .broker, .tags(.core))
 struct EventVersionTests {
     @Test("a worker reads the versions that its type supports; the others are dead letters that name the version")
     func versions() async throws {

@@ -9,7 +9,7 @@ import Testing
     "Broker permissions of each login",
     .serialized,
     .privateBroker(additionalUsers: [PermissionRig.loyalty]),
-    .tags(.rabbitMQ4)
+    .tags(.core, .rabbitMQ4)
 )
 struct PermissionMatrixTests {
     /// The shared exchanges that each user may publish to.

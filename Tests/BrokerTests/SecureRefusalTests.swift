@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 /// The client connects only if the certificate is valid for the URL's host. The error states what is wrong.
-@Suite("Server certificates that are not accepted", .serialized, .throttled)
+@Suite("Server certificates that are not accepted", .serialized, .throttled, .tags(.core))
 struct SecureRefusalTests {
     /// Runs a TLS server with the certificate, and returns the reason why the client does not connect.
     private func reason(

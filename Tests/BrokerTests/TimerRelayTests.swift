@@ -8,7 +8,7 @@ import Testing
 
 @testable import ServiceKit
 
-@Suite("Timers on a real broker", .serialized, .broker, .tags(.postgreSQL, .rabbitMQ4))
+@Suite("Timers on a real broker", .serialized, .broker, .tags(.core, .postgreSQL, .rabbitMQ4))
 struct TimerRelayTests {
     private func database(of rig: WorkerRig) throws -> Database {
         try Database.open(

@@ -2,7 +2,7 @@ import OrderEvents
 import TestSupport
 import Testing
 
-@Suite("Bookings that wait for the carrier", .serialized, .broker, .tags(.postgreSQL))
+@Suite("Bookings that wait for the carrier", .serialized, .broker, .tags(.core, .postgreSQL))
 struct WaitingBookingTests {
     /// Timers stay in their table. Ordinary events, which have the same handler here, wait in a retry queue.
     @Test(

@@ -8,7 +8,7 @@ import TestSupport
 import Testing
 
 /// The environment variable `MESSAGES` sets the number of messages. `FLOOD_SEED` repeats a run.
-@Suite("A flood of valid, invalid and unusual messages", .serialized, .broker)
+@Suite("A flood of valid, invalid and unusual messages", .serialized, .broker, .tags(.core))
 struct FloodTests {
     private static let count = Int(ProcessInfo.processInfo.environment["MESSAGES"] ?? "") ?? 5_000
     private static let seed =

@@ -2,7 +2,7 @@ import BrokerNode
 import TestSupport
 import Testing
 
-@Suite("Database handlers that do not return", .serialized, .broker, .tags(.postgreSQL))
+@Suite("Database handlers that do not return", .serialized, .broker, .tags(.core, .postgreSQL))
 struct HungHandlerTests {
     @Test("after 30 s, the log and doctor name the event and its age", .sqliteOnly)
     func report() async throws {

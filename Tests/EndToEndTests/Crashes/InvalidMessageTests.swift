@@ -3,7 +3,7 @@ import Curl
 import TestSupport
 import Testing
 
-@Suite("Invalid messages among valid ones", .serialized, .broker)
+@Suite("Invalid messages among valid ones", .serialized, .broker, .tags(.core))
 struct InvalidMessageTests {
     @Test(
         "invalid messages are dead letters with a reason, valid orders are done, and a replay works after a fix"

@@ -8,7 +8,7 @@ import Testing
     .serialized,
     .privateBroker,
     .timeLimit(.minutes(4)),
-    .tags(.postgreSQL)
+    .tags(.core, .postgreSQL)
 )
 struct MessageSizeTests {
     @Test("larger events wait and are named by doctor, others pass, and all are published after the limit is raised")

@@ -9,7 +9,7 @@ import Testing
     .serialized,
     .broker,
     .timeLimit(.minutes(4)),
-    .tags(.onDisk)
+    .tags(.core, .onDisk)
 )
 struct StorageFaultTests {
     @Test(

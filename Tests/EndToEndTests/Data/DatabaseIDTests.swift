@@ -4,7 +4,7 @@ import ServiceKit
 import TestSupport
 import Testing
 
-@Suite("Inventory workers with different databases", .serialized, .broker, .tags(.postgreSQL, .rabbitMQ4))
+@Suite("Inventory workers with different databases", .serialized, .broker, .tags(.core, .postgreSQL, .rabbitMQ4))
 struct DatabaseIDTests {
     /// On SQLite, another folder is enough.
     private func otherDatabase() async throws -> [String: String] {

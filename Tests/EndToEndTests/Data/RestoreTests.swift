@@ -7,7 +7,7 @@ import SystemPackage
 import TestSupport
 import Testing
 
-@Suite("Restoring services that are started by hand", .serialized, .broker, .tags(.postgreSQL, .onDisk))
+@Suite("Restoring services that are started by hand", .serialized, .broker, .tags(.core, .postgreSQL, .onDisk))
 struct RestoreTests {
     @Test("inventory alone is restored from a backup that lacks newer tables, as the manual says", .postgreSQLOnly)
     func inventoryAlone() async throws {

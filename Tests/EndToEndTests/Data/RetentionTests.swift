@@ -5,7 +5,7 @@ import OrderEvents
 import TestSupport
 import Testing
 
-@Suite("data.retention", .serialized, .broker, .tags(.postgreSQL))
+@Suite("data.retention", .serialized, .broker, .tags(.core, .postgreSQL))
 struct RetentionTests {
     /// The rows that one round of orders adds.
     private static let rows: [(service: String, table: String, count: Int)] = [

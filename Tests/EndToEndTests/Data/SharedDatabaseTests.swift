@@ -5,7 +5,13 @@ import Synchronization
 import TestSupport
 import Testing
 
-@Suite("Several order services with one database", .serialized, .broker, .timeLimit(.minutes(4)), .tags(.postgreSQL))
+@Suite(
+    "Several order services with one database",
+    .serialized,
+    .broker,
+    .timeLimit(.minutes(4)),
+    .tags(.core, .postgreSQL)
+)
 struct SharedDatabaseTests {
     private static let orders = 500
 

@@ -7,7 +7,7 @@ import Testing
 
 /// Sends malicious names and addresses through the real worker and a real mail server. Python's `email` parses the
 /// mails.
-@Suite("Malicious text in emails and text messages", .serialized, .broker)
+@Suite("Malicious text in emails and text messages", .serialized, .broker, .tags(.core))
 struct HostileMailTests {
     private static let malicious =
         "x\r\nBcc: evil@x.example\r\n\r\n.\r\nRCPT TO:<evil@x.example>\u{2028}\u{0}\u{85}=?utf-8?Q?=0ABcc=3A?= "

@@ -7,7 +7,7 @@ import TestSupport
 import Testing
 
 /// Tests the real worker with a real broker and a real mail server.
-@Suite("Emails to customers", .serialized, .broker)
+@Suite("Emails to customers", .serialized, .broker, .tags(.core))
 struct NotificationWorkerTests {
     private func settings(_ python: PythonServer, _ more: [String: String] = [:]) -> [String: String] {
         [

@@ -2,7 +2,7 @@ import Curl
 import TestSupport
 import Testing
 
-@Suite("Baskets on a real broker", .broker, .serialized, .tags(.postgreSQL))
+@Suite("Baskets on a real broker", .broker, .serialized, .tags(.core, .postgreSQL))
 struct BasketTests {
     /// Runs the body with the order service's address and an inventory worker, when both have their queues.
     private func run(_ body: (LooseSystem, String, ProgramUnderTest) async throws -> Void) async throws {

@@ -7,7 +7,8 @@ import Testing
     "A broker outage that fills the outbox",
     .serialized,
     .privateBroker,
-    .timeLimit(.minutes(4))
+    .timeLimit(.minutes(4)),
+    .tags(.core)
 )
 struct OutboxLimitTests {
     @Test(

@@ -4,7 +4,7 @@ import FoundationEssentials
 import TestSupport
 import Testing
 
-@Suite("Secrets in output", .serialized, .broker)
+@Suite("Secrets in output", .serialized, .broker, .tags(.core))
 struct SecretsTests {
     /// Every secret contains this text, and nothing else does.
     private static let mark = "c0nspicuous"

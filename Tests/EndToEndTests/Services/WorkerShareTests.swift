@@ -3,7 +3,7 @@ import Curl
 import TestSupport
 import Testing
 
-@Suite("Workers that join a backlog", .serialized, .broker)
+@Suite("Workers that join a backlog", .serialized, .broker, .tags(.core))
 struct WorkerShareTests {
     @Test("with a rate, each of three notification workers sends about a third of the rest")
     func rate() async throws {
