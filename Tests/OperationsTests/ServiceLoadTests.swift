@@ -14,14 +14,17 @@ struct ServiceLoadTests {
         var stalled: Int? = 0
         var unavailable: String?
         var overdue = 0
+        var limit = "smtp"
+        var refused = 0
 
         var load: ServiceLoad {
             var job = Job(service: "mail", state: .running, id: "1", type: "a", attempt: 1)
             job.runningMs = running * 1_000
             job.waitsFor = waitsFor
-            job.rateLimit = "smtp"
+            job.rateLimit = limit
             var worker = RunningJobs.Worker(worker: "w", jobs: [job, job, job, job], prefetched: ["2", "3"])
             worker.youngestAgeMs = youngest.map { $0 * 1_000 }
+            worker.refusedDeadLetters = refused
             worker.stalledJobs = stalled
             let jobs = RunningJobs(workers: [worker])
             let breaker = unavailable.map { "circuit_breaker_open{transport=\"\($0)\"} 1" } ?? ""
@@ -48,6 +51,17 @@ struct ServiceLoadTests {
                 == ending.map { "a backlog of 54 events; the oldest event has been waiting for at least \($0)" }
         )
         #expect((warning?.remedy == "orderctl scale mail=3") == (ending?.contains("because") == false))
+    }
+
+    @Test(
+        "the advice fits the cause",
+        arguments: [
+            (Facts(stalled: 4, unavailable: "smtp"), "repair the server"), (Facts(refused: 1), "replay or discard"),
+            (Facts(waitsFor: "rate-limit", unavailable: "webhook", limit: "notification.rate"), "add a worker"),
+        ]
+    )
+    func advice(facts: Facts, text: String) {
+        #expect(facts.load.backlogWarning(workers: 1, isScalable: true)?.remedy?.contains(text) == true)
     }
 
     @Test("timers that wait in the database are a backlog, although the queue is empty")

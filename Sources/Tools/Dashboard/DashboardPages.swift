@@ -26,7 +26,7 @@ struct DashboardPages: Sendable {
     let templates: DashboardTemplates
     /// Whether users may place example orders.
     let hasExamples: Bool
-    let orderReferences: OrderReferences = OrderReferences(timeout: .seconds(2))
+    let orderReferences = OrderReferences(timeout: .seconds(2))
     let discards = Discards()
 
     func location() async throws -> SystemLocation {

@@ -18,9 +18,7 @@ package struct MissingEventsCheck: Sendable {
     private let deadLetters: DeadLetterCache
 
     package init(_ location: SystemLocation, deadLetters: DeadLetterCache = DeadLetterCache()) {
-        var client = ServiceClient(location, connections: 16)
-        client.waitsForRateLimit = true
-        self.client = client
+        client = ServiceClient(location, connections: 16).waitingForRateLimit()
         self.deadLetters = deadLetters
     }
 

@@ -6,12 +6,11 @@ import ServiceKit
 /// The address is only in the bodies of requests, because URLs appear in logs.
 package struct EmailSearch {
     private let address: String
-    private var client: ServiceClient
+    private let client: ServiceClient
 
     package init(for address: String, _ client: ServiceClient) {
         self.address = address.lowercased()
-        self.client = client
-        self.client.waitsForRateLimit = true
+        self.client = client.waitingForRateLimit()
     }
 
     /// All matches as one page, newest first.

@@ -21,7 +21,7 @@ extension HTTPResponse {
     /// The reasons in a response of `/health/ready`, each with the name of its check.
     package var failingChecks: String { failures.map { "\($0): \($1)" }.joined(separator: "; ") }
 
-    /// The same, but an outage reads `smtp is unavailable: …`. Its check says that events wait, even after the last has left.
+    /// The same reasons, with each outage as `smtp is unavailable: …`. The original text says that events wait, even if none does.
     var causes: (outages: [String], others: [String]) {
         var outages: [String] = []
         var others: [String] = []

@@ -105,7 +105,7 @@ extension ServiceClient {
             return ListedOrder.Page(orders: [], next: nil)
         }
         let page = try await orders([.reference: reference], withJourneys: withJourneys, limit: limit)
-        // An order service from before references ignores the filter.
+        // An early release, which has no references, ignores the filter.
         let matches: [ListedOrder] = page.orders.filter { $0.order.reference != nil }
         return ListedOrder.Page(orders: matches, next: matches.isEmpty ? nil : page.next)
     }

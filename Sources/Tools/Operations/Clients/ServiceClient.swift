@@ -16,7 +16,7 @@ package struct ServiceClient: Sendable {
     package let location: SystemLocation
     let http: HTTPClient
     /// Whether it repeats a request that `http.rate` has refused, for up to 10 s.
-    var waitsForRateLimit: Bool = false
+    private var waitsForRateLimit: Bool = false
     /// Addresses that get no further requests, because each would wait for its timeout.
     var unresponsive: Set<String> = []
 

@@ -7,7 +7,7 @@ import ServiceKit
 /// Examines the order service and the workers: whether they respond, are ready, and keep up.
 struct ProgramChecks {
     let client: ServiceClient
-    /// By name, those that could be counted.
+    /// The queues that could be counted, by name.
     let queues: [String: QueueReader.Counts]
 
     private var location: SystemLocation { client.location }

@@ -40,7 +40,7 @@ package struct EventReplay {
     private let to: String
     /// Events per second.
     private let rate: Int
-    private var client: ServiceClient
+    private let client: ServiceClient
     private let includes: (discarded: Bool, edited: Bool)
     private let again: Bool
     /// Nil without `--missing`.
@@ -54,9 +54,12 @@ package struct EventReplay {
         onlyMissing: Bool,
         at location: SystemLocation
     ) {
-        (to, self.rate, includes, self.again, client) = (service, rate, including, again, ServiceClient(location))
+        to = service
+        self.rate = rate
+        includes = including
+        self.again = again
+        client = ServiceClient(location).waitingForRateLimit()
         missing = onlyMissing ? MissingJobs(of: service, ServiceClient(location, connections: 8)) : nil
-        client.waitsForRateLimit = true
     }
 
     /// Asks a worker whether its service permits `--again`.

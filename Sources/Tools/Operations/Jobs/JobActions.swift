@@ -128,7 +128,8 @@ package struct JobActions: Sendable {
         guard job.canStop == true else {
             throw CommandError.negativeResult(
                 "\(name) is running, and cannot be stopped: its handler is not one of onExternal, or is storing its result."
-                    + (job.canCancel == true ? " While it waits, `orderctl jobs cancel` can drop it for good." : "")
+                    + (job.canCancel == true
+                        ? " For a job that is only waiting, see `orderctl jobs cancel --help`." : "")
             )
         }
         let warning = "Its writes are not stored, but its effect on another system may still happen."

@@ -110,8 +110,8 @@ package struct JobList: Sendable {
         return list
     }
 
-    /// A selection for each order that has the subject as its reference, or as its id in capitals. Unlike ``OrderName``, a list
-    /// has room for every meaning of a name.
+    /// A selection for each order that has the subject as its reference, or as its id in capitals. Unlike ``OrderName``, this
+    /// does not choose between a subject and a reference: the list has the jobs of both.
     private mutating func ordersNamed(by selection: Selection, _ client: ServiceClient) async -> [Selection] {
         guard let subject = selection.subject else { return [] }
         var ids: Set<String> = Set([UUIDv7(subject)?.description].compactMap(\.self))

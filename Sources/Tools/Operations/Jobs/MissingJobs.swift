@@ -5,7 +5,7 @@ import ServiceKit
 /// Selects the events that are queued or missing at a service, batch by batch, for `orderctl events replay --missing`.
 final class MissingJobs {
     private let service: String
-    private var client: ServiceClient
+    private let client: ServiceClient
     private let deadLetters: DeadLetterCache = DeadLetterCache()
     /// Only the first batch with candidates shows a backlog, because the replay creates one itself.
     private var hasSelected: Bool = false
@@ -13,8 +13,7 @@ final class MissingJobs {
 
     init(of service: String, _ client: ServiceClient) {
         self.service = service
-        self.client = client
-        self.client.waitsForRateLimit = true
+        self.client = client.waitingForRateLimit()
     }
 
     /// - Parameter leftAlone: Counts the other events by their ``JobPlace``, or as `not_expected` or `without_receipts`.

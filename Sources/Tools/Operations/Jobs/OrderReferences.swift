@@ -4,8 +4,10 @@ import ServiceKit
 
 /// Finds the shop's references of the orders that jobs or dead letters concern.
 ///
-/// An open page is rendered every second, so results are kept for ten minutes, and no request follows a failure for 30 s.
+/// An open page is rendered every second, so results are kept for ten minutes. After a failure, requests pause for 30 s.
 package actor OrderReferences {
+    private static let maxKept: Int = 10_000
+
     private let timeout: Duration
     /// By the id of the order; nil if it has no reference.
     private var known: [String: String?] = [:]
@@ -38,7 +40,7 @@ package actor OrderReferences {
     }
 
     private func expire() {
-        guard expiry < .now else { return }
+        guard expiry < .now || known.count > Self.maxKept else { return }
         known = [:]
         expiry = .now + .seconds(600)
     }

@@ -42,12 +42,14 @@ package struct ServiceLoad: Sendable {
                 isScalable
                     ? "orderctl scale \(service)=\(workers + 1)"
                     : "orderctl services  # start another worker of \(service)"
-            } else if unavailableServers.isEmpty, rateLimit == Self.limitPerWorker {
-                "orderctl jobs list \(service)  # raise the limit, or add a worker, because each has its own"
-            } else if !isQueueStalled {
-                "orderctl jobs list \(service)  # raise the limit if you can; further workers do not help"
-            } else {
+            } else if isQueueStalled {
                 "orderctl jobs list \(service)  # repair the server; further workers do not help"
+            } else if running.waitForRoom(of: service) != nil {
+                "orderctl dead-letters list \(service)  # replay or discard some"
+            } else if rateLimit == Self.limitPerWorker {
+                "orderctl jobs list \(service)  # raise the limit, or add a worker, because each has its own"
+            } else {
+                "orderctl jobs list \(service)  # raise the limit if you can; further workers do not help"
             }
         return .warning(service, backlog, remedy)
     }
@@ -71,7 +73,7 @@ package struct ServiceLoad: Sendable {
         return wait.shortText
     }
 
-    /// The youngest job came from the head of the queue, whereas the oldest can be a retry. Workers before 1.8.0 report only that.
+    /// The youngest job came from the head of the queue, whereas the oldest can be a retry. Workers before 1.8.0 report only the oldest.
     private var age: Duration? {
         running.workers.compactMap(\.youngestAgeMs).min().map { .milliseconds($0) }
             ?? metrics.max("worker_oldest_event_seconds").map { .seconds($0) }
