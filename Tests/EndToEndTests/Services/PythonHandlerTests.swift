@@ -27,26 +27,35 @@ struct PythonHandlerTests {
             let start = text[1].replacing("Config/run", with: "exec .build/debug/orderctl up --json")
             let ports = ["HTTP_PORT": "\(try FreePort.reserve())", "DASHBOARD_PORT": "\(try FreePort.reserve())"]
             let up = try await shop.launch("/bin/bash", ports, arguments: ["-ec", start])
-            _ = try await up.line(containing: "order_service", within: .seconds(120))
-            try await shop.paste(
-                "orderctl scale tally=2; orderctl submit --user 123 --product 1 --quantity 1 --price 1 --count 3"
-            )
-            try await shop.finding("endpoint is unavailable")
-
-            let handler = try await shop.launch(
-                "/bin/bash",
-                arguments: ["-ec", text[2].replacing("python3", with: "exec python3")]
-            )
-            _ = try await handler.line(containing: "Orders: 3", within: .seconds(90))
-            try await eventually("each order has a result") {
-                try await shop.count("journey WHERE service = 'tally' AND state = 'done'", of: "order-service") == 3
+            do {
+                _ = try await up.line(containing: "order_service", within: .seconds(120))
+                try await countOrders(in: shop, startingHandlerWith: text[2], port: port)
+            } catch {
+                Issue.record(error)
             }
-            #expect(try await shop.paste("orderctl audit").output.contains(/tally +3/))
-            try await shop.paste("orderctl events replay --to tally --again")
-            try await eventually("the repeats change nothing") { handler.count("Orders: 3") == 4 }
-            let unsigned = HTTPRequest("POST", "http://127.0.0.1:\(port)/", body: Array("{}".utf8))
-            #expect(try await shop.http.send(unsigned).status == 401)
+            // `Terminals` would kill it, which leaves its programs running.
             await up.stop()
         }
+    }
+
+    private func countOrders(in shop: Terminals, startingHandlerWith command: String, port: UInt16) async throws {
+        try await shop.paste(
+            "orderctl scale tally=2; orderctl submit --user 123 --product 1 --quantity 1 --price 1 --count 3"
+        )
+        try await shop.finding("endpoint is unavailable")
+
+        let handler = try await shop.launch(
+            "/bin/bash",
+            arguments: ["-ec", command.replacing("python3", with: "exec python3")]
+        )
+        _ = try await handler.line(containing: "Orders: 3", within: .seconds(90))
+        try await eventually("each order has a result") {
+            try await shop.count("journey WHERE service = 'tally' AND state = 'done'", of: "order-service") == 3
+        }
+        #expect(try await shop.paste("orderctl audit").output.contains(/tally +3/))
+        try await shop.paste("orderctl events replay --to tally --again")
+        try await eventually("the repeats change nothing") { handler.count("Orders: 3") == 4 }
+        let unsigned = HTTPRequest("POST", "http://127.0.0.1:\(port)/", body: Array("{}".utf8))
+        #expect(try await shop.http.send(unsigned).status == 401)
     }
 }
