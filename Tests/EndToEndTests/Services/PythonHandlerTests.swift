@@ -14,12 +14,13 @@ struct PythonHandlerTests {
         let port = try FreePort.reserve()
         let text = blocks.map { $0.text.replacing("9000", with: "\(port)") }
         try await Terminals.run { shop in
-            // `up` looks for workers beside its real path, so it must be a copy.
+            // `up` looks for workers beside its real path, so it must be a copy. A release build needs its runtime there, too.
             try await shop.paste(
                 """
                 mkdir -p .build/debug Config Sources/Examples
                 printf '%s\\n' \(text[0].shellQuoted) >Sources/Examples/tally.py
                 cp \(PackageLayout.programs)/orderctl .build/debug
+                ln -s \(PackageLayout.programs)/swift-runtime .build/debug
                 ln -s \(PackageLayout.programs)/order-service \(PackageLayout.programs)/*-worker .build/debug
                 rm -f .build/debug/tally-worker
                 """
