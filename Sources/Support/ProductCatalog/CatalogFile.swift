@@ -68,13 +68,16 @@ public struct CatalogFile: Sendable {
         var table: Result<Table<CatalogRow>, SettingsError> = read(names, skipsBadRows: options.skipsBadRows)
         // Only the whole column shows what `12.000` means.
         if reader.hasAmbiguousCounts { table = read(names, skipsBadRows: options.skipsBadRows) }
-        // Releases before 1.7.0 ignored this column, so a file that is valid without it must still load.
-        if case .failure(let error) = table, !options.skipsBadRows,
+        // Releases before 1.7.0 ignored this column, so a file that is valid without it must still load, unless the
+        // counts were requested.
+        if case .failure(let error) = table, !options.skipsBadRows, !options.isOnHand,
             case .success(let rest) = read(withoutStockOnHand, skipsBadRows: false)
         {
             try self.init(rest, reader)
-            let alternative: String = options.skipFlag.map { ", or add \($0)" } ?? ""
-            let advice: String = "The column stockOnHand is not used. To use it, correct these rows\(alternative):"
+            let step: String =
+                options.skipFlag.map { ", or add \($0)" }
+                ?? " and run `orderctl stock --import` with the file, because a restart does not set the counts"
+            let advice: String = "The column stockOnHand is not used. To use it, correct these rows\(step):"
             let others: [String] = warnings.filter { !$0.contains("no column for stock;") }
                 .map { $0.replacing("no column for name, stock;", with: "no column for name;") }
             warnings = [advice] + error.problems + others

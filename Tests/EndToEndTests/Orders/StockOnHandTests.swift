@@ -13,6 +13,7 @@ struct StockOnHandTests {
         arguments: [
             ("3", "--columns=stock=", 0, 50, "No count was read"),
             ("2.5", "--json", 0, 50, "line 3"),
+            ("2.5", "--on-hand", 1, 50, "Nothing was imported"),
             ("2.5", "--skip-bad-rows", 0, 7, "Skipped"),
             ("2.5", "--columns=stock=Stock On Hand", 1, 50, "Nothing was imported"),
             ("2.5", "--columns=stock_on_hand=Stock On Hand", 1, 50, "Nothing was imported"),
@@ -54,6 +55,7 @@ struct StockOnHandTests {
             try await shop.startReady("order-service")
             let worker = try await shop.startReady("inventory-worker", ["CATALOG_FILE": "a.csv"])
             _ = try await worker.line(containing: "line 3", "2.5")
+            #expect(worker.count("orderctl stock --import") == 1, "\(worker.transcript)")
             #expect(try await shop.stock() == 0)
         }
     }
