@@ -72,21 +72,42 @@ struct CustomerDirectory: Sendable {
         if let name = customer.name, name.unicodeScalars.count > 200 || name.singleLine() != name {
             throw InvalidValue("name must be one line of at most 200 characters")
         }
+        let channel: String? = row[3]?.lowercased()
+        customer.channel = channel == "e-mail" ? .email : channel.flatMap(Message.Channel.init)
+        try checkAddresses(of: &customer, in: &row)
+        if channel != nil, customer.channel == nil { throw InvalidValue("channel must be email or sms") }
+        if customer.channel == .sms, customer.phone == nil { row.warn("channel is sms, but phone is empty") }
+        return customer
+    }
+
+    /// Drops an address that no transport accepts, if the customer can be reached at the other one.
+    private static func checkAddresses(
+        of customer: inout Customer,
+        in row: inout Table<Customer>.Row
+    ) throws(InvalidValue) {
         // Existing files can have addresses that a transport accepts but an order does not, such as `ops@localhost`.
+        let hasUsableEmail: Bool = customer.email.map { Contact.isEmail($0) || MailAddress($0) != nil } ?? false
+        let hasUsablePhone: Bool = customer.phone.map { Contact.isPhone($0) || PhoneNumber.isPlausible($0) } ?? false
+        if customer.email != nil, !hasUsableEmail {
+            guard hasUsablePhone, customer.channel != .email else {
+                throw InvalidValue("email \(Contact.emailRule), or empty")
+            }
+            customer.email = nil
+            row.warn("email is not a valid address, and is ignored")
+        }
+        if customer.phone != nil, !hasUsablePhone {
+            guard hasUsableEmail, customer.channel != .sms else {
+                throw InvalidValue("phone \(Contact.phoneRule), or empty")
+            }
+            customer.phone = nil
+            row.warn("phone is not a valid number, and is ignored")
+        }
         if let email = customer.email, !Contact.isEmail(email) {
-            guard MailAddress(email) != nil else { throw InvalidValue("email \(Contact.emailRule), or empty") }
             row.warn("email is not a valid address, so messages may not arrive")
         }
         if let phone = customer.phone, !Contact.isPhone(phone) {
-            guard PhoneNumber.isPlausible(phone) else { throw InvalidValue("phone \(Contact.phoneRule), or empty") }
             row.warn("phone is not a valid number, so messages may not arrive")
         }
-        if let channel = row[3]?.lowercased() {
-            customer.channel = channel == "e-mail" ? .email : Message.Channel(rawValue: channel)
-            if customer.channel == nil { throw InvalidValue("channel must be email or sms") }
-        }
-        if customer.channel == .sms, customer.phone == nil { row.warn("channel is sms, but phone is empty") }
-        return customer
     }
 
     /// `en-GB`, or else `en`, for `EN_gb`.

@@ -179,6 +179,20 @@ struct CustomerDirectoryTests {
     }
 
     @Test(
+        "an invalid address is dropped with a warning if the other one is usable",
+        arguments: [
+            ("a@x.example,n/a,", Customer(email: "a@x.example"), "phone"),
+            ("a@x.example,030 1234567 x12,email", Customer(email: "a@x.example", channel: .email), "phone"),
+            ("none,030 1234567,sms", Customer(phone: "030 1234567", channel: .sms), "email"),
+        ]
+    )
+    func dropped(fields: String, customer: Customer, name: String) throws {
+        let customers = try directory("1,,\(fields),")
+        #expect(customers["1"] == customer)
+        #expect(customers.warnings.count == 1 && customers.warnings[0].contains("line 2: \(name) is not a valid"))
+    }
+
+    @Test(
         "an invalid line is reported with its number and the rule, without personal data",
         arguments: [
             (",A,,,email,en", "user_id must be"), ("0,A,,,email,en", "user_id must be"),
@@ -186,7 +200,9 @@ struct CustomerDirectoryTests {
             ("1,A,private@x@y,,email,en", "email must be"), ("1,A,\"a@b, c@d\",,email,en", "email must be"),
             ("1,A,,private,sms,en", "phone must be"), ("1,A,,,fax,en", "channel must be email or sms"),
             ("1,A,,,email,en\n1,B,,,sms,de", "user_id 1 is already on line 2"),
-            ("1,\"A,,,email,en", "a quote"),
+            ("1,\"A,,,email,en", "a quote"), ("1,A,a@x.example,private,SMS,en", "phone must be"),
+            ("1,A,private,030 1234567,e-mail,en", "email must be"), ("1,A,private,private,,en", "email must be"),
+            ("1,A,,private,,en", "phone must be"), ("1,A,a@x.example,private,fax,en", "channel must be"),
         ]
     )
     func invalid(lines: String, rule: String) throws {
