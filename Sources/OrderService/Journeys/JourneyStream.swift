@@ -77,10 +77,7 @@ final class JourneyStreams: Service {
             status: .ok,
             headers: .eventStream,
             body: ResponseBody { writer in
-                // Cancelled as soon as the client disconnects.
-                try await request.body.consumeWithCancellationOnInboundClose { _ in
-                    try await Self.write(messages, to: &writer)
-                }
+                try await request.whileConnected { try await Self.write(messages, to: &writer) }
                 try await writer.finish(nil)
             }
         )

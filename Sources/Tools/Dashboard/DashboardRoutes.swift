@@ -102,7 +102,7 @@ struct DashboardRoutes: Sendable {
             status: .ok,
             headers: .eventStream,
             body: ResponseBody { writer in
-                try await request.body.consumeWithCancellationOnInboundClose { _ in
+                try await request.whileConnected {
                     var sent: [String: String] = [:]
                     while !Task.isCancelled, !Task.isShuttingDownGracefully {
                         let regions = await livePages.regions(of: address)

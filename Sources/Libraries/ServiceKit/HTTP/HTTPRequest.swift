@@ -117,6 +117,20 @@ package struct IdempotencyKey: Hashable, Sendable {
     }
 }
 
+extension Request {
+    /// Runs an operation that writes a stream, and cancels it as soon as the client disconnects. The body is discarded.
+    @concurrent package func whileConnected(_ operation: @concurrent () async throws -> Void) async throws {
+        try await body.consumeWithCancellationOnInboundClose { body in
+            try await withThrowingTaskGroup(of: Void.self) { group in
+                // Hummingbird notices the disconnect only after the whole body has been read.
+                group.addTask { for try await _ in body {} }
+                defer { group.cancelAll() }
+                try await operation()
+            }
+        }
+    }
+}
+
 /// The name of a header field; Hummingbird does not export the type.
 package typealias HeaderName = HTTPFields.Element.Name
 
