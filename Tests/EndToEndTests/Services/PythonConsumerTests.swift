@@ -50,6 +50,26 @@ struct PythonConsumerTests {
         }
     }
 
+    @Test("the dead letter of a consumer that requeues names that cause")
+    func requeue() async throws {
+        try await Terminals.run { shop in
+            try await shop.startReady("order-service")
+            try await shop.paste("orderctl topology apply counter")
+            // RabbitMQ 4.3 counts only the requeues of `basic.reject`.
+            let program = """
+                import os, pika
+                channel = pika.BlockingConnection(pika.URLParameters(os.environ["RABBITMQ_URL"])).channel()
+                for method, _, _ in channel.consume("counter"):
+                    channel.basic_reject(method.delivery_tag)
+                """
+            _ = try await shop.launch(Scenario.systemPython, arguments: ["-c", program])
+            try await shop.order()
+            try await eventually("it is a dead letter") { try await shop.messages(in: "counter.dead") == 1 }
+            let list = try await shop.paste("orderctl dead-letters list counter").output
+            #expect(list.contains("nack with requeue"), "\(list)")
+        }
+    }
+
     @Test(
         "the documented Python program packs each reserved order once although it is killed",
         // With Debian's pika, and with the current one.

@@ -48,7 +48,7 @@ struct GroupSummary {
         case .permanent: "cannot succeed"
         case .exhausted: "failed on every attempt"
         case .undecodable: "could not be decoded"
-        case .deliveryLimit: "crashed its worker"
+        case .deliveryLimit: "crashed its worker or was requeued too often"
         case nil: reason
         }
     }

@@ -48,8 +48,8 @@ package struct DeadLetter: Hashable, Sendable {
     private static func explanation(of reason: String) -> String {
         switch reason {
         case "delivery-limit":
-            "redelivered too often without an ack: the worker crashed or lost its connection each time, "
-                + "or it was read with Get messages in the management UI"
+            "redelivered too often without an ack: a nack with requeue, or the worker crashed or lost its connection "
+                + "each time, or it was read with Get messages in the management UI"
         case "expired": "it expired in the queue"
         case "rejected": "rejected without a reason, or the copy with the reason exceeded a frame or max_message_size"
         default: "dead-lettered by the broker"
