@@ -45,7 +45,7 @@ struct ServiceLoadTests {
 
     @Test("a backlog needs ready messages and an old youngest job", arguments: backlogs)
     func backlog(facts: Facts, ending: String?) {
-        let warning = facts.load.backlogWarning(workers: 2, isScalable: true)
+        let warning = facts.load.backlogWarning(addWorker: "orderctl scale mail=3")
         #expect(
             warning?.detail
                 == ending.map { "a backlog of 54 events; the oldest event has been waiting for at least \($0)" }
@@ -61,7 +61,7 @@ struct ServiceLoadTests {
         ]
     )
     func advice(facts: Facts, text: String) {
-        #expect(facts.load.backlogWarning(workers: 1, isScalable: true)?.remedy?.contains(text) == true)
+        #expect(facts.load.backlogWarning(addWorker: "")?.remedy?.contains(text) == true)
     }
 
     @Test("timers that wait in the database are a backlog, although the queue is empty")

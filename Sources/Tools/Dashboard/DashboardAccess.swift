@@ -75,17 +75,25 @@ struct AccessMiddleware: RouterMiddleware {
         } catch {
             let problem = error as? HTTPProblem
             let known = (error as? CommandError)?.message ?? (error as? any ExplainedError)?.explanation
-            let isMissing = (error as? CommandError)?.code == CommandError.negativeResult.code
-            let status =
-                problem?.status ?? (isMissing ? .notFound : known == nil ? .internalServerError : .serviceUnavailable)
             let text = problem?.detail ?? known ?? "\(error)"
-            response = .page(pages.error(text, at: request.uri.path), status)
+            response = .page(pages.error(text, at: request.uri.path), Self.status(of: error))
         }
         response.headers[.contentSecurityPolicy] =
             "default-src 'none'; style-src 'self'; script-src 'self'; connect-src 'self'; img-src data:; "
             + "form-action 'self'; base-uri 'none'; frame-ancestors 'none'"
         response.headers[.referrerPolicy] = "same-origin"
         return response
+    }
+
+    private static func status(of error: any Error) -> HTTPResponse.Status {
+        switch error {
+        case let problem as HTTPProblem: return problem.status
+        case let error as CommandError where error.code == CommandError.negativeResult.code:
+            guard let status = error.status, [400, 409, 422].contains(status) else { return .notFound }
+            return HTTPResponse.Status(code: status)
+        case is CommandError, is any ExplainedError: return .serviceUnavailable
+        default: return .internalServerError
+        }
     }
 
     private func respond(

@@ -196,6 +196,19 @@ struct DashboardTests {
         }
     }
 
+    @Test("a refused cancellation has the status and the reason of the order service", .broker)
+    func refusedCancellation() async throws {
+        try await OrderSystem.run { system in
+            let order = try await system.order()
+            try await system.journey(of: order, has: "inventory", "done")
+            let tooLong = "reason=" + String(repeating: "x", count: 501)
+            #expect(try await request("POST", "orders/\(order)/cancel", tooLong, on: system).status == 422)
+            #expect(try await system.orderctl("ship", order).exit == .code(0))
+            let response = try await request("POST", "orders/\(order)/cancel", "", on: system)
+            #expect(response.status == 409 && response.text.contains("The order was shipped"))
+        }
+    }
+
     @Test("a replay continues after the dashboard was killed, and each event takes effect once", .broker)
     func replay() async throws {
         try await OrderSystem.run { system in

@@ -31,6 +31,17 @@ struct DoctorBacklogTests {
                 try server.control(#"{"delay":3}"#)
                 try await shop.startReady("notification-worker", server.mailSettings)
                 #expect(try await shop.finding("a backlog of").remedy?.contains("start another worker") == true)
+
+                // Of the package's units, the first and the third are running.
+                try await shop.startReady(
+                    "notification-worker",
+                    server.mailSettings.merging(["ADMIN_HOST": "127.0.0.3"]) { $1 }
+                )
+                var text = ""
+                try await eventually("doctor prints the next unit: \(text)") {
+                    text = try await shop.orderctl("doctor", settings: ["ORDER_EVENTS_DEBIAN": "1"]).output
+                    return text.contains("→ sudo systemctl start order-events-notification@4")
+                }
             }
         }
     }

@@ -60,7 +60,7 @@ public struct OrderServiceClient: Sendable {
             headers: authorization
         )
         request.timeoutSource = nil
-        let response: HTTPClient.Response = try await client.send(request, accepting: [404])
+        let response: HTTPClient.Response = try await send(request, accepting: [404])
         do {
             let fields: JSONObject = try JSONObject(body: response.body)
             if fields["code"] == .string("unknown_order") { return nil }
@@ -78,6 +78,20 @@ public struct OrderServiceClient: Sendable {
     }
 
     private var authorization: [(String, String)] { key.map { [("Authorization", "Bearer \($0)")] } ?? [] }
+
+    private func send(
+        _ request: HTTPClient.Request,
+        accepting statuses: [Int]
+    ) async throws(ServerUnavailable) -> HTTPClient.Response {
+        let response: HTTPClient.Response = try await client.send(request, accepting: statuses + [401, 403])
+        guard [401, 403].contains(response.status) else { return response }
+        throw ServerUnavailable(
+            "the server returned \(response.status): it needs an API key with the scope orders:write; "
+                + "correct order.service.key (ORDER_SERVICE_KEY)",
+            retryAfter: response.retryAfter,
+            usesAttempt: false
+        )
+    }
 
     /// Calls `POST /orders/{id}/ship`.
     public func ship(
@@ -112,7 +126,7 @@ public struct OrderServiceClient: Sendable {
         let headers = [("Content-Type", "application/json")] + authorization
         var request = HTTPClient.Request("POST", "\(url)/orders/\(id)/\(action)", headers: headers, body: body)
         request.timeoutSource = nil
-        let response = try await client.send(request, accepting: [404, 409, 422])
+        let response = try await send(request, accepting: [404, 409, 422])
         if response.status < 300 { return .done(success) }
         // The problem document names fields and rules, but no values.
         let problem = try? JSONObject(body: response.body)

@@ -38,8 +38,8 @@ actor MissingEventsMonitor {
             try Task.checkCancellation()
             if new.failure == nil { commands = commands.filter { known.names.contains($0.key) } }
             new.timers.keepFindings(of: report.timers, services: known.names)
-            record(new.timers)
-            record(new)
+            record(new.timers, location.installation)
+            record(new, location.installation)
             let isUrgent: Bool =
                 !commands.isEmpty || new.failure != nil || new.lostDecisions != nil || !new.timers.findings.isEmpty
             let next: ContinuousClock.Instant = start + (isUrgent ? min(interval, Self.shortInterval) : interval)
@@ -47,9 +47,10 @@ actor MissingEventsMonitor {
         }
     }
 
-    private func record(_ new: TimerReport) {
+    private func record(_ new: TimerReport, _ installation: Installation) {
         func metadata(_ finding: Finding) -> Logger.Metadata {
-            ["service": "\(finding.check)", "detail": "\(finding.detail)", "remedy": "\(finding.remedy ?? "")"]
+            let remedy: String = installation.adapted(finding.remedy ?? "")
+            return ["service": "\(finding.check)", "detail": "\(finding.detail)", "remedy": "\(remedy)"]
         }
         let logged: [Finding] = report.timers.findings
         for loss in new.losses where !logged.contains(loss) {
@@ -60,7 +61,7 @@ actor MissingEventsMonitor {
         }
     }
 
-    private func record(_ new: MissingEventsReport) {
+    private func record(_ new: MissingEventsReport, _ installation: Installation) {
         for (service, missing) in new.counts where missing == 0 { commands[service] = nil }
         for finding in new.findings
         where commands.updateValue(finding.command, forKey: finding.service) != finding.command {
@@ -68,14 +69,16 @@ actor MissingEventsMonitor {
                 level: finding.isProblem ? .error : .warning,
                 "A service has missed events",
                 metadata: [
-                    "service": "\(finding.service)", "detail": "\(finding.text)", "remedy": "\(finding.remedy)",
+                    "service": "\(finding.service)", "detail": "\(finding.text)",
+                    "remedy": "\(installation.adapted(finding.remedy))",
                 ]
             )
         }
         if let lost = new.lostDecisions, lost != report.lostDecisions {
+            let remedy: String = installation.adapted(lost.remedy ?? "")
             logger.warning(
                 "A service has missed events",
-                metadata: ["service": "order-service", "detail": "\(lost.detail)", "remedy": "\(lost.remedy ?? "")"]
+                metadata: ["service": "order-service", "detail": "\(lost.detail)", "remedy": "\(remedy)"]
             )
         }
         for gap in new.notChecked where !report.notChecked.contains(gap) {

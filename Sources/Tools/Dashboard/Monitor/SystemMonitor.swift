@@ -30,6 +30,8 @@ actor SystemMonitor {
         var metrics = MetricSamples()
         /// The number of workers that `metrics` covers. The address of a worker that was started by hand is unknown.
         var measuredWorkers: Int = 0
+        /// The base URLs of the workers that have not responded in time.
+        var timedOut: [String] = []
         /// Events handled per second, by all workers.
         var rate = 0.0
         /// The age of the oldest event that a worker holds.
@@ -50,11 +52,15 @@ actor SystemMonitor {
         /// Whether the management API of a cluster has responded before, and now times out.
         var isManagementSilent: Bool = false
         var orderServiceProblem: String?
+        /// Why the order service, which responds, refuses orders.
+        var causeOfRefusedOrders: String?
         var orders = MetricSamples()
         var orderRate = 0.0
         /// In seconds.
         var responseTime: Double?
         var services: [Service] = []
+        /// The base URLs of the frozen workers.
+        var frozenWorkers: Set<String> = []
         var load: LoadHistory = LoadHistory()
         var missingEvents: MissingEventsReport = MissingEventsReport()
         var settingDifferences: [SettingDifference] = []
@@ -66,6 +72,9 @@ actor SystemMonitor {
     private let recorder: LoadRecorder
     let missingEvents: MissingEventsMonitor
     let http = HTTPClient(connections: 8)
+    /// For health checks. With `http`, they could time out while they wait behind the requests to a frozen worker.
+    private let probes = HTTPClient(connections: 16)
+    private var workerTimeouts = WorkerTimeouts()
     private var broker: BrokerAdmin?
     private var state = State()
     /// States of the last seconds, from which the rates are calculated.
@@ -145,6 +154,7 @@ actor SystemMonitor {
         }
         let client = ServiceClient(location, http: http)
         async let orders = metrics(of: OrderEvents.orderService, client)
+        async let refusal = ServiceClient(location, http: probes).causeOfRefusedOrders(timeout: .seconds(2))
         let api: ManagementAPI = ManagementAPI(location, isOptional: true)
         let reader: QueueReader? = if let broker { await QueueReader(broker, api, withStatistics: true) } else { nil }
         (new.offlineNodes, new.isManagementSilent) = (reader?.offlineNodes ?? [], api.isSilent && isCluster)
@@ -162,6 +172,8 @@ actor SystemMonitor {
         if new.services.contains(where: { $0.workers > 1 }) { new.settingDifferences = await settingDifferences(api) }
         for samples in await orders { new.orders.add(samples) }
         if await orders.isEmpty { new.orderServiceProblem = "no response at \(location.orderService)" }
+        new.causeOfRefusedOrders = await refusal
+        new.frozenWorkers = workerTimeouts.record(new.services.flatMap(\.timedOut), at: .now)
         addRates(to: &new)
         return new
     }
@@ -220,6 +232,9 @@ actor SystemMonitor {
         async let running: RunningJobs =
             name == OrderEvents.orderService
             ? RunningJobs() : client.runningJobs(of: name, withPrefetched: true, within: .seconds(2))
+        async let timedOut: [String] =
+            name == OrderEvents.orderService
+            ? [] : ServiceClient(client.location, http: probes).workersThatTimeOut(of: name, after: .seconds(2))
         service.hasTimers = records[name]?.hasTimers ?? !client.addresses(of: name).isEmpty
         service.isQueueMissing = reader != nil && !queues.isEmpty && !queues.contains(name)
         do {
@@ -241,6 +256,7 @@ actor SystemMonitor {
             service.measuredWorkers += 1
         }
         service.running = await running
+        service.timedOut = await timedOut
         if let age = service.metrics.max("worker_oldest_event_seconds"), age > 0 { service.oldest = .seconds(age) }
         return service
     }

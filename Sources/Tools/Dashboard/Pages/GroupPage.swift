@@ -13,6 +13,7 @@ extension DashboardPages {
         var details = GroupDetails(group, service, references, root: address.root, mayChange: address.mayChange)
         if address.mayChange, group.cause == FailureGroup.unknownProduct {
             details.product = await missingProduct(in: group)
+            details.importCommand = try await location().installation.adapted("orderctl stock --import")
             let isComplete: Bool = details.product == nil && group.values.count <= Self.maxLookups
             let nextStep: String = isComplete ? "Now replay." : "Add all missing products before you replay."
             details.notice = await resultOfForm(address).map { "\($0) \(nextStep)" }
@@ -77,6 +78,7 @@ struct GroupDetails {
     var product: String?
     /// The result of adding one.
     var notice: String?
+    var importCommand: String?
     let back: String
     let mayChange: Bool
 

@@ -54,7 +54,7 @@ extension DashboardPages {
                 .map(\.name)
             // The list reports an order service that does not respond.
             lists[index].causes = (try? await RetryGroups(of: names, limit: RetryGroups.quickLimit, client))
-                .map(JobTables.Causes.init)
+                .map { JobTables.Causes($0, client.location.installation) }
         }
         let tables = JobTables(
             root: address.root,
@@ -118,12 +118,12 @@ struct JobTables {
         let groups: [RetryGroups.Group]
         let limits: [String]
 
-        init(_ retries: RetryGroups) {
+        init(_ retries: RetryGroups, _ installation: Installation) {
             groups = Array(retries.groups.prefix(Self.shown))
             let hidden: Int = retries.groups.count - groups.count
+            let command: String = installation.adapted("orderctl jobs groups")
             limits =
-                retries.notes
-                + (hidden > 0 ? ["`orderctl jobs groups` lists \(counted(hidden, "smaller group")), too."] : [])
+                retries.notes + (hidden > 0 ? ["`\(command)` lists \(counted(hidden, "smaller group")), too."] : [])
         }
     }
 

@@ -9,8 +9,8 @@ extension DashboardPages {
         let list = try await orders(limit: 50, address.query, state, root: address.root)
         var page = Page(title: "Orders", section: "orders", regions: [region("orders", list)])
         if (address.query["reference"] ?? address.query["customer_id"])?.contains("@") == true {
-            let hint =
-                "This search does not cover the email addresses of orders. For those, run: orderctl orders --email <address>"
+            let command: String = try await location().installation.adapted("orderctl orders --email <address>")
+            let hint = "This search does not cover the email addresses of orders. For those, run: \(command)"
             page.problems = [Problems.Problem(hint, isError: false)]
         }
         return page

@@ -32,7 +32,10 @@ extension DashboardPages {
             region("period", options),
             region("sales", Sales(sales.value ?? [], problem: sales.problem)),
             region("top-products", TopProducts(problem: top.problem, products: products, hasProducts: !rows.isEmpty)),
-            region("low-stock", LowStock(lowStock.value ?? [], options, problem: lowStock.problem)),
+            region(
+                "low-stock",
+                LowStock(lowStock.value ?? [], options, problem: lowStock.problem, client.location.installation)
+            ),
         ]
         let problems = [sales.problem ?? top.problem, lowStock.problem].compactMap { $0 }
         return Page(
@@ -133,8 +136,11 @@ struct LowStock {
     let hasProducts: Bool
     /// The number of products that are not shown.
     let more: Int?
+    /// The command that lists all.
+    let command: String
 
-    init(_ all: [Product], _ options: ShopOptions, problem: String?) {
+    init(_ all: [Product], _ options: ShopOptions, problem: String?, _ installation: Installation) {
+        command = installation.adapted("orderctl stock --below \(options.below)")
         self.problem = problem
         self.options = options
         products = Array(all.sorted { $0.stock < $1.stock }.prefix(Self.shown))

@@ -32,10 +32,14 @@ struct Problems {
     init(_ state: SystemMonitor.State, on page: DashboardPages.Page, root: String) {
         self.root = root
         notChecked = page.section.isEmpty ? state.missingEvents.notChecked : []
+        let installation: Installation = state.location?.installation ?? .other
+        let doctor: String = installation.adapted("orderctl doctor")
         problems = page.problems
         if let problem = state.problem { problems.append(Problem(problem)) }
         if let problem = state.orderServiceProblem {
             problems.append(Problem("The order service is unavailable, so no orders are accepted: \(problem)"))
+        } else if let cause = state.causeOfRefusedOrders {
+            problems.append(Problem("Orders are refused, because the order service cannot store them (\(cause))"))
         }
         // These pages mark the orders that another problem affects.
         guard page.section != "orders" else {
@@ -43,11 +47,9 @@ struct Problems {
             return
         }
         if let problem = state.brokerProblem {
-            problems.append(
-                Problem(
-                    "No connection to RabbitMQ (\(problem)). Orders are still accepted. Events in the outbox: \(state.outbox)"
-                )
-            )
+            let isAccepting: Bool = state.orderServiceProblem == nil && state.causeOfRefusedOrders == nil
+            let effect: String = isAccepting ? " Orders are still accepted. Events in the outbox: \(state.outbox)" : ""
+            problems.append(Problem("No connection to RabbitMQ (\(problem)).\(effect)"))
         } else if let age = state.orders.max("outbox_oldest_event_seconds"), age > 10 {
             let text: String =
                 "The oldest event in the outbox has waited \(Duration.seconds(age).shortText) for RabbitMQ"
@@ -56,13 +58,13 @@ struct Problems {
             problems.append(Problem("\(state.outbox) events in the outbox are waiting for RabbitMQ", isError: false))
         }
         for missing in state.missingEvents.findings {
-            let text: String = "\(missing.text). To send them again, run: \(missing.remedy)"
+            let text: String = "\(missing.text). To send them again, run: \(installation.adapted(missing.remedy))"
             problems.append(Problem(text, isError: missing.isProblem))
         }
-        problems += Self.problems(in: state.missingEvents.timers)
+        problems += Self.problems(in: state.missingEvents.timers, installation)
         problems += state.missingEvents.unexplained.map { Problem($0.detail, isError: false) }
         if let lost = state.missingEvents.lostDecisions {
-            problems.append(Problem("\(lost.detail). `orderctl doctor` prints the repair.", isError: false))
+            problems.append(Problem("\(lost.detail). `\(doctor)` prints the repair.", isError: false))
         }
         for difference in state.settingDifferences {
             problems.append(Problem("\(difference.service): \(difference.text)", isError: false))
@@ -73,6 +75,12 @@ struct Problems {
         for node in state.offlineNodes { problems.append(Problem("RabbitMQ's node \(node) is down", isError: false)) }
         for service in state.services {
             if let outage = service.outage { problems.append(Problem(outage)) }
+            for address in service.timedOut where state.frozenWorkers.contains(address) {
+                let text: String =
+                    "\(service.name): the worker at \(address) has not responded for over \(WorkerTimeouts.limit.shortText); "
+                    + "it may be frozen. Run: \(doctor)"
+                problems.append(Problem(text, isError: false))
+            }
             if let wait = service.running.waitForRoom(of: service.name) { problems.append(Problem(wait)) }
             if service.dead > 0 {
                 problems.append(
@@ -83,9 +91,8 @@ struct Problems {
                 )
             }
             if service.isQueueMissing {
-                problems.append(
-                    Problem("\(service.name): its queue does not exist; `orderctl topology apply` creates it")
-                )
+                let apply: String = installation.adapted("orderctl topology apply")
+                problems.append(Problem("\(service.name): its queue does not exist; `\(apply)` creates it"))
             } else if service.workers == 0, service.isCounted {
                 let waiting = service.waiting
                 let consequence =
@@ -96,7 +103,9 @@ struct Problems {
             }
             let load: ServiceLoad = service.load
             let hasEvents: Bool = load.waitForServer != nil || service.retrying > 0
-            for server in load.unavailableServers {
+            // The error about refused orders already reports this outage.
+            let isReported: Bool = service.name == OrderEvents.orderService && state.causeOfRefusedOrders != nil
+            for server in load.unavailableServers where !isReported {
                 let effect: String = hasEvents ? "events are waiting and will be retried" : load.lastFailure
                 problems.append(Problem("\(service.name): \(server) is unavailable; \(effect)", isError: false))
             }
@@ -117,17 +126,19 @@ struct Problems {
         hasProblems = !problems.isEmpty
     }
 
-    private static func problems(in timers: TimerReport) -> [Problem] {
+    private static func problems(in timers: TimerReport, _ installation: Installation) -> [Problem] {
+        func remedy(_ finding: Finding) -> String { installation.adapted(finding.remedy ?? "") }
         let bookings: ArraySlice<Finding> = timers.abandonedBookings.prefix(5)
         var shown: [Problem] = (timers.losses + bookings)
-            .map { Problem("\($0.check): \($0.detail). Run: \($0.remedy ?? "")", isError: $0.state == .problem) }
+            .map { Problem("\($0.check): \($0.detail). Run: \(remedy($0))", isError: $0.state == .problem) }
         shown += timers.earlierLosses.map {
             Problem(
-                "\($0.check): an earlier check found that \($0.detail). Unless that is repaired, run: \($0.remedy ?? "")"
+                "\($0.check): an earlier check found that \($0.detail). Unless that is repaired, run: \(remedy($0))"
             )
         }
         guard timers.abandonedBookings.count > bookings.count else { return shown }
-        let text = "\(timers.abandonedBookings.count) paid orders will not be shipped; `orderctl doctor` lists all"
+        let doctor: String = installation.adapted("orderctl doctor")
+        let text = "\(timers.abandonedBookings.count) paid orders will not be shipped; `\(doctor)` lists all"
         return shown + [Problem(text, isError: false)]
     }
 }

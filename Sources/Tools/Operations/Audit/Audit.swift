@@ -28,11 +28,13 @@ package struct Audit {
         accepted: Set<String>?,
         isComplete: Bool,
         readsQueues: Bool,
-        since: Timestamp?
+        since: Timestamp?,
+        installation: Installation
     ) {
         scope = AuditScope(client: ServiceClient(location), readsQueues: readsQueues, since: since)
         self.accepted = accepted ?? []
         self.isComplete = isComplete
+        report.installation = installation
     }
 
     private var client: ServiceClient { scope.client }
@@ -71,9 +73,10 @@ package struct Audit {
             report.notChecked += ["sums", "statuses", "payments", "receipts without an event"]
         }
         if oldRejections > 0 {
+            let replay = report.installation.adapted("orderctl events replay --to analytics --type inventory.rejected")
             report.hints.append(
                 "The revenue still contains \(counted(oldRejections, "rejected order")) from before the upgrade. "
-                    + "To correct it, run: orderctl events replay --to analytics --type inventory.rejected"
+                    + "To correct it, run: \(replay)"
             )
         }
         return report
@@ -91,7 +94,8 @@ package struct Audit {
                 scope.services.append(service)
             } else {
                 let retire: String =
-                    "or, if it is no longer used, delete its queues: orderctl services retire \(service.shellQuoted)"
+                    "or, if it is no longer used, delete its queues: "
+                    + report.installation.adapted("orderctl services retire \(service.shellQuoted)")
                 report.leftOut.append("\(service), because \(KnownServices.unreachable(service)), \(retire)")
                 report.notChecked.append(service)
                 if known.addressed.contains(service) { unresponsive.append(service) }
@@ -166,12 +170,16 @@ package struct Audit {
         let count: Int? = await LostTimers(of: service, client).queuedCount()
         guard count.map({ $0 > 0 }) ?? scope.hasTimers(service) else { return }
         let timers: String = count.map { counted($0, "due timer") } ?? "the timers"
-        report.notChecked.append("\(timers) of \(service) (`orderctl doctor` finds lost ones)")
+        let doctor: String = report.installation.adapted("orderctl doctor")
+        report.notChecked.append("\(timers) of \(service) (`\(doctor)` finds lost ones)")
     }
 
     private mutating func checkBookings(_ known: KnownServices) async {
         let bookings = await AbandonedBookings(client: client, deadLetters: DeadLetterCache()).check(known)
-        report.hints += bookings.warnings.map { "\($0.check): \($0.detail). Run: \($0.remedy ?? "")" }
+        for warning in bookings.warnings {
+            let remedy: String = report.installation.adapted(warning.remedy ?? "")
+            report.hints.append("\(warning.check): \(warning.detail). Run: \(remedy)")
+        }
         guard let gap = bookings.gap else { return }
         report.notJudged.append("\(AbandonedBookings.subject), because \(gap)")
         report.notChecked.append(AbandonedBookings.subject)

@@ -30,9 +30,11 @@ package struct MissingEvents: Sendable {
         self.service = service
         self.count = count
         let others: String = events.count > count ? "; \(events.count - count) more may still be in its queues" : ""
+        let effect: String =
+            service == AbandonedBookings.service ? "; paid orders may be stuck, and not be shipped" : ""
         text =
             "\(service): \(counted(count, "event")) \(count == 1 ? "is" : "are") missing, from \(first) to \(last)\(others)"
-            + "; let a backlog drain before you replay"
+            + "\(effect); let a backlog drain before you replay"
         let type: String =
             events.allSatisfy { $0.type == events[0].type } ? " --type \(events[0].type.shellQuoted)" : ""
         command = "orderctl events replay --to \(service.shellQuoted) --since \(first) --until \(last)\(type) --missing"

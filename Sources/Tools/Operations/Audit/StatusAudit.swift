@@ -28,10 +28,8 @@ struct StatusAudit {
             }
         }
         if unknown > 0 {
-            report.hints.append(
-                "The status of \(counted(unknown, "old order")) is unknown. "
-                    + "To set it, run: orderctl events replay --to inventory --order <id>"
-            )
+            let remedy: String = report.installation.adapted(Self.remedy(forOrder: "<id>"))
+            report.hints.append("The status of \(counted(unknown, "old order")) is unknown. To set it, run: \(remedy)")
         }
         try await waitForDecisions(undecided, &report)
     }
@@ -62,7 +60,7 @@ struct StatusAudit {
             )
         }
         for id in undecided.sorted() {
-            let remedy = Self.remedy(forOrder: id.description)
+            let remedy: String = report.installation.adapted(Self.remedy(forOrder: id.description))
             add(id, "the status is accepted, but inventory has decided; run: \(remedy)", to: &report)
         }
     }

@@ -28,7 +28,11 @@ struct UnhandledEvents {
         _ report: inout AuditReport
     ) async throws {
         var earlier = 0
-        defer { if earlier > 0 { report.hints.append(Self.hint(onEarlierEvents: earlier, of: service)) } }
+        defer {
+            if earlier > 0 {
+                report.hints.append(Self.hint(onEarlierEvents: earlier, of: service, report.installation))
+            }
+        }
         for second in 0...BrokerStatistics.secondsForAudit {
             if second > 0 {
                 try await Task.sleep(for: .seconds(1))
@@ -62,9 +66,9 @@ struct UnhandledEvents {
         return (placed.map(\.0), placed.count { $1 == .missing })
     }
 
-    private static func hint(onEarlierEvents count: Int, of service: String) -> String {
+    private static func hint(onEarlierEvents count: Int, of service: String, _ installation: Installation) -> String {
         "\(service) has not handled \(counted(count, "event")) from before it had a handler for the type. "
-            + "If it needs them, run: orderctl events replay --to \(service) --type <type>"
+            + "If it needs them, run: " + installation.adapted("orderctl events replay --to \(service) --type <type>")
     }
 
     /// - Parameter receipt: The state in the event's receipt; nil if it has none.
@@ -121,12 +125,15 @@ struct UnhandledEvents {
             let isDecision: Bool = service == StandardService.inventory.name && event.type == Order.Created.eventType
             if isDecision, event.orderStatus == .accepted { undecided.append(event.subject) }
         }
+        let installation: Installation = report.installation
         report.hints += undecided.prefix(AuditReport.maxListed)
             .map {
-                "Order \($0) is neither reserved nor rejected, because its dead letter was discarded. Run: orderctl cancel \($0)"
+                "Order \($0) is neither reserved nor rejected, because its dead letter was discarded. Run: "
+                    + installation.adapted("orderctl cancel \($0)")
             }
         if undecided.count > AuditReport.maxListed {
-            report.hints.append("… \(undecided.count) such orders in total; see: orderctl orders --status accepted")
+            let list: String = installation.adapted("orderctl orders --status accepted")
+            report.hints.append("… \(undecided.count) such orders in total; see: \(list)")
         }
         return rest
     }

@@ -54,9 +54,8 @@ struct UnhandledVerdict {
             report.add(.missing, service, order, isCertain ? Self.detail(event, lastOutcomes[event.id]) : unknown)
         }
         if let selection = Self.selection(of: isCertain ? missing : candidates) {
-            report.hints.append(
-                "To send the missing events again, run: orderctl events replay --to \(service) \(selection) --missing"
-            )
+            let replay = report.installation.adapted("orderctl events replay --to \(service) \(selection) --missing")
+            report.hints.append("To send the missing events again, run: \(replay)")
             if !isCertain {
                 report.hints.append(
                     "First let the queues of \(service) drain, or the external calls of queued events can repeat."

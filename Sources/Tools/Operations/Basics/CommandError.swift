@@ -4,6 +4,8 @@ import ServiceKit
 package struct CommandError: Error, Equatable, CustomStringConvertible {
     package let code: Int32
     package let message: String
+    /// The HTTP status, if a service has refused the request.
+    package private(set) var status: Int?
 
     package var description: String { message }
 
@@ -12,6 +14,11 @@ package struct CommandError: Error, Equatable, CustomStringConvertible {
 
     /// A negative result: a check found a problem, or the requested object does not exist.
     package static func negativeResult(_ message: String) -> CommandError { CommandError(code: 1, message: message) }
+
+    /// A negative result from a service, for example because an order's status prevents a change.
+    static func refusal(_ message: String, status: Int) -> CommandError {
+        CommandError(code: 1, message: message, status: status)
+    }
 
     /// A negative result that the command has already printed.
     package static let negativeResult = CommandError(code: 1, message: "")

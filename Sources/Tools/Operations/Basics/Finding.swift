@@ -11,12 +11,18 @@ package struct Finding: Codable, Equatable, Sendable {
         case problem
     }
 
+    private enum CodingKeys: CodingKey {
+        case check, state, detail, remedy
+    }
+
     /// What was examined, for example `alarms` or `queue inventory`.
     package var check: String
     package var state: State
     package var detail: String
     /// A command that can be pasted into a shell, with a comment if it is not the only possibility.
     package var remedy: String?
+    /// The name and address of the one process that was examined, if any.
+    package var instance: String?
 
     static func ok(_ check: String, _ detail: String) -> Finding {
         Finding(check: check, state: .ok, detail: detail)

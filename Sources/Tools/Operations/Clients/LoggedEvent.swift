@@ -94,7 +94,7 @@ extension ServiceClient {
 
     /// Nil if neither is known. The log does not keep timers, so they have only a journey.
     package func eventWithJourney(_ id: String) async throws(CommandError) -> (event: LoggedEvent?, journey: Journey)? {
-        guard let json = try await json("/events/\(id.percentEncoded)") else { return nil }
+        guard let json = try await jsonIfFound("/events/\(id.percentEncoded)") else { return nil }
         return (json.object?["state"]?.string == "unlogged" ? nil : try LoggedEvent(json), Journey(json))
     }
 
@@ -107,11 +107,11 @@ extension ServiceClient {
     ) async throws(CommandError) -> LoggedEvent.Page {
         let after = id.map { "&after=\($0.percentEncoded)" } ?? ""
         let path = "/events?limit=\(limit)\(newestFirst ? "&sort=desc" : "")\(after)\(query.parameters)"
-        guard let page = try await json(path)?.object else {
+        guard let page = try await jsonIfFound(path)?.object, let entries = page["events"]?.array else {
             throw .unavailable("The order service has no /events. Is the service a different version?")
         }
         var events: [LoggedEvent] = []
-        for event in page["events"]?.array ?? [] { events.append(try LoggedEvent(event)) }
+        for event in entries { events.append(try LoggedEvent(event)) }
         return LoggedEvent.Page(events: events, next: page["next"]?.string)
     }
 

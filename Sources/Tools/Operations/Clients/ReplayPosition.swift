@@ -26,7 +26,7 @@ package struct ReplayPosition: Codable {
 
 extension ServiceClient {
     func replayPosition(of service: String) async throws -> ReplayPosition? {
-        try await json("/replays/\(service)").map { try ReplayPosition(snakeCaseJSON: $0.bytes) }
+        try await jsonIfFound("/replays/\(service)").map { try ReplayPosition(snakeCaseJSON: $0.bytes) }
     }
 
     func store(_ position: ReplayPosition, of service: String) async throws {

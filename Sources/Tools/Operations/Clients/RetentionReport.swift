@@ -12,7 +12,7 @@ struct RetentionReport: Decodable {
 extension ServiceClient {
     /// Nil if the program is from a release without the route.
     func retention(of service: String) async throws(CommandError) -> RetentionReport? {
-        guard let json = try await json(RetentionReport.path, from: service) else { return nil }
+        guard let json = try await jsonIfFound(RetentionReport.path, from: service) else { return nil }
         return (try? RetentionReport(snakeCaseJSON: json.bytes)) ?? RetentionReport()
     }
 

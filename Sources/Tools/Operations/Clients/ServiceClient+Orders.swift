@@ -79,7 +79,7 @@ extension ServiceClient {
 
     /// False if the order service would ignore one of the filters.
     func supports(_ filters: OrderFilter.Values) async throws(CommandError) -> Bool {
-        try await json("/orders?limit=1\(Self.parameters(filters))")?.object?["ignored"] == nil
+        try await json("/orders?limit=1\(Self.parameters(filters))").object?["ignored"] == nil
     }
 
     /// Nil if the order does not exist.
@@ -88,7 +88,7 @@ extension ServiceClient {
         withPersonalData: Bool = false
     ) async throws(CommandError) -> OrderResponse? {
         let path = "/orders/\(id.description.percentEncoded)\(withPersonalData ? "?personal=true" : "")"
-        return try await json(path).map(OrderResponse.init)
+        return try await jsonIfFound(path).map(OrderResponse.init)
     }
 
     /// The URL of an order's journey as server-sent events.
@@ -119,9 +119,10 @@ extension ServiceClient {
     ) async throws(CommandError) -> ListedOrder.Page {
         let after = id.map { "&after=\($0.percentEncoded)" } ?? ""
         let path = "/orders?limit=\(limit)\(withJourneys ? "&journey=true" : "")\(Self.parameters(filters))\(after)"
-        let page = try await json(path)?.object
-        let orders = try (page?["orders"]?.array ?? []).map(ListedOrder.init)
-        return ListedOrder.Page(orders: orders, next: page?["next"]?.string)
+        guard let page = try await json(path).object, let orders = page["orders"]?.array else {
+            throw .unavailable("The response to /orders is not a list of orders. Is ORDER_SERVICE_URL correct?")
+        }
+        return ListedOrder.Page(orders: try orders.map(ListedOrder.init), next: page["next"]?.string)
     }
 
     func orderPages(_ filters: OrderFilter.Values, withJourneys: Bool = false) -> Pages<ListedOrder.Page> {

@@ -7,7 +7,7 @@ extension ServiceClient {
     func services(timeout: Duration) async throws(CommandError) -> [(name: String, record: ServiceRecord?)] {
         let response = try await send("GET", "/services", timeout: timeout)
         // An order service of an earlier release does not have the route.
-        guard response.status != 404 else { return [] }
+        guard try await !isNotFound(response, from: OrderEvents.orderService) else { return [] }
         guard response.status == 200, let entries = (try? JSONValue(response.body))?.object?["services"]?.array else {
             throw Self.error(response, from: OrderEvents.orderService)
         }

@@ -17,8 +17,7 @@ package struct ServiceClient: Sendable {
     let http: HTTPClient
     /// Whether it repeats a request that `http.rate` has refused, for up to 10 s.
     private var waitsForRateLimit: Bool = false
-    /// Addresses that get no further requests, because each would wait for its timeout.
-    var unresponsive: Set<String> = []
+    let workerChoices = WorkerChoices()
 
     package init(_ location: SystemLocation, connections: Int = 1, http: HTTPClient? = nil) {
         self.location = location
@@ -67,19 +66,39 @@ package struct ServiceClient: Sendable {
         }
     }
 
-    /// Sends a GET request and parses the response; nil if the status is 404.
-    func json(
+    /// Sends a GET request and parses the response. A status of 404 is an error.
+    func json(_ path: String, from service: String = OrderEvents.orderService) async throws(CommandError) -> JSONValue {
+        guard let json = try await jsonIfFound(path, from: service) else {
+            let route: Substring = path.prefix { $0 != "?" }
+            throw .unavailable("The request for \(route) of \(service) failed with status 404.")
+        }
+        return json
+    }
+
+    /// Nil if the object does not exist, or if the program is from a release without the route.
+    func jsonIfFound(
         _ path: String,
         from service: String = OrderEvents.orderService
     ) async throws(CommandError) -> JSONValue? {
         let response = try await send("GET", path, to: service)
-        guard response.status != 404 else { return nil }
+        guard try await !isNotFound(response, from: service) else { return nil }
         guard response.status == 200 else { throw Self.error(response, from: service) }
         do {
             return try JSONValue(response.body)
         } catch {
             throw .unavailable("Cannot parse the response of \(service) to \(path). \(error.reason)")
         }
+    }
+
+    /// Whether the status is 404. Throws if the address is the cause, because below a wrong path, everything would seem
+    /// to be missing.
+    func isNotFound(_ response: HTTPResponse, from service: String) async throws(CommandError) -> Bool {
+        guard response.status == 404 else { return false }
+        // The service itself has looked for the object.
+        if Self.problem(in: response).summary.hasPrefix("There is no ") { return true }
+        guard try await send("GET", "/health/live", to: service).status == 404 else { return true }
+        let addresses: String = addresses(of: service).joined(separator: ", ")
+        throw .unavailable("There is no \(service) at \(addresses) (status 404); correct \(Self.setting(of: service)).")
     }
 
     /// Sends a POST request with an idempotency key, and repeats it with the same key for up to 30 s while the outcome
@@ -134,8 +153,10 @@ package struct ServiceClient: Sendable {
         }
         var reason = ""
         var misdirected: HTTPResponse?
-        for address in addresses where !unresponsive.contains(address) {
-            request.url = address + path
+        for instance in await instancesToTry(of: service, isReading: method == "GET") {
+            var request: HTTPRequest = request
+            request.url = instance.url + path
+            if let host = instance.host { request.headers.append(("Host", host)) }
             do {
                 var response: HTTPResponse = try await http.send(request)
                 for _ in 0..<10 where waitsForRateLimit && response.status == 429 {
@@ -174,6 +195,15 @@ package struct ServiceClient: Sendable {
     /// Whether one instance responds, with any status.
     func isRunning(at address: String, timeout: Duration) async -> Bool {
         await response(to: "/health/live", at: address, timeout: timeout) != nil
+    }
+
+    /// Why the order service refuses new orders; nil if it accepts them, or if that is unknown.
+    package func causeOfRefusedOrders(timeout: Duration) async -> String? {
+        let response = await response(to: "/health/accepting", at: location.orderService, timeout: timeout)
+        for check in ["database", "outbox"] {
+            if let result = response?.result(ofCheck: check), result != "ok" { return "\(check): \(result)" }
+        }
+        return nil
     }
 
     /// Sends a GET request to one instance; nil if it does not respond.
@@ -219,9 +249,9 @@ package struct ServiceClient: Sendable {
         let text = ([summary] + fields).joined(separator: "\n  ")
         return switch response.status {
         case 401, 403:
-            .settings("\(service) requires an API key that permits this: set ORDER_SERVICE_KEY. (\(text))")
+            .settings("\(service) requires an API key that permits this: \(Installation.adviceOnKey). (\(text))")
         case 421, 429, 500...: .unavailable("\(service): \(text)")
-        default: .negativeResult("\(service): \(text)")
+        default: .refusal("\(service): \(text)", status: response.status)
         }
     }
 }

@@ -66,7 +66,7 @@ extension ServiceClient {
         var path = "/stats?top=\(top.map { String($0) } ?? "all")"
         if let since { path += "&since=\(since.text)" }
         if let until { path += "&until=\(until.text)" }
-        guard let json = try await json(path, from: StandardService.analytics.name) else {
+        guard let json = try await jsonIfFound(path, from: StandardService.analytics.name) else {
             throw StatsReport.unreadable
         }
         // A worker of release 1.0.0 ignores `until`.
@@ -100,7 +100,7 @@ extension ServiceClient {
             if boundaries.last == until { break }
         }
         let path = "/stats/periods?boundaries=\(boundaries.map(\.text).joined(separator: ","))"
-        guard let json = try await json(path, from: StandardService.analytics.name),
+        guard let json = try await jsonIfFound(path, from: StandardService.analytics.name),
             let page = try? Page(snakeCaseJSON: json.bytes)
         else { throw StatsReport.unreadable }
         let days = zip(boundaries, page.periods).map { StatsReport.Day(start: $0, totals: $1.totals) }

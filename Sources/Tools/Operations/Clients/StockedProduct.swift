@@ -94,7 +94,7 @@ extension ServiceClient {
         let path = "/stock/\(sku.percentEncoded.replacing(".", with: "%2E"))"
         let timeout = isOnHand ? Self.catalogTimeout : Self.timeout
         let response = try await post(body, path, to: StandardService.inventory.name, timeout: timeout)
-        guard response.status != 404 else { return nil }
+        guard try await !isNotFound(response, from: StandardService.inventory.name) else { return nil }
         return try Self.decode(StockedProduct.self, response, to: path, from: StandardService.inventory.name)
     }
 }

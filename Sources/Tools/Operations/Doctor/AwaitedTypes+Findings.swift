@@ -34,9 +34,7 @@ extension AwaitedTypes {
             return [.warning("event.types", detail, "export ORDER_SERVICE_KEY=…  # a key with the scope admin")]
         }
         let all = awaited.values.reduce(Set(listed)) { $0.union($1) }.sorted().joined(separator: ",")
-        let remedy =
-            "export EVENT_TYPES=\(all.shellQuoted)  # or set event.types in order-service.yaml; then restart "
-            + (client.location.isUp ? "`orderctl up`" : "each order service")
+        let remedy: String = remedy(listing: all)
         return awaited.sorted { $0.key < $1.key }
             .compactMap { service, types in
                 let missing = types.subtracting(listed).sorted()
@@ -52,5 +50,16 @@ extension AwaitedTypes {
                     remedy: remedy
                 )
             }
+    }
+
+    private func remedy(listing types: String) -> String {
+        guard client.location.installation == .debianPackage else {
+            return "export EVENT_TYPES=\(types.shellQuoted)  # or set event.types in order-service.yaml; then restart "
+                + (client.location.isUp ? "`orderctl up`" : "each order service")
+        }
+        // The last assignment in the file applies.
+        let file: String = Installation.variablesFile(of: OrderEvents.orderService)
+        return "sudo sed -i \("$a EVENT_TYPES=\(types)".shellQuoted) \(file) "
+            + "&& sudo systemctl restart order-events-order-service"
     }
 }

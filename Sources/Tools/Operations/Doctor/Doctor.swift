@@ -88,7 +88,10 @@ package struct Doctor {
                     ], [], [:]
                 )
             } else if !error.isRefusedLogin {
-                let remedy = "rabbitmq-plugins enable rabbitmq_management  # or set MANAGEMENT_URL"
+                // If the broker does not respond either, the plugin is not the cause.
+                let remedy: String =
+                    refusal.flatMap { $0.advice == .giveUp ? nil : LoginChecks.remedy(for: $0, at: endpoint) }
+                    ?? "rabbitmq-plugins enable rabbitmq_management  # or set MANAGEMENT_URL"
                 findings = [.problem("management API", error.message, remedy)]
             } else if refusal == nil {
                 // The broker accepts the password, so the login has no tag for the management API.
@@ -168,17 +171,7 @@ package struct Doctor {
                 )
             }
         }
-        if ProcessInfo.processInfo.isContainer {
-            return remedy.replacing("rabbitmqctl ", with: "docker compose exec rabbitmq rabbitmqctl ")
-                .replacing("rabbitmq-queues ", with: "docker compose exec rabbitmq rabbitmq-queues ")
-                .replacing("sudo systemctl start rabbitmq-server", with: "docker compose --profile cluster up --detach")
-                .replacing("orderctl up ", with: "docker compose up --detach ")
-                .replacing("orderctl ", with: "docker compose exec operator orderctl ")
-        }
-        if ProcessInfo.processInfo.isDebianPackage, !location.isUp {
-            return remedy.replacing("orderctl up ", with: "sudo systemctl start order-events.target ")
-                .replacing("orderctl ", with: "sudo order-events-ctl ")
-        }
+        guard location.installation == .other else { return location.installation.adapted(remedy) }
         // The installed `rabbitmqctl` does not find the node of `up`, which has its own cookie and ports.
         guard usesBrokerOfUp, logins() != nil else { return remedy }
         return remedy.replacing("rabbitmqctl ", with: "\(directory.appending("rabbitmq/rabbitmqctl")) ")

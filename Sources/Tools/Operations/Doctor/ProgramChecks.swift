@@ -27,15 +27,18 @@ struct ProgramChecks {
                     findings.append(noResponse(of: service, at: address, check: check))
                     continue
                 }
+                var own: [Finding] = []
                 if response.status != 200 {
-                    findings.append(notReady(response, of: service, at: address, running, check: check))
+                    own.append(notReady(response, of: service, at: address, running, check: check))
                 } else if isOrderService {
-                    findings.append(.ok(check, "ready at \(address)"))
+                    own.append(.ok(check, "ready at \(address)"))
                 } else {
                     workers += 1
                 }
                 let metrics: MetricSamples? = await client.metrics(at: address, timeout: .seconds(5))
-                findings += problems(in: metrics, of: service, at: address, check: check)
+                own += problems(in: metrics, of: service, at: address, check: check)
+                for index in own.indices { own[index].instance = location.instance(of: service, at: address) }
+                findings += own
                 if let metrics { allMetrics.add(metrics) }
                 guard isOrderService else { continue }
                 findings += Finding.clock(of: "the order service", date: response.header("Date"), now: .now)
@@ -47,7 +50,8 @@ struct ProgramChecks {
 
     private func noResponse(of service: String, at address: String, check: String) -> Finding {
         guard let (name, pid, isSupervised) = location.process(of: service, at: address) else {
-            let unit: String = service == OrderEvents.orderService ? service : "\(service)@1"
+            let number: Int = SystemLocation.unitNumber(at: address) ?? 1
+            let unit: String = service == OrderEvents.orderService ? service : "\(service)@\(number)"
             let start: String =
                 if location.isUp {
                     "orderctl scale  # shows the workers that run;"
@@ -58,10 +62,14 @@ struct ProgramChecks {
                 }
             return .problem(check, "no response at \(address)", "\(start) or set \(ServiceClient.setting(of: service))")
         }
+        let remedy: String =
+            location.installation == .debianPackage
+            ? "sudo kill -KILL \(pid)  # if it stays so; systemd restarts it"
+            : "kill -KILL \(pid)  # if it stays so; \(isSupervised ? "it is restarted" : "then start it again")"
         return .problem(
             check,
             "no response at \(address): \(name) (process \(pid)) is frozen, or still starting",
-            "kill -KILL \(pid)  # if it stays so; \(isSupervised ? "it is restarted" : "then start it again")"
+            remedy
         )
     }
 
@@ -83,11 +91,12 @@ struct ProgramChecks {
             )
         }
         let causes: [String] = others + outages + [running.lastFailure].compactMap(\.self)
-        return .problem(
-            check,
-            "not ready: \(causes.joined(separator: "; "))",
-            "orderctl jobs list  # repair the server; \(instance) becomes ready with the next call that succeeds"
-        )
+        // An error that a setting has caused ends with `; correct <setting>`.
+        let advice: String =
+            outages.allSatisfy { $0.contains("; correct ") }
+            ? "correct that setting, and restart \(instance)"
+            : "repair the server; \(instance) becomes ready with the next call that succeeds"
+        return .problem(check, "not ready: \(causes.joined(separator: "; "))", "orderctl jobs list  # \(advice)")
     }
 
     private func problems(
@@ -113,7 +122,7 @@ struct ProgramChecks {
             running: running,
             metrics: metrics
         )
-        .backlogWarning(workers: queues[service]?.workers ?? 0, isScalable: location.scalableServices.contains(service))
+        .backlogWarning(addWorker: location.commandToAddWorker(of: service, running: queues[service]?.workers ?? 0))
         let remedy = "orderctl dead-letters list \(service)  # replay or discard some, or raise the queue's limit"
         return [running.waitForRoom(of: service).map { .problem(service, $0, remedy) }, backlog].compactMap(\.self)
     }

@@ -89,7 +89,7 @@ struct JobPlaceReader {
         guard !running.isIncomplete else {
             throw Unreadable(
                 reason:
-                    "one of its workers does not list its running jobs; `orderctl doctor` shows whether it is frozen"
+                    "one of its workers does not list its running jobs, and may be frozen"
             )
         }
         if !running.covers(consumers: queue?.workers ?? 0) { hasUnknownWorker = true }

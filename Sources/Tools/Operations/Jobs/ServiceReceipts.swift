@@ -5,7 +5,7 @@ import ServiceKit
 /// because an operator first stops the workers, and a job can also be crashing them.
 final class ServiceReceipts {
     private let service: String
-    private var client: ServiceClient
+    private let client: ServiceClient
     /// Whether a worker in Swift has announced the service.
     private let isRegistered: Bool
     private var direct: (database: Database, cancellation: JobCancellation)?
@@ -22,7 +22,7 @@ final class ServiceReceipts {
     deinit { direct?.database.close() }
 
     func candidates(_ selection: JobCancellation.Selection) async throws -> JobCancellation.Candidates {
-        if direct == nil, await !findRespondingWorker() { try await open() }
+        if direct == nil, await client.respondingWorker(of: service) == nil { try await open() }
         return try await askWorker {
             try await client.candidates(selection, at: service)
         } otherwise: {
@@ -38,15 +38,6 @@ final class ServiceReceipts {
         } otherwise: {
             try await $0.perform(request)
         }
-    }
-
-    /// A frozen worker must not delay each request for as long as a write may take.
-    private func findRespondingWorker() async -> Bool {
-        for address in client.addresses(of: service) where !client.unresponsive.contains(address) {
-            if await client.isRunning(at: address, timeout: .seconds(3)) { return true }
-            client.unresponsive.insert(address)
-        }
-        return false
     }
 
     private func askWorker<Value>(

@@ -34,14 +34,12 @@ package struct ServiceLoad: Sendable {
         (lateEvents ?? lateTimers).map { $0 + (obstacle.map { ", because \($0)" } ?? "") }
     }
 
-    /// - Parameter isScalable: Whether `orderctl scale` can start its workers.
-    func backlogWarning(workers: Int, isScalable: Bool) -> Finding? {
+    /// - Parameter addWorker: The command that starts another worker.
+    func backlogWarning(addWorker: String) -> Finding? {
         guard let backlog else { return nil }
         let remedy: String =
             if obstacle == nil {
-                isScalable
-                    ? "orderctl scale \(service)=\(workers + 1)"
-                    : "orderctl services  # start another worker of \(service)"
+                addWorker
             } else if isQueueStalled {
                 "orderctl jobs list \(service)  # repair the server; further workers do not help"
             } else if running.waitForRoom(of: service) != nil {

@@ -46,7 +46,15 @@ struct AuditCommand: AsyncParsableCommand {
             )
         }
         let start: Timestamp? = try Period(since: since, until: nil).start
-        var audit = Audit(location, accepted: orders, isComplete: complete, readsQueues: !noBroker, since: start)
+        var audit = Audit(
+            location,
+            accepted: orders,
+            isComplete: complete,
+            readsQueues: !noBroker,
+            since: start,
+            // Scripts read the plain commands from the JSON.
+            installation: self.location.json ? .other : location.installation
+        )
         var report = try await audit.run()
         if let mails {
             try await MailAudit(client: ServiceClient(location), path: mails, allowsRepeats: allowRepeats).run(&report)

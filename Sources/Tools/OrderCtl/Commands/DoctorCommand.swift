@@ -25,7 +25,7 @@ struct DoctorCommand: AsyncParsableCommand {
             applyCommand: options.applyCommand
         )
         let findings = await doctor.findings()
-        if options.location.json { try Console.json(findings) } else { Console.line(findings.text) }
+        if options.location.json { try Console.json(findings) } else { Console.line(findings.merged.text) }
         if findings.contains(where: { $0.state == .problem }) { throw CommandError.negativeResult }
     }
 }

@@ -1,0 +1,79 @@
+import FoundationEssentials
+import ServiceKit
+
+/// How the system is installed, which determines the commands that its operator can paste into a shell.
+package enum Installation: Sendable {
+    case containers
+    case debianPackage
+    /// `orderctl up`, or programs that were started by hand.
+    case other
+
+    /// Rewrites a command line that begins with `orderctl` or another tool, and the commands in its comment.
+    ///
+    /// Call this once, and before you join the line with other text, which can contain the same words.
+    package func adapted(_ line: String) -> String {
+        if self == .debianPackage, let name = line.prefixMatch(of: /export (\w+)=/)?.1 {
+            // `order-events-ctl` takes its variables from this file.
+            return "sudoedit \(Self.variablesFile(of: "orderctl"))  # correct \(name)"
+        }
+        // The first alternative skips a quoted argument.
+        let commands =
+            /[ ]'[^']*'|orderctl up |orderctl |rabbitmqctl |rabbitmq-queues |sudo systemctl start rabbitmq-server/
+        return line.replacing(commands) { replacement(for: String($0.output)) }
+    }
+
+    private func replacement(for command: String) -> String {
+        switch (self, command) {
+        case (.containers, "orderctl up "): "docker compose up --detach "
+        case (.containers, "orderctl "): "docker compose exec operator orderctl "
+        case (.containers, "rabbitmqctl "), (.containers, "rabbitmq-queues "): "docker compose exec rabbitmq \(command)"
+        case (.containers, "sudo systemctl start rabbitmq-server"): "docker compose --profile cluster up --detach"
+        case (.debianPackage, "orderctl up "): "sudo systemctl start order-events.target "
+        case (.debianPackage, "orderctl "): "sudo order-events-ctl "
+        default: command
+        }
+    }
+
+    /// The file from which the Debian package gives a program its variables.
+    static func variablesFile(of program: String) -> String { "/etc/order-events/\(program).env" }
+
+    /// How to give this command an API key. On a machine with the package, `orderctl` itself has none.
+    static var adviceOnKey: String {
+        let process: ProcessInfo = .processInfo
+        if process.isDebianPackage {
+            return "set ORDER_SERVICE_KEY in \(variablesFile(of: "orderctl")), which order-events-ctl reads"
+        }
+        // Only root has /usr/sbin in its PATH.
+        let folders: [Substring] = ["/usr/sbin"] + (process.environment["PATH"] ?? "").split(separator: ":")
+        let hasPackage: Bool = folders.contains { FileManager.default.fileExists(atPath: "\($0)/order-events-ctl") }
+        return "set ORDER_SERVICE_KEY" + (hasPackage ? ", or run `sudo order-events-ctl` in place of `orderctl`" : "")
+    }
+}
+
+extension SystemLocation {
+    package var installation: Installation {
+        if ProcessInfo.processInfo.isContainer { return .containers }
+        return ProcessInfo.processInfo.isDebianPackage && !isUp ? .debianPackage : .other
+    }
+
+    /// The command that adds a worker to the running ones.
+    func commandToAddWorker(of service: String, running: Int) -> String {
+        let next: Int = running + 1
+        if scalableServices.contains(service) { return "orderctl scale \(service)=\(next)" }
+        switch installation {
+        case .containers:
+            return
+                "docker compose up --detach --no-deps --no-recreate --scale \(service)-worker=\(next) \(service)-worker"
+        case .debianPackage:
+            let taken: [Int] = workers(of: service).compactMap(Self.unitNumber)
+            return "sudo systemctl start order-events-\(service)@\((next...).first { !taken.contains($0) } ?? next)"
+        case .other:
+            return "orderctl services  # start another worker of \(service)"
+        }
+    }
+
+    /// In the Debian package, the unit `order-events-<service>@<n>` listens on `127.0.0.<n>`.
+    static func unitNumber(at address: String) -> Int? {
+        address.prefixMatch(of: /http:\/\/127\.0\.0\.([0-9]+)/).flatMap { Int($0.1) }
+    }
+}
