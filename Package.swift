@@ -171,7 +171,7 @@ let package = Package(
         ),
         worker("InventoryWorker", ["ProductCatalog", "RabbitMQ", hummingbird, logging, metrics]),
         worker("AnalyticsWorker", [hummingbird, logging, metrics]),
-        worker("WebhooksWorker", ["Curl"], packageAccess: true),
+        worker("WebhooksWorker", ["Curl", "RabbitMQ"], packageAccess: true),
         worker("LoyaltyWorker"),
         worker("FulfillmentWorker", ["Curl"]),
         .executableTarget(

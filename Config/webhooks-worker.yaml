@@ -7,6 +7,10 @@ endpoint:               # the service runs only if it has a URL
   # url: none           # https://shop.example.com/hooks/orders
   # Set ENDPOINT_SECRET instead. To create one: echo whsec_$(openssl rand -base64 32)
   # secret: none        # with several, separated by commas, each signs
+  # The headers contain a token, so set ENDPOINT_HEADERS instead.
+  # headers: none       # name=value,name=value, such as Authorization=Bearer abc
+  # ca: system          # PEM file of trusted CA certificates for https; system: those of the operating system
+  # errors: false       # true quotes the endpoint's explanation of a failure, which may contain personal data
   # events: all         # the types to send, such as order.reserved,order.canceled
   # personal: false     # true also sends names, addresses, metadata and reasons
   # keep: none          # members that are not personal, such as warehouse.city

@@ -8,21 +8,24 @@ struct Endpoint: Sendable {
     static let connections: Int = 8
 
     private let settings: EndpointSettings
-    private let client: HTTPClient = HTTPClient(connections: Endpoint.connections)
+    private let client: HTTPClient
 
     init(_ settings: EndpointSettings) {
         self.settings = settings
+        client = HTTPClient(connections: Self.connections, authorities: settings.authorities)
     }
 
     /// A request with an unknown outcome is repeated; the receiver recognizes it by its `webhook-id`.
     func post(_ webhook: Webhook) async throws(CallFailure) {
-        // The response may repeat personal data of the event.
-        try await client.call(
-            request(for: webhook, at: .now),
+        let request: HTTPClient.Request = request(for: webhook, at: .now)
+        _ = try await client.call(
+            request,
             to: "the endpoint",
             urlSetting: "endpoint.url",
-            quotesBody: false
-        )
+            authoritiesSetting: "endpoint.ca"
+        ) {
+            settings.quotesErrors ? ErrorResponse.quotation(of: $0, to: request, settings) : ""
+        }
     }
 
     private func request(for webhook: Webhook, at time: Timestamp) -> HTTPClient.Request {
@@ -35,6 +38,7 @@ struct Endpoint: Sendable {
             ("webhook-timestamp", "\(time.seconds)"), ("webhook-signature", signatures.joined(separator: " ")),
         ]
         if let subject = webhook.subject { headers.append(("X-Subject", subject)) }
+        headers += settings.headers.sorted(by: <).map { ($0.key, $0.value) }
         var request: HTTPClient.Request = HTTPClient.Request(
             "POST",
             settings.url,

@@ -1,10 +1,24 @@
 import FoundationEssentials
 import OrderEvents
+import RabbitMQ
 import ServiceKit
 
 /// The settings of this service.
 struct EndpointSettings: Sendable {
+    /// In lowercase. The worker or libcurl sets these, and all that begin with `webhook-`.
+    private static let ownHeaders: Set<String> = [
+        "content-length", "content-type", "expect", "host", "transfer-encoding", "user-agent", "x-subject",
+    ]
+
     let url: String
+    /// The login in the URL.
+    let login: URLLogin?
+    /// Secret.
+    let headers: [String: String]
+    /// The PEM file of the trusted CA certificates; nil for those of the system.
+    let authorities: String?
+    /// Whether errors quote the response.
+    let quotesErrors: Bool
     /// Each signs every request.
     let keys: [[UInt8]]
     /// Nil for all types.
@@ -26,6 +40,22 @@ struct EndpointSettings: Sendable {
         if url == nil { reader.refuseMissing("endpoint.url") }
         if keys == nil { reader.refuseMissing("endpoint.secret") }
         (self.url, self.keys) = (url ?? "", keys ?? [])
+        login = url.flatMap { try? WebAddress($0) }?.login
+        headers =
+            reader.optional(
+                "endpoint.headers",
+                isSecret: true,
+                "further headers of each request: name=value,name=value",
+                parse: Self.headers
+            ) ?? [:]
+        if login != nil, headers.keys.contains(where: { $0.lowercased() == "authorization" }) {
+            reader.refuse("endpoint.headers", because: "cannot set Authorization, because endpoint.url has a login")
+        }
+        authorities = reader.file("endpoint.ca", shownAs: "system", "PEM file of trusted CA certificates for https")
+        if let authorities, let problem = TransportSecurity(authorities: authorities).problems().first {
+            reader.refuse("endpoint.ca", because: problem.rule)
+        }
+        quotesErrors = reader.flag("endpoint.errors", "whether errors quote the response, which may have personal data")
         events = reader.optional("endpoint.events", shownAs: "all", "types to send, separated by commas") {
             text throws(InvalidValue) in
             let types: [String] = Set(Self.words(text)).sorted()
@@ -70,6 +100,19 @@ struct EndpointSettings: Sendable {
             )
         }
         return keys
+    }
+
+    private static func headers(_ text: String) throws(InvalidValue) -> [String: String] {
+        let headers: [String: String] = try SettingsReader.pairs(text)
+        for (name, value) in headers {
+            guard name.wholeMatch(of: /[A-Za-z0-9_.-]+/) != nil, value.singleLine() == value else {
+                throw InvalidValue("must have names of letters, digits and -_., and values without control characters")
+            }
+            guard !ownHeaders.contains(name.lowercased()), !name.lowercased().hasPrefix("webhook-") else {
+                throw InvalidValue("cannot replace the header \(name), which the worker sends")
+            }
+        }
+        return headers
     }
 
     private static func words(_ text: String) -> [String] {

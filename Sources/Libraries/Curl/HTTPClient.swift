@@ -62,9 +62,13 @@ public struct HTTPClientError: Error, Equatable, CustomStringConvertible {
     /// The request's timeout, if it has expired.
     package let expiredTimeout: Duration?
     package let timeoutSource: String?
+    /// Whether the server's certificate could not be verified.
+    package let isUntrusted: Bool
 
-    fileprivate init(_ kind: Kind, _ request: HTTPRequest, _ reason: String, isTimeout: Bool = false) {
-        (expiredTimeout, timeoutSource) = (isTimeout ? request.timeout : nil, request.timeoutSource)
+    fileprivate init(_ kind: Kind, _ request: HTTPRequest, _ reason: String, code: CURLcode = CURLE_OK) {
+        expiredTimeout = code == CURLE_OPERATION_TIMEDOUT ? request.timeout : nil
+        timeoutSource = request.timeoutSource
+        isUntrusted = code == CURLE_PEER_FAILED_VERIFICATION || code == CURLE_SSL_CACERT_BADFILE
         self.kind = kind
         self.reason = reason
         description = "\(request.method) \(request.server): \(reason)"
@@ -277,6 +281,6 @@ private final class HTTPExchange {
             }
         let wasAborted = code == CURLE_ABORTED_BY_CALLBACK
         let reason = wasAborted ? "the connection was closed before the response" : CurlHandle.message(code)
-        return HTTPClientError(kind, request, reason, isTimeout: code == CURLE_OPERATION_TIMEDOUT)
+        return HTTPClientError(kind, request, reason, code: code)
     }
 }

@@ -21,16 +21,34 @@ extension HTTPClient {
         urlSetting: String? = nil,
         quotesBody: Bool = true
     ) async throws(CallFailure) -> Response {
+        try await call(request, to: server, urlSetting: urlSetting, authoritiesSetting: nil) { response in
+            guard quotesBody else { return "" }
+            var text = String(decoding: response.body.prefix(2_000), as: UTF8.self)
+            for secret in request.secrets where !secret.isEmpty { text = text.replacing(secret, with: "…") }
+            return text.quotation
+        }
+    }
+
+    /// - Parameters:
+    ///   - authoritiesSetting: The setting that errors name if the server's certificate is not trusted.
+    ///   - quote: Returns the text about a refusal that follows its status, or an empty one.
+    package func call(
+        _ request: Request,
+        to server: String,
+        urlSetting: String?,
+        authoritiesSetting: String?,
+        quote: (Response) -> String
+    ) async throws(CallFailure) -> Response {
         try await HandlerCalls.report(ifInterrupted: .server) { () async throws(CallFailure) -> Response in
             let response: Response
             do throws(HTTPClientError) {
                 response = try await send(request)
             } catch {
-                throw CallFailure(error, from: server)
+                throw CallFailure(error, from: server, authoritiesSetting: authoritiesSetting)
             }
             if (200..<300).contains(response.status) { return response }
             let change: String? = response.changeOfURL.map { ": \($0); correct \(urlSetting ?? "its URL")" }
-            let quotation: String = quotesBody && change == nil ? response.quotation(for: request) : ""
+            let quotation: String = change == nil ? quote(response) : ""
             throw CallFailure(response, "\(server) returned \(response.status)\(change ?? "")", quoting: quotation)
         }
     }
@@ -61,14 +79,19 @@ extension HTTPClient {
 
 extension CallFailure {
     /// The reason does not contain the URL, which may have a token.
-    fileprivate init(_ error: HTTPClientError, from server: String) {
+    fileprivate init(_ error: HTTPClientError, from server: String, authoritiesSetting: String?) {
         let kind: Kind =
             switch error.kind {
             case .unreachable, .notSentInTime: .busy
             case .outcomeUnknown, .tooLarge: .server
             case .badRequest: .content
             }
-        self.init(kind, "no response from \(server): \(error.reason)\(error.timeoutNote)")
+        var reason: String = error.reason + error.timeoutNote
+        if error.isUntrusted, let authoritiesSetting {
+            reason =
+                "its certificate has expired or is for another host, or its CA is not trusted (\(authoritiesSetting))"
+        }
+        self.init(kind, "no response from \(server): \(reason)")
         mayHaveTakenEffect = kind == .server
     }
 
@@ -87,29 +110,5 @@ extension HTTPClient.Response {
         guard [301, 302, 303, 307, 308].contains(status) else { return status == 410 ? "it is gone" : nil }
         let host = header("Location")?.wholeMatch(of: /(https?:\/\/[A-Za-z0-9.:\[\]\-]{1,260})(?:[\/?#][^@]*)?/)?.1
         return "it has moved\(host.map { " to \($0)" } ?? "")"
-    }
-
-    /// The first 200 bytes of the body. Error pages often repeat the path or a header of the request.
-    fileprivate func quotation(for request: HTTPClient.Request) -> String {
-        let harmless: Set<String> = ["accept", "content-type", "idempotency-key", "user-agent"]
-        let values: [String] = request.headers.filter { !harmless.contains($0.name.lowercased()) }.map(\.value)
-        let words: [Substring] = (values + [request.url]).flatMap { $0.split(whereSeparator: " /?&=:@#,".contains) }
-        // Shorter parts, such as `orders`, are ordinary words.
-        var secrets: [String] = words.filter { $0.count >= 12 || $0.count >= 5 && $0.contains(where: \.isNumber) }
-            .map(String.init)
-        secrets += [request.login?.password, (try? WebAddress(request.url))?.login?.password].compactMap(\.self)
-        var text: String = String(decoding: body.prefix(2_000), as: UTF8.self)
-        for secret in secrets where !secret.isEmpty { text = text.replacing(secret, with: "…") }
-        let isSeparator: (Character) -> Bool = { $0.isWhitespace || #""<>,;()[]{}"#.contains($0) }
-        var (masked, rest): (String, Substring) = ("", text[...])
-        while !rest.isEmpty, masked.utf8.count < 200 {
-            let word: Substring = rest.prefix { !isSeparator($0) }
-            let isAddress: Bool =
-                word.unicodeScalars.contains("@") || ["%40", #"\u0040"#, "&#64"].contains { word.contains($0) }
-            masked += (isAddress ? "…" : word) + rest[word.endIndex...].prefix(1)
-            rest = rest[word.endIndex...].dropFirst()
-        }
-        let line: String = masked.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-        return (rest.allSatisfy(\.isWhitespace) ? line : line + "…").shortenedLine(limit: 200)
     }
 }

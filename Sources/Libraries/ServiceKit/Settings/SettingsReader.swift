@@ -1,4 +1,5 @@
 import FoundationEssentials
+import RabbitMQ
 
 /// Reads the settings of a program and collects all problems, so that one error reports them together.
 ///
@@ -259,6 +260,18 @@ public struct SettingsReader {
     public static func line(_ text: String) throws(InvalidValue) -> String {
         guard LogText.escaped(text) == text else { throw InvalidValue("must be one line of visible text") }
         return text
+    }
+
+    /// Parses `name=value,name=value`, with percent-encoded values.
+    package static func pairs(_ text: String) throws(InvalidValue) -> [String: String] {
+        var pairs: [String: String] = [:]
+        for pair in text.split(separator: ",") {
+            guard let match = pair.wholeMatch(of: /\s*([^\s=:]+)\s*=\s*(.*?)\s*/),
+                let value = URLLogin.percentDecoded(match.2).flatMap({ String(validating: $0, as: UTF8.self) })
+            else { throw InvalidValue("must be name=value,name=value, with percent-encoded values") }
+            pairs[String(match.1)] = value
+        }
+        return pairs
     }
 
     /// Adds a problem that concerns several settings, or a file that a setting names.

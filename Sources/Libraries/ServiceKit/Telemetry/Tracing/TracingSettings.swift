@@ -105,7 +105,6 @@ struct TracingSettings: Sendable {
         return TraceSampler(ratio: ratio, followsParent: true)
     }
 
-    /// Reads `name=value,name=value`, with percent-encoded values.
     private static func readPairs(
         _ reader: inout SettingsReader,
         _ key: String,
@@ -113,16 +112,11 @@ struct TracingSettings: Sendable {
         _ help: String
     ) -> [String: String] {
         let text = reader.optional(key, isSecret: isSecret, "\(help): name=value,name=value") { $0 }
-        var pairs: [String: String] = [:]
-        for pair in (text ?? "").split(separator: ",") {
-            guard let match = pair.wholeMatch(of: /\s*([^\s=:]+)\s*=\s*(.*?)\s*/),
-                let value = URLLogin.percentDecoded(match.2).flatMap({ String(validating: $0, as: UTF8.self) })
-            else {
-                reader.warn(key, because: "is ignored: it must be name=value,name=value, with percent-encoded values")
-                return [:]
-            }
-            pairs[String(match.1)] = value
+        do {
+            return try SettingsReader.pairs(text ?? "")
+        } catch {
+            reader.warn(key, because: "is ignored: it \(error.rule)")
+            return [:]
         }
-        return pairs
     }
 }

@@ -1,0 +1,69 @@
+import Foundation
+import TestSupport
+import Testing
+
+@testable import Curl
+@testable import ServiceKit
+@testable import WebhooksWorker
+
+@Suite("What webhooks-worker quotes from a response", .withoutDatabase)
+struct ErrorResponseTests {
+    private static let longToken = String(repeating: "eyJhbGciOi", count: 300)
+
+    private func settings(_ flags: String...) throws -> EndpointSettings {
+        let secret = "--endpoint-secret=whsec_" + Data(repeating: 7, count: 32).base64EncodedString()
+        let sources = SettingsSources(program: "test-worker", arguments: flags + [secret], environment: [:])
+        var reader = SettingsReader(sources)
+        let settings = EndpointSettings(reading: &reader)
+        try reader.finish()
+        return settings
+    }
+
+    @Test(
+        "only the handler's own text",
+        arguments: [
+            (#"{"detail":"no \u00e4 \"x\""}"#, #"no ä "x""#), (#"{"error":{"message":"closed","code":7}}"#, "closed"),
+            (#"{"error":"Bad Request","message":"no tax code"}"#, "Bad Request: no tax code"),
+            (#"{"detail":[{"msg":"required","input":{"name":"Ann"}}]}"#, ""), (#"{"name":"Ann","error":"cut"#, ""),
+            (#"["Ann"]"#, ""), ("[Errno 2] No such file", "[Errno 2] No such file"),
+            ("<class 'KeyError'>\n  sku\n", "<class 'KeyError'> sku"), ("\n<!doctype html><p>Ann", ""),
+            ("<h1>Bad Gateway</h1>", ""), ("PK\u{3}\u{4}\0", ""),
+            (#"{"message":"ann\u0040x.example is gone"}"#, "… is gone"),
+            ("yu or zq or eXU6enE= failed", "… or … or … failed"), ("the key q/9 is old", "the key … is old"),
+            (#"{"error":"the key q\/9 is old"}"#, "the key … is old"), ("bad \(longToken) again", "bad …"),
+        ]
+    )
+    func quotation(body: String, expected: String) throws {
+        let settings = try settings(
+            "--endpoint-url=http://yu:zq@host/",
+            "--endpoint-headers=X-Key=Token q%2F9,X-Long=\(Self.longToken)"
+        )
+        // As Flask and Express label any text.
+        let response = HTTPClient.Response(
+            status: 422,
+            headers: [("Content-Type", "text/html")],
+            body: Array(body.utf8)
+        )
+        #expect(
+            ErrorResponse.quotation(of: response, to: HTTPClient.Request("POST", settings.url), settings) == expected
+        )
+    }
+
+    @Test(
+        "an invalid setting is refused without its value",
+        arguments: [
+            "headers=Authorization: Bearer private", "headers=Webhook-ID=private", "headers=content-type=private",
+            "headers=X-Key=private%0D%0AX-Subject: 1", "headers=authorization=Bearer private", "ca=/etc/passwd",
+        ]
+    )
+    func invalid(flag: String) throws {
+        let error = #expect(throws: SettingsError.self) {
+            try settings("--endpoint-url=https://a:b@host/", "--endpoint-\(flag)")
+        }
+        let problem = try #require(error?.problems.first)
+        #expect(
+            problem.hasPrefix("endpoint.\(flag.prefix { $0 != "=" }): ") && !problem.contains("private"),
+            "\(problem)"
+        )
+    }
+}
