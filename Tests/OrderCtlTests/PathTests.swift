@@ -16,7 +16,7 @@ struct PathTests {
     )
     func services(name: String) {
         // After `--`, a name with a hyphen is not an option.
-        #expect(throws: (any Error).self) { _ = try DeadLettersCommand.List.parse(["--", name]) }
+        #expect(throws: (any Error).self) { _ = try DeadLettersListCommand.parse(["--", name]) }
         #expect(throws: (any Error).self) { _ = try EventsReplayCommand.parse(["--to=\(name)"]) }
     }
 

@@ -9,67 +9,10 @@ struct DeadLettersCommand: AsyncParsableCommand {
         commandName: "dead-letters",
         abstract: "Lists, shows, replays, edits or discards the messages that a service could not handle.",
         subcommands: [
-            List.self, Groups.self, Show.self, Export.self, Replay.self, Edit.self, Discard.self, Restore.self,
+            DeadLettersListCommand.self, DeadLettersGroupsCommand.self, Show.self, Export.self, Replay.self, Edit.self,
+            Discard.self, Restore.self,
         ]
     )
-
-    struct List: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(
-            abstract: "Lists dead letters; every message stays in the queue."
-        )
-        @OptionGroup var options: DeadLetterOptions
-        @Flag(help: "Add a column with each order's reference, or its id if it has none.") var wide: Bool = false
-
-        func run() async throws {
-            let letters = try await options.read()
-            guard !options.location.json else { return try Console.json(letters) }
-            guard wide else { return Console.line(letters.text) }
-            let orders = OrderReferences(timeout: .seconds(30))
-            Console.line(
-                letters.text(
-                    references: await orders.references(of: letters, ServiceClient(try await options.location.locate()))
-                )
-            )
-            if let note = await orders.note { Console.error(note) }
-        }
-    }
-
-    struct Groups: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(
-            abstract: "Groups dead letters by their cause; every message stays in the queue."
-        )
-        @OptionGroup var options: DeadLetterOptions
-
-        private struct Row: Encodable {
-            var count: Int
-            var cause: String
-            var type: String
-            var reason: String
-            var firstFailedAt: String?
-            var lastFailedAt: String?
-        }
-
-        func run() async throws {
-            let rows = FailureGroup.groups(try await options.read())
-                .map { group in
-                    Row(
-                        count: group.letters.count,
-                        cause: group.title,
-                        type: group.type,
-                        reason: group.reason,
-                        firstFailedAt: group.letters.first?.lastFailedAt,
-                        lastFailedAt: group.letters.last?.lastFailedAt
-                    )
-                }
-            guard !options.location.json else { return try Console.json(rows) }
-            var table = Table("MESSAGES", "CAUSE", "TYPE", "REASON", "FIRST", "LAST")
-            for row in rows {
-                let times = [row.firstFailedAt, row.lastFailedAt].map { $0 ?? "-" }
-                table.add(["\(row.count)", row.cause.shortened(to: 120), row.type, row.reason] + times)
-            }
-            Console.line(table.text)
-        }
-    }
 
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
@@ -84,12 +27,13 @@ struct DeadLettersCommand: AsyncParsableCommand {
                 `dead-letters replay` sends the original bytes, not this output.
                 """
         )
+        @OptionGroup var service: ServiceArgument
         @OptionGroup var options: DeadLetterOptions
 
         func run() async throws {
-            let letters = try await options.read().map(DeadLetterDetails.init)
+            let letters = try await options.read(from: service.name).map(DeadLetterDetails.init)
             if let id = options.id, letters.isEmpty {
-                throw CommandError.negativeResult("\(options.service) has no dead letter \(id).")
+                throw CommandError.negativeResult("\(service.name) has no dead letter \(id).")
             }
             guard !options.location.json else { return try Console.json(letters) }
             Console.line(letters.map(\.text).joined(separator: "\n\n"))
@@ -100,10 +44,11 @@ struct DeadLettersCommand: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Prints each dead letter as a line of JSON; every message stays in the queue."
         )
+        @OptionGroup var service: ServiceArgument
         @OptionGroup var options: DeadLetterOptions
 
         func run() async throws {
-            for letter in try await options.read() { try Console.json(DeadLetterDetails(letter)) }
+            for letter in try await options.read(from: service.name) { try Console.json(DeadLetterDetails(letter)) }
         }
     }
 
@@ -116,6 +61,7 @@ struct DeadLettersCommand: AsyncParsableCommand {
         )
         @Flag(help: "Dry run: list matching messages.") var dryRun = false
         @Option(help: "Replay in steps, with at most this many messages per second.") var rate: Int?
+        @OptionGroup var service: ServiceArgument
         @OptionGroup var options: DeadLetterOptions
 
         func validate() throws {
@@ -125,9 +71,12 @@ struct DeadLettersCommand: AsyncParsableCommand {
         func run() async throws {
             if let rate, !dryRun { return try await replayInSteps(rate) }
             let note: String =
-                "If an event fails again, it may wait in the queues of \(options.service) for a retry or for its server "
+                "If an event fails again, it may wait in the queues of \(service.name) for a retry or for its server "
                 + "before it returns to the dead letters. `orderctl jobs list` and `orderctl doctor` show such events."
-            try await options.settle(as: "replayed", dryRun: dryRun, note: note) { letters, queue, location in
+            try await options.settle(at: service.name, as: "replayed", dryRun: dryRun, note: note) {
+                letters,
+                queue,
+                location in
                 try await BrokerSession.withPublisher(location.broker) { publisher in
                     var progress = Progress("dead letters replayed", total: letters.count)
                     return await queue.replay(letters, through: publisher) { progress.advance(to: $0) }
@@ -141,6 +90,7 @@ struct DeadLettersCommand: AsyncParsableCommand {
             abstract: "Sends a dead letter to its service again with another body, as a new event.",
             discussion: "orderctl dead-letters edit inventory --id ID < body.json"
         )
+        @OptionGroup var service: ServiceArgument
         @OptionGroup var options: DeadLetterOptions
 
         func validate() throws {
@@ -157,10 +107,10 @@ struct DeadLettersCommand: AsyncParsableCommand {
                     throw CommandError.usage("The body is larger than \(OutgoingMessage.maxBodySize >> 20) MiB.")
                 }
             }
-            let letters = try await options.read(toChange: true)
+            let letters = try await options.read(from: service.name, toChange: true)
             guard let letter = letters.first else {
                 throw CommandError.negativeResult(
-                    "\(options.service) has no dead letter \(options.id ?? "of this order")."
+                    "\(service.name) has no dead letter \(options.id ?? "of this order")."
                 )
             }
             guard letters.allSatisfy({ $0.key == letter.key }) else {
@@ -172,12 +122,12 @@ struct DeadLettersCommand: AsyncParsableCommand {
             location.warnOfOwnRepairs()
             let copy: String =
                 try await location
-                .withRepair { try await $0.replay(letter, of: options.service, withBody: body) }
+                .withRepair { try await $0.replay(letter, of: service.name, withBody: body) }
             if letter.orderID == nil {
                 Console.error("The copy is a new event; its result: orderctl events show \(copy)")
             }
             guard !options.location.json else { return try Console.json(["sent": 1]) }
-            Console.line("Sent the edited message to \(options.service).")
+            Console.line("Sent the edited message to \(service.name).")
         }
     }
 
@@ -212,6 +162,7 @@ struct DeadLettersCommand: AsyncParsableCommand {
         )
         @Flag(help: "Dry run: list matching messages.") var dryRun = false
         @Flag(help: "Delete all dead letters of the service.") var all = false
+        @OptionGroup var service: ServiceArgument
         @OptionGroup var options: DeadLetterOptions
 
         func validate() throws {
@@ -222,8 +173,8 @@ struct DeadLettersCommand: AsyncParsableCommand {
 
         func run() async throws {
             try await options.location.locate().warnOfOwnRepairs()
-            try await options.settle(as: "discarded", dryRun: dryRun) { letters, queue, location in
-                try await location.withRepair { try await $0.discard(letters, in: queue, of: options.service) }
+            try await options.settle(at: service.name, as: "discarded", dryRun: dryRun) { letters, queue, location in
+                try await location.withRepair { try await $0.discard(letters, in: queue, of: service.name) }
             }
         }
     }
@@ -231,11 +182,11 @@ struct DeadLettersCommand: AsyncParsableCommand {
 
 extension DeadLettersCommand.Replay {
     fileprivate func replayInSteps(_ rate: Int) async throws {
-        let letters = try await options.read(toChange: true)
+        let letters = try await options.read(from: service.name, toChange: true)
         let location = try await options.location.locate()
         let result = try await location.withRepair { repair in
             try await ReplayEngine(store: repair.store, locate: { location })
-                .replay(letters, of: options.service, rate: rate, by: repair.user)
+                .replay(letters, of: service.name, rate: rate, by: repair.user)
         }
         if options.location.json {
             try Console.json(["state": result.state.rawValue, "note": result.note])

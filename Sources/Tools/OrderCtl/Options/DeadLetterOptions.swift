@@ -5,8 +5,18 @@ import OrderEvents
 import RabbitMQ
 import ServiceKit
 
+/// The service of a command that needs one.
+struct ServiceArgument: ParsableArguments {
+    @Argument(help: ArgumentHelp("The service, for example inventory.", valueName: "service")) var name: String
+
+    static func check(_ name: String) throws {
+        guard name.isServiceName else { throw ValidationError("\"\(name)\" is not the name of a service") }
+    }
+
+    func validate() throws { try Self.check(name) }
+}
+
 struct DeadLetterOptions: ParsableArguments {
-    @Argument(help: "The service, for example inventory.") var service: String
     @Option(help: "Only the event with this id.") var id: String?
     @Option(help: "Only events of the order with this id or reference.", transform: textArgument) var order: String?
     @Option(help: "Only events of this type.") var type: String?
@@ -14,13 +24,10 @@ struct DeadLetterOptions: ParsableArguments {
     var reason: String?
     @Option(help: "Only messages whose error contains this text.") var error: String?
     @Option(help: "Only messages whose last failure was at least this long ago: 30s, 5m, 2h.") var olderThan: String?
-    @Option(help: "Maximum number of messages.") var limit: Int?
+    @Option(help: "Maximum number of messages of each service.") var limit: Int?
     @OptionGroup var location: LocationOptions
 
     func validate() throws {
-        guard service.isServiceName else {
-            throw ValidationError("\"\(service)\" is not the name of a service")
-        }
         if let limit, limit < 1 { throw ValidationError("--limit must be a positive integer") }
         if let olderThan, Duration(text: olderThan) == nil {
             throw ValidationError("--older-than \(Duration.textRule)")
@@ -38,7 +45,7 @@ struct DeadLetterOptions: ParsableArguments {
     }
 
     /// The filter with the orders of `--order`.
-    private func completeFilter(toChange: Bool) async throws -> DeadLetterFilter {
+    func completeFilter(toChange: Bool) async throws -> DeadLetterFilter {
         guard let order else { return filter }
         let name = try await OrderName(order, ServiceClient(location.locate())).existing()
         var filter: DeadLetterFilter = filter
@@ -47,27 +54,39 @@ struct DeadLetterOptions: ParsableArguments {
     }
 
     /// Reads the matching dead letters, and leaves them in their queue.
-    func read(toChange: Bool = false) async throws -> [DeadLetter] {
+    func read(from service: String, toChange: Bool = false) async throws -> [DeadLetter] {
         let filter = try await completeFilter(toChange: toChange)
-        let letters = try await withQueue { queue, location in
+        let letters: [DeadLetter] = try await readAll(from: service)
+        let selected: [DeadLetter] = select(letters, filter)
+        if selected.isEmpty { await explainEmptyResult(at: service, among: letters) }
+        return selected
+    }
+
+    func readAll(from service: String) async throws -> [DeadLetter] {
+        try await withQueue(of: service) { queue, location in
             try await queue.read(limit: 200_000, with: location.broker)
         }
+    }
+
+    /// The matching dead letters within the limit, oldest first.
+    func select(_ letters: [DeadLetter], _ filter: DeadLetterFilter) -> [DeadLetter] {
         let selected: [DeadLetter] = letters.filter { filter.selects($0) }
-        if selected.isEmpty { await explainEmptyResult(among: letters) }
         return Array(selected.sorted { ($0.lastFailedAt ?? "") < ($1.lastFailedAt ?? "") }.prefix(limit ?? .max))
     }
 
-    private func explainEmptyResult(among letters: [DeadLetter]) async {
+    /// - Parameter service: Nil for all.
+    func explainEmptyResult(at service: String?, among letters: [DeadLetter]) async {
+        let list: String = "list" + (service.map { " \($0)" } ?? "")
         if let id = id.flatMap({ UUIDv7($0) })?.description, await isOrder(id, among: letters) {
             return Console.error(
-                "\(id) is an order, but --id takes the id of an event. Use --order: orderctl dead-letters list \(service) --order \(id)"
+                "\(id) is an order, but --id takes the id of an event. Use --order: orderctl dead-letters \(list) --order \(id)"
             )
         }
         if let order {
             Console.error("`orderctl show \(order.shellQuoted)` shows what each service did with the order.")
         }
         Console.error(
-            "An event that is running or waits for a retry is not a dead letter; see `orderctl jobs list \(service)`."
+            "An event that is running or waits for a retry is not a dead letter; see `orderctl jobs \(list)`."
         )
     }
 
@@ -79,6 +98,7 @@ struct DeadLetterOptions: ParsableArguments {
 
     /// Connects to the broker and waits for other readers. Messages that the body takes but does not settle return to the queue.
     private func withQueue<Result: Sendable>(
+        of service: String,
         _ body: (DeadLetterQueue, SystemLocation) async throws -> Result
     ) async throws -> Result {
         let location = try await location.locate()
@@ -102,13 +122,14 @@ struct DeadLetterOptions: ParsableArguments {
 
     /// Replays or discards the matching dead letters, or lists them, and reports the result.
     func settle(
+        at service: String,
         as verb: String,
         dryRun: Bool,
         note: String? = nil,
         _ work: ([DeadLetter], DeadLetterQueue, SystemLocation) async throws -> DeadLetterQueue.Result
     ) async throws {
         let filter = try await completeFilter(toChange: true)
-        let (letters, result) = try await withQueue { queue, location in
+        let (letters, result) = try await withQueue(of: service) { queue, location in
             var progress = Progress("dead letters read", total: try await queue.count() ?? 0)
             let letters = try await queue.take(where: { filter.selects($0) }, limit: limit ?? .max) {
                 progress.advance(to: $0)
@@ -117,7 +138,7 @@ struct DeadLetterOptions: ParsableArguments {
             let result = dryRun ? nil : try await work(letters, queue, location)
             return (letters, result)
         }
-        if letters.isEmpty { await explainEmptyResult(among: []) }
+        if letters.isEmpty { await explainEmptyResult(at: service, among: []) }
         let (done, failed) = (result?.done ?? 0, result?.failed ?? 0)
         if location.json {
             let ids = letters.map(\.id)
