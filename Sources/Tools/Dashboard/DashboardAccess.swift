@@ -8,7 +8,7 @@ import ServiceKit
 struct DashboardAccess: Sendable {
     struct User: Sendable {
         let name: String
-        /// Whether the user may cancel orders, change jobs, and replay, edit and discard messages.
+        /// Whether the user may cancel orders, resend their messages, change jobs, and replay, edit and discard messages.
         let mayChange: Bool
     }
 

@@ -37,8 +37,12 @@ struct DashboardActions: Sendable {
     }
 
     func cancelOrder(_ request: Request, _ context: ServiceRequestContext, by user: String) async throws -> Response {
-        struct Form: Decodable { var reason: String? }
-        let reason = try await request.form(Form.self).reason?.withoutOuterSpaces
+        struct Form: Decodable {
+            var reason: String?
+            /// Present if the box is checked.
+            var silent: String?
+        }
+        let form: Form = try await request.form(Form.self)
         guard let id = context.parameters.get("id").flatMap({ UUIDv7($0) }),
             let order = try await pages.order(id.description)
         else { throw HTTPProblem(.notFound, "There is no order with this id.") }
@@ -46,9 +50,38 @@ struct DashboardActions: Sendable {
             throw HTTPProblem(.conflict, "The order was rejected, so it cannot be canceled.")
         }
         let client = ServiceClient(try await pages.location())
-        _ = try await client.cancelOrder(id, reason: reason)
-        try await pages.store.record(user, "canceled order \(id)")
+        _ = try await client.cancelOrder(id, reason: form.reason?.withoutOuterSpaces, notify: form.silent == nil)
+        try await pages.store.record(
+            user,
+            "canceled order \(id)\(form.silent == nil ? "" : " without notifying the customer")"
+        )
         return .redirect(from: request, to: "orders/\(id)")
+    }
+
+    /// Sends a message again. Without a key, a second request sends nothing unless the text has changed.
+    func resend(_ request: Request, _ context: ServiceRequestContext, by user: String) async throws -> Response {
+        struct Form: Decodable { var kind: String }
+        guard let kind = CustomerMessage.Kind(rawValue: try await request.form(Form.self).kind) else {
+            throw HTTPProblem(.badRequest, "Unknown message.")
+        }
+        guard let id = context.parameters.get("id").flatMap({ UUIDv7($0) }) else {
+            throw HTTPProblem(.notFound, "There is no order with this id.")
+        }
+        let client: ServiceClient = ServiceClient(try await pages.location()).waitingForRateLimit()
+        let message: CustomerMessage = try await CustomerMessage(kind, about: id, client)
+        let action = "Resend of the \(kind.name) of order \(id)"
+        let result: CustomerMessage.Resent
+        do {
+            result = try await message.resend(to: nil, key: nil, client)
+        } catch {
+            // The error can quote the mail server, so it is not stored.
+            if error.message.contains("may have been sent") {
+                try await pages.store.record(user, "\(action): the outcome is unknown.")
+            }
+            throw error
+        }
+        let time: Timestamp = try await pages.store.record(user, "\(action): \(result.text)")
+        return .redirect(from: request, to: "orders/\(id)" + PageAddress.query(["done": time.text]))
     }
 
     /// Adds a product, or a delivery of goods, so that orders for an unknown product can be replayed.

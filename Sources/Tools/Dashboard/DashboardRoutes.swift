@@ -49,6 +49,7 @@ struct DashboardRoutes: Sendable {
             }
         }
         postOnce("/orders/{id}/cancel") { try await actions.cancelOrder($0, $1, by: user(of: $0)) }
+        postOnce("/orders/{id}/resend") { try await actions.resend($0, $1, by: user(of: $0)) }
         postOnce("/jobs") { request, _ in try await actions.changeJob(request, by: user(of: request)) }
         postOnce("/stock") { request, _ in try await actions.addStock(request) }
         for path in ["/failures/{service}/{group}", "/failures/{service}/message/{key}"] {

@@ -19,6 +19,7 @@ extension DashboardPages {
                     $0.name,
                     workers: isKnown ? $0.workers : nil,
                     retrying: isKnown ? $0.retrying : nil,
+                    queued: isKnown && !$0.isQueueMissing ? $0.waiting : nil,
                     hasTimers: $0.hasTimers
                 )
             }
@@ -73,14 +74,16 @@ extension DashboardPages {
                 },
             notice: try await notice(at: address),
             retryingService: all.contains { $0.name == selected && $0.retrying > 0 } ? selected : nil,
-            lists: lists
+            lists: lists,
+            queues: named.isEmpty ? JobTables.Queues(lines: services.map(\.queueSummary)) : nil
         )
         return Page(title: "Jobs", section: "jobs", regions: [region("jobs", tables)])
     }
 
     /// The result of the action that has led to a page.
     func notice(at address: PageAddress) async throws -> String? {
-        try await store.actions().first { $0.at.text == address.query["done"] }?.text
+        guard let time = address.query["done"] else { return nil }
+        return try await store.actions().first { $0.at.text == time }?.text
     }
 }
 
@@ -127,6 +130,11 @@ struct JobTables {
         }
     }
 
+    /// Queued events can be counted, but not listed.
+    struct Queues {
+        let lines: [String]
+    }
+
     struct List {
         let state: String
         let title: String
@@ -157,6 +165,8 @@ struct JobTables {
     /// The selected service, if it has retries.
     let retryingService: String?
     let lists: [List]
+    /// Nil if the page shows only one state.
+    let queues: Queues?
 }
 
 extension JobTables.List {

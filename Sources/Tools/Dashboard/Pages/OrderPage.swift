@@ -15,8 +15,15 @@ extension DashboardPages {
             root: address.root,
             ServiceClient(try await location(), http: monitor.http)
         )
+        let resend = ResendForms(
+            order,
+            root: address.root,
+            mayChange: address.mayChange,
+            notice: try await notice(at: address)
+        )
         let regions = [
-            region("order", summary), region("cancel", summary), region("lines", OrderLines(order)),
+            region("order", summary), region("cancel", summary), region("resend", resend),
+            region("lines", OrderLines(order)),
             region("events", timeline), region("journey", summary),
         ]
         var page = Page(title: "Order \(summary.reference ?? summary.id)", section: "orders", regions: regions)
@@ -32,6 +39,31 @@ extension DashboardPages {
         let client = ServiceClient(try await location(), http: monitor.http)
         guard let id = UUIDv7(id) else { return nil }
         return try await client.order(id)?.decoded()
+    }
+}
+
+/// A form for each message that the customer has received, for the template `resend`.
+///
+/// They are not in the journey, whose rows move, so that a click cannot send another message.
+struct ResendForms {
+    struct Message {
+        let kind: String
+        let name: String
+    }
+
+    let root: String
+    let order: String
+    let messages: [Message]
+    let mayResend: Bool
+    /// The result of the last form.
+    let notice: String?
+
+    init(_ listed: ListedOrder, root: String, mayChange: Bool, notice: String?) {
+        self.root = root
+        self.notice = notice
+        order = listed.order.id
+        messages = CustomerMessage.Kind.sent(in: listed.journey).map { Message(kind: $0.rawValue, name: $0.name) }
+        mayResend = mayChange && !messages.isEmpty
     }
 }
 

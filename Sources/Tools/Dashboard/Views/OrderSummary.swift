@@ -19,6 +19,12 @@ struct OrderSummary {
     }
 
     struct Step {
+        struct Link {
+            /// Below the root.
+            let path: String
+            let text: String
+        }
+
         let at: String
         let service: String
         let state: String
@@ -28,6 +34,8 @@ struct OrderSummary {
         let attempt: Int?
         let next: String?
         let detail: String?
+        /// To the page of its dead letter or job.
+        var link: Link?
     }
 
     let root: String
@@ -146,7 +154,25 @@ struct OrderSummary {
                     delay: delay.map { "+\(max($0, .zero).shortText)" }
                 )
             }
-        steps = entries.map { Step($0, repairs) }
+        steps = entries.map { entry in
+            var step = Step(entry, repairs)
+            step.link = Self.link(from: entry, order: order.id)
+            return step
+        }
+    }
+
+    /// It is unknown whether the dead letter still exists, because finding that out would read its queue.
+    private static func link(from entry: Journey.Entry, order: String) -> Step.Link? {
+        guard let id = entry.eventId else { return nil }
+        return switch entry.state {
+        case .deadLettered:
+            Step.Link(
+                path: "failures/\(entry.service.percentEncoded)/message/\(id.percentEncoded)",
+                text: "View the dead letter"
+            )
+        case .retrying: Step.Link(path: PageAddress.job(id, at: entry.service, subject: order), text: "View the job")
+        default: nil
+        }
     }
 
     /// A bare number would read like a factor.

@@ -12,6 +12,25 @@ package struct CustomerMessage {
         case shipment = "order-shipped"
 
         fileprivate var eventType: String { rawValue.replacing("-", with: ".") }
+
+        /// For example `confirmation`.
+        package var name: String {
+            switch self {
+            case .confirmation: "confirmation"
+            case .rejection: "rejection"
+            case .cancellation: "cancellation"
+            case .shipment: "shipping notice"
+            }
+        }
+
+        /// The messages that notification has sent about an order.
+        package static func sent(in journey: Journey) -> [Kind] {
+            let types: [String?] = journey.entries
+                .filter { $0.service == service && $0.state == .done }
+                .filter { $0.detail?.hasPrefix("No message") != true && $0.detail != JobCancellation.detail }
+                .map { $0.eventType == Order.Reserved.eventType ? Order.Created.eventType : $0.eventType }
+            return allCases.filter { types.contains($0.eventType) }
+        }
     }
 
     static let service: String = StandardService.notification.name
@@ -42,10 +61,15 @@ extension CustomerMessage {
     package struct Resent {
         package let json: JSONValue
 
-        package var id: String { json.object?["id"]?.string ?? "" }
+        private var id: String { json.object?["id"]?.string ?? "" }
         /// False if the same copy was sent before.
         package var isSent: Bool { json.object?["sent"] == .bool(true) }
-        package var detail: String? { json.object?["detail"]?.string }
+
+        package var text: String {
+            isSent
+                ? "\(json.object?["detail"]?.string ?? "Sent"), with the id \(id)."
+                : "Nothing was sent: message \(id) is already such a copy."
+        }
     }
 
     package func resend(

@@ -21,10 +21,11 @@ package struct JobList: Sendable {
             return "\(name): \(counted(queued, "event")) queued, and \(consumers) consuming."
         }
 
-        package init(_ name: String, workers: Int?, retrying: Int?, hasTimers: Bool) {
+        package init(_ name: String, workers: Int?, retrying: Int?, queued: Int? = nil, hasTimers: Bool) {
             self.name = name
             self.workers = workers
             self.retrying = retrying
+            self.queued = queued
             self.hasTimers = hasTimers
         }
     }

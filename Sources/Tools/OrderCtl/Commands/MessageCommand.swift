@@ -90,12 +90,7 @@ struct MessageCommand: ParsableCommand {
             let message = try await CustomerMessage(kind, about: OrderName.id(of: order, client), client)
             let result = try await message.resend(to: to, key: key, client)
             guard !location.json else { return Console.line(LogText.escapedJSON(result.json.bytes)) }
-            let id: String = result.id
-            Console.line(
-                result.isSent
-                    ? "\(result.detail ?? "Sent"), with the id \(id)."
-                    : "Nothing was sent: message \(id) is already such a copy. For another one, give a new --key."
-            )
+            Console.line(result.text + (result.isSent ? "" : " For another one, give a new --key."))
         }
     }
 }
