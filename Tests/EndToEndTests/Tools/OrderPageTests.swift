@@ -92,9 +92,9 @@ struct OrderPageTests {
             try await browser.click("Cancel the order")
             try await browser.shows("No message: the cancellation has notify: false")
             #expect(try await browser.script(Int.self, "return document.querySelectorAll('[name=kind]').length") == 1)
-            try await browser.open(address("failures", true))
-            try await browser.shows("canceled order \(order) without notifying the customer")
-            try await browser.shows("operator: Resend of the confirmation")
+            let actions = try await system.http.send(HTTPRequest("GET", address("failures", true))).text
+            #expect(actions.contains("operator: canceled order \(order) without notifying the customer"))
+            #expect(actions.contains("operator: Resend of the confirmation"))
         }
     }
 
