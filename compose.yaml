@@ -188,7 +188,8 @@ services:
     hostname: rabbitmq-3
 
   postgres:
-    image: postgres:17
+    # Another Debian release may sort text differently, which would damage the indexes in the volume.
+    image: postgres:17-trixie
     logging: *logging
     restart: unless-stopped
     stop_grace_period: 30s
@@ -212,7 +213,7 @@ services:
 
   # Creates a login and a schema for each service that has none, also after an upgrade.
   database-logins:
-    image: postgres:17
+    image: postgres:17-trixie
     logging: *logging
     restart: "no"
     depends_on:

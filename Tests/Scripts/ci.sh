@@ -49,7 +49,7 @@ no_enabled_servers() {
   ! grep -E 'rabbitmq|epmd' <<<"$links" || { echo 'Config/install has left these enabled at boot.' >&2 && return 1; }
 }
 
-static_checks() { each interfaces sample_data compose alerts python_types lint_javascript; }
+static_checks() { each interfaces sample_data compose deployment alerts python_types lint_javascript; }
 
 python_types() { .build/test-python/bin/python -m mypy --strict --cache-dir=/dev/null Sources; }
 
@@ -69,6 +69,8 @@ compose() {
   builds=$("${command[@]}" config | grep -c '^    build:') || return 1
   [ "$builds" -eq 1 ] || { echo "$builds services of compose.yaml build the image; only one may" >&2 && return 1; }
 }
+
+deployment() { /usr/bin/python3 -B Tests/Scripts/deployment.py; }
 
 # Each alert fires and resolves.
 alerts() {
