@@ -14,11 +14,12 @@ struct Release {
     static let withPayments: [Release] = [Release(name: "a2ebc72")] + withErasures
     /// The releases that also have database ids and pending erasures.
     static let withErasures: [Release] = [Release(name: "3e845a6")] + withJobResults
-    /// The releases that also have handler leases and job results. The core leaves out 1.5.0, which has the tables of 1.7.0.
+    /// The releases that also have handler leases and job results. The core leaves out 1.5.0, which has the tables of 1.8.0.
     static let withJobResults: [Release] =
         [Release(name: "608263c5")] + (isCore ? [] : [Release(name: "e59b0a64")]) + withCanceledJobs
-    /// The releases that also have canceled jobs, and job ids in pending erasures. The core leaves out 1.6.0, for the same reason.
-    static let withCanceledJobs: [Release] = (isCore ? [] : [Release(name: "61b14a38")]) + [Release(name: "5c6ce64a")]
+    /// The releases that also have canceled jobs, and job ids in pending erasures. The core has only the newest, for the same reason.
+    static let withCanceledJobs: [Release] =
+        (isCore ? [] : [Release(name: "61b14a38"), Release(name: "5c6ce64a")]) + [Release(name: "80577662")]
 
     fileprivate static let isCore: Bool = ProcessInfo.processInfo.environment["TEST_SUITES"] == "core"
 
