@@ -258,6 +258,8 @@ services:
   # certificate and its key; it must begin with / or ./. Set HTTP_KEYS before you publish the port to other machines.
   proxy:
     image: caddy:2
+    # Unfinished uploads stay in the proxy's memory, and must not take that of the broker. At this limit, it restarts.
+    mem_limit: ${PROXY_MEMORY:-512m}
     logging: *logging
     command:
       - sh

@@ -21,6 +21,15 @@ def run(*command, **variables):
 class Containers(unittest.TestCase):
     services = yaml.safe_load((ROOT / "compose.yaml").read_text(encoding="utf-8"))["services"]
 
+    def test_the_proxy_has_a_memory_limit_that_a_variable_changes(self):
+        compose = ["docker-compose"] if shutil.which("docker-compose") else ["docker", "compose"]
+        for value, text, size in [("", "512m", 512 << 20), ("1g", "1g", 1 << 30)]:
+            finished = run(*compose, "--file", ROOT / "compose.yaml", "config", PROXY_MEMORY=value)
+            self.assertEqual(finished.returncode, 0, finished.stderr)
+            limit = yaml.safe_load(finished.stdout)["services"]["proxy"].get("mem_limit")
+            # Compose 2 converts the size to bytes.
+            self.assertIn(str(limit), [text, str(size)])
+
     def test_postgresql_stays_on_one_debian_release(self):
         images = {service["image"] for service in self.services.values() if service["image"].startswith("postgres:")}
         self.assertRegex(" ".join(images), r"^postgres:\d+-[a-z]+$")
