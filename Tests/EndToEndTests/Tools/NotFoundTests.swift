@@ -23,6 +23,9 @@ struct NotFoundTests {
                 let run = try await ProgramUnderTest.runOrderctl(arguments, environment: wrong)
                 #expect(run.exit == .code(69) && run.output.isEmpty && run.error.contains(setting), "\(run)")
             }
+            let wrong = right.merging(["INVENTORY_URL": "/api"], uniquingKeysWith: +)
+            let erase = try await ProgramUnderTest.runOrderctl(["erase", "--customer", "1"], environment: wrong)
+            #expect(erase.exit == .code(69) && "\(erase)".contains("correct INVENTORY_URL"), "\(erase)")
             let unknown = ["show", "01a20462-e1c0-7000-9d3e-5b1f6a7c2e44"]
             #expect(try await ProgramUnderTest.runOrderctl(unknown, environment: right).exit == .code(1))
         }

@@ -90,13 +90,17 @@ package struct ServiceClient: Sendable {
         }
     }
 
-    /// Whether the status is 404. Throws if the address is the cause, because below a wrong path, everything would seem
-    /// to be missing.
+    /// Whether the status is 404. Throws if the address is the cause.
     func isNotFound(_ response: HTTPResponse, from service: String) async throws(CommandError) -> Bool {
         guard response.status == 404 else { return false }
-        // The service itself has looked for the object.
-        if Self.problem(in: response).summary.hasPrefix("There is no ") { return true }
-        guard try await send("GET", "/health/live", to: service).status == 404 else { return true }
+        // With such a text, the service itself has looked for the object.
+        if !Self.problem(in: response).summary.hasPrefix("There is no ") { try await checkAddress(of: service) }
+        return true
+    }
+
+    /// Below a wrong path, every object and every route would seem to be missing.
+    func checkAddress(of service: String) async throws(CommandError) {
+        guard try await send("GET", "/health/live", to: service).status == 404 else { return }
         let addresses: String = addresses(of: service).joined(separator: ", ")
         throw .unavailable("There is no \(service) at \(addresses) (status 404); correct \(Self.setting(of: service)).")
     }

@@ -243,6 +243,8 @@ package struct SystemEraser {
         guard (try? await client.checkLiveness(of: service)) != nil else {
             throw CommandError.unavailable(KnownServices.unreachable(service))
         }
+        // A worker in another language has no record, and may have no health checks.
+        if record != nil { try await client.checkAddress(of: service) }
         let ids = Set((found.allCustomerIds ?? []) + [erasure.customerID].compactMap(\.self))
         let emails = Set(found.emails.flatMap { [$0, $0.lowercased()] } + [erasure.email].compactMap(\.self))
         for start in stride(from: 0, to: max(found.orders.count, 1), by: 10_000) {
