@@ -1,6 +1,7 @@
 import base64
 import hmac
 import json
+import logging
 import os
 import sqlite3
 from http.server import BaseHTTPRequestHandler, HTTPServer
@@ -28,6 +29,7 @@ class Handler(BaseHTTPRequestHandler):
             count(event_id, json.loads(body)["subject"])
             status, text = 204, ""  # only after the commit
         except Exception as error:
+            logging.getLogger("tally").exception("Cannot count the order")
             status, text = 500, f"{type(error).__name__}: {error}"
         self.send_response(status)
         self.end_headers()

@@ -33,7 +33,7 @@ struct DoctorBacklogTests {
                 #expect(try await shop.finding("a backlog of").remedy?.contains("start another worker") == true)
 
                 // Of the package's units, the first and the third are running.
-                try await shop.startReady(
+                _ = try await shop.launch(
                     "notification-worker",
                     server.mailSettings.merging(["ADMIN_HOST": "127.0.0.3"]) { $1 }
                 )

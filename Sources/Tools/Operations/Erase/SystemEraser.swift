@@ -274,6 +274,7 @@ package struct SystemEraser {
     private mutating func purge(_ service: String, customerIDs: [String]) async throws {
         try await client.checkLiveness(of: service)
         guard let isComplete = try await erasures.purge(service, customerIDs: customerIDs) else {
+            if StandardService(rawValue: service) != nil { try await client.checkAddress(of: service) }
             return report.notReached.append("Deleted rows in the files of \(service), which is an older version.")
         }
         if !isComplete { reportLargeFile(of: service) }
