@@ -6,8 +6,8 @@ import ServiceKit
 
 /// Finds the handler's own explanation in a response, for the setting `endpoint.errors`.
 enum ErrorResponse {
-    /// A secret of this length is also recognized by its beginning, because the handler or a limit may have cut it off.
-    private static let recognizedLength: Int = 12
+    /// Further ways to write an `@`.
+    private static let escapedAtSigns: [String] = ["&#x40", "&commat", "%2540"]
 
     /// One line without secrets and email addresses; empty if the response has no explanation.
     static func quotation(
@@ -20,13 +20,34 @@ enum ErrorResponse {
         let own: [String] = secrets(in: settings)
         // The longest first, because a short secret can be a part of another one.
         for secret in (own + request.secrets).sorted(by: { $0.count > $1.count }) where !secret.isEmpty {
-            text = text.replacing(secret, with: "…")
-            // The quotation leaves out each word with an `@`.
-            if secret.count > recognizedLength, own.contains(secret) {
-                text = text.replacing(secret.prefix(recognizedLength), with: "@")
-            }
+            text = masking(secret, in: text)
         }
-        return text.quotation
+        return text.quotation(hidingWordsWith: own.flatMap(fragments) + escapedAtSigns)
+    }
+
+    /// A very short value, such as the `2` of `X-Version=2`, also occurs inside other words and numbers, which stay.
+    private static func masking(_ secret: String, in text: String) -> String {
+        guard secret.count < 4 else { return text.replacing(secret, with: "…") }
+        func isPartOfWord(_ character: Character?) -> Bool {
+            character?.isLetter == true || character?.isNumber == true
+        }
+        var masked = ""
+        var rest: Substring = text[...]
+        for range in text.ranges(of: secret)
+        where !isPartOfWord(text[..<range.lowerBound].last) && !isPartOfWord(text[range.upperBound...].first) {
+            masked += rest[..<range.lowerBound] + "…"
+            rest = text[range.upperBound...]
+        }
+        return masked + rest
+    }
+
+    /// The parts by which a secret is recognized if it is escaped or cut off. They are not ordinary words.
+    private static func fragments(of secret: String) -> [String] {
+        secret.split { !$0.isASCII || !($0.isLetter || $0.isNumber) }
+            .filter {
+                $0.count >= 12 || $0.count >= 4 && $0.contains(where: \.isNumber) && $0.contains(where: \.isLetter)
+            }
+            .map { String($0.prefix(12)) }
     }
 
     /// Frameworks label plain text as HTML by default, so the content decides.
@@ -34,10 +55,13 @@ enum ErrorResponse {
         let text: Substring = String(decoding: body, as: UTF8.self).drop { $0.isWhitespace || $0 == "\u{FEFF}" }
         if let json = try? JSONValue(Array(text.utf8)) { return explanation(in: json) }
         let start: Substring = text.prefix(2_000)
-        let isCutJSON: Bool = start.contains(/^(\{\s*"|\[\s*["{\[])/)
-        let isMarkup: Bool = start.contains(/(?i)^<(!|\?xml|html|head|body)|<\/\w+>/)
+        let isCutJSON: Bool = start.contains(contentType.contains("json") ? /^[{\[]/ : /^(?:\{\s*"|\[\s*["{\[])/)
+        let isMarkup: Bool = start.contains(/(?i)^<(!|\?xml|html|body|\w+>)|<\/\w+>/)
         let isBinary: Bool = start.contains("\0") || start.contains("\u{FFFD}") && !contentType.hasPrefix("text/")
-        return isCutJSON || isMarkup || isBinary ? "" : String(text)
+        guard !isCutJSON, !isMarkup, !isBinary else { return "" }
+        // In Python, the exception follows the stack.
+        guard text.hasPrefix("Traceback (most recent call last)") else { return String(text) }
+        return String(text.split(whereSeparator: \.isNewline).last ?? "")
     }
 
     /// Only strings: the groups of dead letters ignore words in double quotes, and FastAPI's lists repeat the input.
@@ -57,11 +81,10 @@ enum ErrorResponse {
     private static func secrets(in settings: EndpointSettings) -> [String] {
         // A handler may name only the token of `Bearer <token>`.
         var secrets: [String] = settings.headers.values.flatMap { [$0, String($0.split(separator: " ").last ?? "")] }
-        var encoded: [[UInt8]] = settings.keys
         if let login = settings.login {
-            secrets += [login.user, login.password ?? ""]
-            encoded.append(Array("\(login.user):\(login.password ?? "")".utf8))
+            secrets += [login.user, login.password ?? "", "\(login.user):\(login.password ?? "")"]
         }
-        return secrets + encoded.map { Data($0).base64EncodedString() }
+        let bytes: [[UInt8]] = settings.keys + secrets.map { Array($0.utf8) }
+        return secrets + secrets.map(\.percentEncoded) + bytes.map { Data($0).base64EncodedString() }
     }
 }

@@ -25,6 +25,9 @@ struct ErrorResponseTests {
             (#"{"detail":"no \u00e4 \"x\""}"#, #"no ä "x""#), (#"{"error":{"message":"closed","code":7}}"#, "closed"),
             (#"{"error":"Bad Request","message":"no tax code"}"#, "Bad Request: no tax code"),
             (#"{"detail":[{"msg":"required","input":{"name":"Ann"}}]}"#, ""), (#"{"name":"Ann","error":"cut"#, ""),
+            ("order 1202 has 2 lines", "order 1202 has … lines"), ("key=q%2F9 or cS85", "key=… or …"),
+            (#"b'p\xc3\xa4ss/w0rd&x' failed"#, "… failed"), ("ann&#x40;x is gone", "…;x is gone"), ("<h1>Oops", ""),
+            ("Traceback (most recent call last):\n  File \"a.py\"\nKeyError: 'sku'\n", "KeyError: 'sku'"),
             (#"["Ann"]"#, ""), ("[Errno 2] No such file", "[Errno 2] No such file"),
             ("<class 'KeyError'>\n  sku\n", "<class 'KeyError'> sku"), ("\n<!doctype html><p>Ann", ""),
             ("<h1>Bad Gateway</h1>", ""), ("PK\u{3}\u{4}\0", ""),
@@ -36,7 +39,7 @@ struct ErrorResponseTests {
     func quotation(body: String, expected: String) throws {
         let settings = try settings(
             "--endpoint-url=http://yu:zq@host/",
-            "--endpoint-headers=X-Key=Token q%2F9,X-Long=\(Self.longToken)"
+            "--endpoint-headers=X-Version=2,Cookie=p%C3%A4ss/w0rd&x,X-Key=Token q%2F9,X-Long=\(Self.longToken)"
         )
         // As Flask and Express label any text.
         let response = HTTPClient.Response(

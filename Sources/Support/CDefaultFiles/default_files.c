@@ -148,6 +148,9 @@ END
 BEGIN("dashboard/replays.mustache")
 #embed "../../../Config/dashboard/replays.mustache" suffix(,)
 END
+BEGIN("dashboard/resend.mustache")
+#embed "../../../Config/dashboard/resend.mustache" suffix(,)
+END
 BEGIN("dashboard/results.mustache")
 #embed "../../../Config/dashboard/results.mustache" suffix(,)
 END

@@ -73,12 +73,15 @@ struct DashboardActions: Sendable {
         let result: CustomerMessage.Resent
         do {
             result = try await message.resend(to: nil, key: nil, client)
-        } catch {
-            // The error can quote the mail server, so it is not stored.
-            if error.message.contains("may have been sent") {
-                try await pages.store.record(user, "\(action): the outcome is unknown.")
-            }
-            throw error
+        } catch  where error.isOutcomeUnknown {
+            try await pages.store.record(user, "\(action): the outcome is unknown.")
+            let command = client.location.installation.adapted(
+                "orderctl message resend \(id) --kind \(kind.rawValue) --key 2"
+            )
+            throw HTTPProblem(
+                .gatewayTimeout,
+                "The outcome is unknown: the message may have been sent. If your provider's log lacks it, run: \(command)"
+            )
         }
         let time: Timestamp = try await pages.store.record(user, "\(action): \(result.text)")
         return .redirect(from: request, to: "orders/\(id)" + PageAddress.query(["done": time.text]))

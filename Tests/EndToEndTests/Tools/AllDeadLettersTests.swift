@@ -45,6 +45,15 @@ struct AllDeadLettersTests {
                 #expect(try await ProgramUnderTest.runOrderctl(["dead-letters"] + change).exit == .code(64))
             }
 
+            let unlisted = try await ProgramUnderTest.runOrderctl(
+                ["dead-letters", "list"],
+                environment: [
+                    "RABBITMQ_URL": shop.host.url, "MANAGEMENT_URL": "http://127.0.0.1:1",
+                    "ORDER_SERVICE_URL": "http://127.0.0.1:1",
+                ]
+            )
+            #expect(unlisted.exit == .code(69) && unlisted.output.contains("unknown product"), "\(unlisted)")
+
             let policy = #"{"pattern":"^inventory.dead$","definition":{"delivery-limit":100},"apply-to":"queues"}"#
             try await shop.host.manage("PUT", "policies/{vhost}/limit", policy)
             let partial = try await eventualValue("the policy applies") {

@@ -45,19 +45,21 @@ struct OrderPageTests {
             try await browser.shows("This order is stuck")
             try await expectNoOverflow(browser)
             try await browser.click("View the dead letter")
-            try await browser.click("All failures with this cause")
+            try await browser.shows("Add the missing product")
+            let deadLetter = try await browser.script(String.self, "return location.href")
+            try await browser.click("Add the missing product")
             try await browser.shows("Add the product")
             let brokenLabels =
                 "return [...document.querySelectorAll('.repair label')].filter(l => l.getClientRects().length > 1).length"
             #expect(try await browser.script(Int.self, brokenLabels) == 0)
-            try await browser.fill("name", with: "Lamp")
             try await browser.click("Add the product")
             try await browser.shows("Now replay.")
             try await browser.click("Replay: 1")
             try await system.journey(of: order, has: "inventory", "done")
 
             try await browser.open(address("orders/\(order)", true))
-            try await browser.click("View the dead letter")
+            #expect(try await !browser.text().contains("View the dead letter"))
+            try await browser.open(deadLetter)
             try await browser.shows("no longer in the dead-letter queue")
         }
     }
@@ -91,7 +93,8 @@ struct OrderPageTests {
             _ = try await browser.script(String?.self, "document.querySelector('[name=silent]').click()")
             try await browser.click("Cancel the order")
             try await browser.shows("No message: the cancellation has notify: false")
-            #expect(try await browser.script(Int.self, "return document.querySelectorAll('[name=kind]').length") == 1)
+            try await browser.open(address("orders/\(order)", true))
+            #expect(try await browser.script(Int.self, "return document.querySelectorAll('[name=kind]').length") == 0)
             let actions = try await system.http.send(HTTPRequest("GET", address("failures", true))).text
             #expect(actions.contains("operator: canceled order \(order) without notifying the customer"))
             #expect(actions.contains("operator: Resend of the confirmation"))

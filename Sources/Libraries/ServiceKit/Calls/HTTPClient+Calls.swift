@@ -25,7 +25,7 @@ extension HTTPClient {
             guard quotesBody else { return "" }
             var text = String(decoding: response.body.prefix(2_000), as: UTF8.self)
             for secret in request.secrets where !secret.isEmpty { text = text.replacing(secret, with: "…") }
-            return text.quotation
+            return text.quotation()
         }
     }
 
@@ -110,5 +110,17 @@ extension HTTPClient.Response {
         guard [301, 302, 303, 307, 308].contains(status) else { return status == 410 ? "it is gone" : nil }
         let host = header("Location")?.wholeMatch(of: /(https?:\/\/[A-Za-z0-9.:\[\]\-]{1,260})(?:[\/?#][^@]*)?/)?.1
         return "it has moved\(host.map { " to \($0)" } ?? "")"
+    }
+}
+
+extension HTTPClient.Request {
+    /// The parts that may be secret. Error pages often repeat the path or a header of the request.
+    package var secrets: [String] {
+        let harmless: Set<String> = ["accept", "content-type", "idempotency-key", "user-agent"]
+        let values: [String] = headers.filter { !harmless.contains($0.name.lowercased()) }.map(\.value)
+        let words: [Substring] = (values + [url]).flatMap { $0.split(whereSeparator: " /?&=:@#,".contains) }
+        // Shorter parts, such as `orders`, are ordinary words.
+        let unusual: [Substring] = words.filter { $0.count >= 12 || $0.count >= 5 && $0.contains(where: \.isNumber) }
+        return unusual.map(String.init) + [login?.password, (try? WebAddress(url))?.login?.password].compactMap(\.self)
     }
 }

@@ -1,5 +1,7 @@
 import HTTPTypes
 import Operations
+import OrderEvents
+import RabbitMQ
 import ServiceKit
 
 extension DashboardPages {
@@ -13,6 +15,7 @@ extension DashboardPages {
         var details = GroupDetails(group, service, references, root: address.root, mayChange: address.mayChange)
         if address.mayChange, group.cause == FailureGroup.unknownProduct {
             details.product = await missingProduct(in: group)
+            details.productName = details.product.map { Self.name(of: $0, in: group) ?? $0 }
             details.importCommand = try await location().installation.adapted("orderctl stock --import")
             let isComplete: Bool = details.product == nil && group.values.count <= Self.maxLookups
             let nextStep: String = isComplete ? "Now replay." : "Add all missing products before you replay."
@@ -34,6 +37,13 @@ extension DashboardPages {
     private func missingProduct(in group: FailureGroup) async -> String? {
         for (sku, _) in group.values.prefix(Self.maxLookups) where await product(sku) == nil { return sku }
         return nil
+    }
+
+    /// The name that one of the first orders has for this SKU.
+    private static func name(of sku: String, in group: FailureGroup) -> String? {
+        let items: [JSONValue] = group.letters.prefix(maxLookups)
+            .flatMap { (try? JSONValue($0.message.body))?.object?["items"]?.array ?? [] }
+        return items.compactMap(\.object).first { $0["sku"]?.string == sku }?["name"]?.string
     }
 
     private func resultOfForm(_ address: PageAddress) async -> String? {
@@ -76,6 +86,7 @@ struct GroupDetails {
     let hidden: String?
     /// The product to add, if the error is an unknown product.
     var product: String?
+    var productName: String?
     /// The result of adding one.
     var notice: String?
     var importCommand: String?

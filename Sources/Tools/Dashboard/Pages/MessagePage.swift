@@ -52,6 +52,8 @@ struct MessageView {
     let next: String?
     let previous: String?
     let mayChange: Bool
+    /// Whether the group's page has the form that adds a product.
+    let mayAddProduct: Bool
 
     init(
         _ group: FailureGroup,
@@ -62,6 +64,7 @@ struct MessageView {
         mayChange: Bool
     ) {
         self.mayChange = mayChange
+        mayAddProduct = mayChange && group.cause == FailureGroup.unknownProduct
         let letter = group.letters[index]
         let details = MessageDetails(letter.message)
         self.root = root

@@ -28,9 +28,12 @@ extension DashboardPages {
         ]
         var page = Page(title: "Order \(summary.reference ?? summary.id)", section: "orders", regions: regions)
         if let problem = summary.problem {
-            page.problems = [
-                .init(summary.isStuck ? "This order is stuck: \(problem)" : problem, isError: summary.isStuck)
-            ]
+            var banner = Problems.Problem(
+                summary.isStuck ? "This order is stuck: \(problem)" : problem,
+                isError: summary.isStuck
+            )
+            banner.target = summary.linkToProblem
+            page.problems = [banner]
         }
         return page
     }
@@ -62,7 +65,7 @@ struct ResendForms {
         self.root = root
         self.notice = notice
         order = listed.order.id
-        messages = CustomerMessage.Kind.sent(in: listed.journey).map { Message(kind: $0.rawValue, name: $0.name) }
+        messages = CustomerMessage.Kind.resendable(for: listed).map { Message(kind: $0.rawValue, name: $0.name) }
         mayResend = mayChange && !messages.isEmpty
     }
 }

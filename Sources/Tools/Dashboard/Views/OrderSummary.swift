@@ -19,12 +19,6 @@ struct OrderSummary {
     }
 
     struct Step {
-        struct Link {
-            /// Below the root.
-            let path: String
-            let text: String
-        }
-
         let at: String
         let service: String
         let state: String
@@ -34,9 +28,12 @@ struct OrderSummary {
         let attempt: Int?
         let next: String?
         let detail: String?
-        /// To the page of its dead letter or job.
-        var link: Link?
+        /// Leads to its dead letter or job, unless the event has a later result.
+        var link: PageLink?
     }
+
+    /// A retry within this time is normal.
+    private static let normalDelay: Duration = .seconds(60)
 
     let root: String
     let id: String
@@ -56,6 +53,7 @@ struct OrderSummary {
     let problem: String?
     /// Whether the order has a problem and is still open.
     let isStuck: Bool
+    let linkToProblem: PageLink?
     let mayCancel: Bool
     let total: String
     /// Nil if the order service does not count payments.
@@ -108,8 +106,7 @@ struct OrderSummary {
         let running: [Job] = state.services.flatMap(\.running.jobs).filter { $0.waitsFor == nil }
             .filter { $0.subject == order.id }
         let discarded: [Journey.Entry] = entries.filter { entry in
-            entry.isDiscarded(repairs)
-                && entries.last { ($0.service, $0.eventId) == (entry.service, entry.eventId) } == entry
+            entry.isDiscarded(repairs) && entry.isLast(in: entries)
         }
         // Nothing more is expected for an event that was discarded, and a running one makes progress.
         let open: [Journey.Entry] = entries.filter { entry in
@@ -117,12 +114,11 @@ struct OrderSummary {
                 && !running.contains { ($0.service, $0.id) == (entry.service, entry.eventId) }
         }
         let isAbandoned: Bool = listed.status == .accepted && discarded.contains { $0.service == "inventory" }
-        let obstacle: String? = Self.problem(
-            waitsForInventory: listed.status == .accepted && !isAbandoned,
-            age: age,
-            open,
-            state
-        )
+        let failure: Journey.Entry? = Self.failure(in: open, age: age)
+        linkToProblem = failure.flatMap { Self.link(from: $0, order: order.id) }
+        let waitsForInventory: Bool = listed.status == .accepted && !isAbandoned
+        let obstacle: String? =
+            failure.map(Self.text) ?? (waitsForInventory ? Self.delayOfInventory(age: age, state) : nil)
         let remedy: String =
             "Its dead letter at inventory was discarded, so this order is neither reserved nor rejected. Cancel it."
         problem = obstacle ?? (isAbandoned ? remedy : nil)
@@ -156,21 +152,21 @@ struct OrderSummary {
             }
         steps = entries.map { entry in
             var step = Step(entry, repairs)
-            step.link = Self.link(from: entry, order: order.id)
+            if entry.isLast(in: entries) { step.link = Self.link(from: entry, order: order.id) }
             return step
         }
     }
 
     /// It is unknown whether the dead letter still exists, because finding that out would read its queue.
-    private static func link(from entry: Journey.Entry, order: String) -> Step.Link? {
+    private static func link(from entry: Journey.Entry, order: String) -> PageLink? {
         guard let id = entry.eventId else { return nil }
         return switch entry.state {
         case .deadLettered:
-            Step.Link(
+            PageLink(
                 path: "failures/\(entry.service.percentEncoded)/message/\(id.percentEncoded)",
                 text: "View the dead letter"
             )
-        case .retrying: Step.Link(path: PageAddress.job(id, at: entry.service, subject: order), text: "View the job")
+        case .retrying: PageLink(path: PageAddress.job(id, at: entry.service, subject: order), text: "View the job")
         default: nil
         }
     }
@@ -178,23 +174,21 @@ struct OrderSummary {
     /// A bare number would read like a factor.
     private static func label(ofSKU sku: String) -> String { sku.allSatisfy(\.isNumber) ? "product \(sku)" : sku }
 
-    private static func problem(
-        waitsForInventory: Bool,
-        age: Duration,
-        _ entries: [Journey.Entry],
-        _ state: SystemMonitor.State
-    ) -> String? {
-        let results = Set(entries.map(\.service)).sorted()
+    private static func failure(in entries: [Journey.Entry], age: Duration) -> Journey.Entry? {
+        Set(entries.map(\.service)).sorted()
             .compactMap { service in result(in: entries.filter { $0.service == service }) }
-        // A retry within the first minute is normal.
-        let isLate = age > .seconds(60)
-        if let failure = results.first(where: { $0.state == .deadLettered || isLate && $0.state == .retrying }) {
-            let verb = failure.state == .retrying ? "is retrying" : "failed to handle"
-            let detail = failure.detail.map { ": \($0.shortened(to: 100))" } ?? ""
-            return "\(failure.service) \(verb) \(failure.eventType ?? "an event")\(detail)"
-        }
+            .first { $0.state == .deadLettered || age > normalDelay && $0.state == .retrying }
+    }
+
+    private static func text(of failure: Journey.Entry) -> String {
+        let verb = failure.state == .retrying ? "is retrying" : "failed to handle"
+        let detail = failure.detail.map { ": \($0.shortened(to: 100))" } ?? ""
+        return "\(failure.service) \(verb) \(failure.eventType ?? "an event")\(detail)"
+    }
+
+    private static func delayOfInventory(age: Duration, _ state: SystemMonitor.State) -> String? {
         let hasNoWorker = state.services.contains { $0.name == "inventory" && $0.workers == 0 && $0.outage == nil }
-        return waitsForInventory && (isLate || hasNoWorker) ? "inventory has neither reserved nor rejected it" : nil
+        return age > normalDelay || hasNoWorker ? "inventory has neither reserved nor rejected it" : nil
     }
 
     /// Whether a service may still have the event of an order of this age. If not, it reports no outcomes, ignores the
@@ -259,5 +253,12 @@ extension OrderSummary.Step {
         attempt = entry.knownAttempt
         next = entry.knownNextAt.map { String($0.localText.suffix(8)) }
         detail = OrderSummary.detail(of: entry)
+    }
+}
+
+extension Journey.Entry {
+    /// Whether this is the latest result of its event at its service.
+    fileprivate func isLast(in entries: [Journey.Entry]) -> Bool {
+        entries.last { ($0.service, $0.eventId) == (service, eventId) } == self
     }
 }

@@ -12,6 +12,8 @@ struct Problems {
         let link: String?
         /// The service whose jobs show more.
         let jobsOf: String?
+        /// The page of the dead letter or job that is the cause.
+        var target: PageLink?
 
         init(_ text: String, isError: Bool = true, link: String? = nil, jobsOf: String? = nil) {
             self.jobsOf = jobsOf

@@ -6,6 +6,8 @@ package struct CommandError: Error, Equatable, CustomStringConvertible {
     package let message: String
     /// The HTTP status, if a service has refused the request.
     package private(set) var status: Int?
+    /// Whether the effect may have happened. Only a resend sets this.
+    package internal(set) var isOutcomeUnknown: Bool = false
 
     package var description: String { message }
 

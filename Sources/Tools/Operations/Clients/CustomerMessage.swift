@@ -23,13 +23,16 @@ package struct CustomerMessage {
             }
         }
 
-        /// The messages that notification has sent about an order.
-        package static func sent(in journey: Journey) -> [Kind] {
-            let types: [String?] = journey.entries
+        /// The messages that notification has sent about an order, and would send again.
+        package static func resendable(for listed: ListedOrder) -> [Kind] {
+            guard !listed.order.isErased else { return [] }
+            let isConfirmed: Bool = listed.status != .rejected && listed.status != .canceled
+            // Only the text of a result shows whether a message was sent.
+            let types: [String?] = listed.journey.entries
                 .filter { $0.service == service && $0.state == .done }
                 .filter { $0.detail?.hasPrefix("No message") != true && $0.detail != JobCancellation.detail }
                 .map { $0.eventType == Order.Reserved.eventType ? Order.Created.eventType : $0.eventType }
-            return allCases.filter { types.contains($0.eventType) }
+            return allCases.filter { types.contains($0.eventType) && ($0 != .confirmation || isConfirmed) }
         }
     }
 
@@ -83,10 +86,14 @@ extension CustomerMessage {
         do {
             response = try await client.send("POST", "/messages", to: Self.service, body: body, timeout: .seconds(60))
         } catch {
-            throw error.adding("The message may have been sent. Repeat the command: it sends no second copy.")
+            var unknown = error.adding("The message may have been sent. Repeat the command: it sends no second copy.")
+            unknown.isOutcomeUnknown = true
+            throw unknown
         }
         guard response.status == 200, let result = try? JSONValue(response.body) else {
-            throw ServiceClient.error(response, from: Self.service)
+            var error: CommandError = ServiceClient.error(response, from: Self.service)
+            error.isOutcomeUnknown = response.status == 504
+            throw error
         }
         return Resent(json: result)
     }

@@ -22,7 +22,7 @@ struct DeadLettersGroupsCommand: AsyncParsableCommand {
     func run() async throws {
         let listing: DeadLetterListing = try await options.read()
         if options.selection.location.json {
-            try Console.json(listing.queues.flatMap { Self.rows(of: $0.letters, service: $0.service) })
+            try Console.json(listing.entries(Self.rows))
         } else {
             Console.line(listing.text(Self.table))
         }

@@ -42,8 +42,8 @@ struct DeadLettersListCommand: AsyncParsableCommand {
         }
         if options.selection.location.json {
             try Console.json(
-                listing.queues.flatMap { queue in
-                    queue.letters.map { Entry(letter: $0, service: queue.service, references: references) }
+                listing.entries { letters, service in
+                    letters.map { Entry(letter: $0, service: service, references: references) }
                 }
             )
         } else {

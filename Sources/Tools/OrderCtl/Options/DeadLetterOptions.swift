@@ -5,17 +5,6 @@ import OrderEvents
 import RabbitMQ
 import ServiceKit
 
-/// The service of a command that needs one.
-struct ServiceArgument: ParsableArguments {
-    @Argument(help: ArgumentHelp("The service, for example inventory.", valueName: "service")) var name: String
-
-    static func check(_ name: String) throws {
-        guard name.isServiceName else { throw ValidationError("\"\(name)\" is not the name of a service") }
-    }
-
-    func validate() throws { try Self.check(name) }
-}
-
 struct DeadLetterOptions: ParsableArguments {
     @Option(help: "Only the event with this id.") var id: String?
     @Option(help: "Only events of the order with this id or reference.", transform: textArgument) var order: String?
@@ -24,7 +13,7 @@ struct DeadLetterOptions: ParsableArguments {
     var reason: String?
     @Option(help: "Only messages whose error contains this text.") var error: String?
     @Option(help: "Only messages whose last failure was at least this long ago: 30s, 5m, 2h.") var olderThan: String?
-    @Option(help: "Maximum number of messages of each service.") var limit: Int?
+    @Option(help: "Maximum number of messages per service.") var limit: Int?
     @OptionGroup var location: LocationOptions
 
     func validate() throws {
