@@ -8,7 +8,7 @@ struct WorkerTimeoutsTests {
         "every request has timed out for a minute",
         arguments: [
             ([0: ["a"], 59: ["a"]], []), ([0: ["a"], 30: ["a", "b"], 60: ["a", "b"]], ["a"]),
-            ([0: ["a"], 30: [], 60: ["a"]], []), ([0: ["a"], 60: ["a"], 61: []], []), ([0: ["a"], 3_600: ["a"]], []),
+            ([0: ["a"], 30: [], 60: ["a"]], []), ([0: ["a"], 60: ["a"], 61: []], []), ([0: ["a"], 120: ["a"]], []),
         ] as [([Int: [String]], Set<String>)]
     )
     func frozen(readings: [Int: [String]], expected: Set<String>) {

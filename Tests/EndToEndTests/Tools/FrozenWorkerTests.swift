@@ -32,7 +32,7 @@ struct FrozenWorkerTests {
                 return text.contains("it may be frozen")
             }
             #expect(start.duration(to: .now) > .seconds(60))
-            #expect(text.ranges(of: "inventory: the worker at").count == 1 && !text.contains("Everything is working"))
+            #expect(text.ranges(of: "inventory: every request").count == 1 && !text.contains("Everything is working"))
             kill(pid, SIGCONT)
             try await eventually("the warning ends") { try await !system.http.send(page).text.contains("be frozen") }
         }

@@ -17,6 +17,7 @@ struct NotFoundTests {
                 ("ORDER_SERVICE_URL", ["orders"]), ("ORDER_SERVICE_URL", ["orders", "--csv"]),
                 ("ORDER_SERVICE_URL", ["show", order]), ("ORDER_SERVICE_URL", ["show", "WEB-1"]),
                 ("ORDER_SERVICE_URL", ["events", "show", order]), ("INVENTORY_URL", ["stock", "1", "--add", "1"]),
+                ("ORDER_SERVICE_URL", ["cancel", order]), ("INVENTORY_URL", ["stock"]),
             ]
             for (setting, arguments) in cases {
                 let wrong = right.merging([setting: "/api"], uniquingKeysWith: +)

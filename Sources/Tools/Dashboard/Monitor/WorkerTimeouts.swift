@@ -2,7 +2,7 @@
 struct WorkerTimeouts {
     static let limit: Duration = .seconds(60)
     /// Requests are sent only while a page is open. After a longer pause, the earlier ones are no evidence.
-    private static let maxPause: Duration = .seconds(300)
+    private static let maxPause: Duration = .seconds(90)
 
     private var firstTimeouts: [String: ContinuousClock.Instant] = [:]
     private var lastReading: ContinuousClock.Instant?

@@ -79,8 +79,8 @@ struct Problems {
             if let outage = service.outage { problems.append(Problem(outage)) }
             for address in service.timedOut where state.frozenWorkers.contains(address) {
                 let text: String =
-                    "\(service.name): the worker at \(address) has not responded for over \(WorkerTimeouts.limit.shortText); "
-                    + "it may be frozen. Run: \(doctor)"
+                    "\(service.name): every request to the worker at \(address) has timed out for "
+                    + "\(WorkerTimeouts.limit.shortText); it may be frozen. Run: \(doctor)"
                 problems.append(Problem(text, isError: false))
             }
             if let wait = service.running.waitForRoom(of: service.name) { problems.append(Problem(wait)) }

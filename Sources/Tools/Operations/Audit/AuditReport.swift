@@ -51,7 +51,7 @@ package struct AuditReport: Encodable {
     /// Repairs, and steps that remain after an upgrade. They do not affect ``clean``.
     package var hints: [String] = []
     package private(set) var clean = true
-    /// For which the commands in its texts are written.
+    /// The commands in its texts are adapted to this installation.
     var installation: Installation = .other
 
     mutating func count(_ category: Category, _ service: String, _ order: String? = nil, _ detail: String = "") {

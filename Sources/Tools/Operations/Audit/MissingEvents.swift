@@ -31,7 +31,7 @@ package struct MissingEvents: Sendable {
         self.count = count
         let others: String = events.count > count ? "; \(events.count - count) more may still be in its queues" : ""
         let effect: String =
-            service == AbandonedBookings.service ? "; paid orders may be stuck, and not be shipped" : ""
+            service == AbandonedBookings.service ? "; paid orders may be stuck" : ""
         text =
             "\(service): \(counted(count, "event")) \(count == 1 ? "is" : "are") missing, from \(first) to \(last)\(others)"
             + "\(effect); let a backlog drain before you replay"

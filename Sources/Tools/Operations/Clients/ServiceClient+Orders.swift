@@ -66,7 +66,9 @@ extension ServiceClient {
 
     private func changeOrder(_ body: [UInt8], _ path: String) async throws(CommandError) -> JSONValue {
         let response = try await post(body, path)
-        guard response.status == 200, let order = try? JSONValue(response.body) else {
+        guard try await !isNotFound(response, from: OrderEvents.orderService), response.status == 200,
+            let order = try? JSONValue(response.body)
+        else {
             throw Self.error(response, from: OrderEvents.orderService)
         }
         return order

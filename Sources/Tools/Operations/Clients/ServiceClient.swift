@@ -102,7 +102,9 @@ package struct ServiceClient: Sendable {
     func checkAddress(of service: String) async throws(CommandError) {
         guard try await send("GET", "/health/live", to: service).status == 404 else { return }
         let addresses: String = addresses(of: service).joined(separator: ", ")
-        throw .unavailable("There is no \(service) at \(addresses) (status 404); correct \(Self.setting(of: service)).")
+        throw .unavailable(
+            "\(service) at \(addresses) returns 404 even for /health/live; correct \(Self.setting(of: service))."
+        )
     }
 
     /// Sends a POST request with an idempotency key, and repeats it with the same key for up to 30 s while the outcome

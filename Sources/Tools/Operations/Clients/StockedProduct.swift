@@ -47,7 +47,7 @@ extension ServiceClient {
     package func stock(of sku: String? = nil) async throws(CommandError) -> [StockedProduct] {
         let path = sku.map { "/stock?sku=\($0.percentEncoded)" } ?? "/stock"
         let timeout = sku == nil ? Self.catalogTimeout : Self.timeout
-        return try await get([StockedProduct].self, path, from: StandardService.inventory.name, timeout: timeout)
+        return try await products(path, timeout: timeout)
     }
 
     /// The counted products with less stock.
@@ -73,8 +73,14 @@ extension ServiceClient {
         }
     }
 
-    private func products(_ path: String) async throws(CommandError) -> [StockedProduct] {
-        try await get([StockedProduct].self, path, from: StandardService.inventory.name, timeout: Self.catalogTimeout)
+    private func products(
+        _ path: String,
+        timeout: Duration = Self.catalogTimeout
+    ) async throws(CommandError) -> [StockedProduct] {
+        let service: String = StandardService.inventory.name
+        let response: HTTPResponse = try await send("GET", path, to: service, timeout: timeout)
+        if response.status == 404 { try await checkAddress(of: service) }
+        return try Self.decode([StockedProduct].self, response, to: path, from: service)
     }
 
     /// Changes or creates a product; returns nil if it does not exist and has no name.

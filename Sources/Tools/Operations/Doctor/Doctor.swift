@@ -87,11 +87,12 @@ package struct Doctor {
                         )
                     ], [], [:]
                 )
+            } else if let refusal, refusal.advice != .giveUp, !error.isRefusedLogin {
+                // The broker does not respond either, so the plugin is not the cause.
+                let remedy: String = LoginChecks.remedy(for: refusal, at: endpoint)
+                findings = [.problem("management API", "is unavailable, too", remedy)]
             } else if !error.isRefusedLogin {
-                // If the broker does not respond either, the plugin is not the cause.
-                let remedy: String =
-                    refusal.flatMap { $0.advice == .giveUp ? nil : LoginChecks.remedy(for: $0, at: endpoint) }
-                    ?? "rabbitmq-plugins enable rabbitmq_management  # or set MANAGEMENT_URL"
+                let remedy = "rabbitmq-plugins enable rabbitmq_management  # or set MANAGEMENT_URL"
                 findings = [.problem("management API", error.message, remedy)]
             } else if refusal == nil {
                 // The broker accepts the password, so the login has no tag for the management API.

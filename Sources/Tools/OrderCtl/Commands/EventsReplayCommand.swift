@@ -58,7 +58,7 @@ struct EventsReplayCommand: AsyncParsableCommand {
             at: location
         )
         let report = try await replay.run(dryRun: dryRun, restart: restart, filter: filter)
-        try show(report)
+        try show(report, location.installation)
         if !again, !missing, !options.location.json, report.total ?? 0 > 0 {
             let isPermitted: Bool = (try? await replay.permitsRepeats(timeout: .seconds(2))) ?? false
             let hint: String = isPermitted ? "; --again sends them again" : ""
@@ -89,10 +89,10 @@ struct EventsReplayCommand: AsyncParsableCommand {
         "not_expected": "for which the service had no handler",
     ]
 
-    private func show(_ report: EventReplay.Report) throws {
+    private func show(_ report: EventReplay.Report, _ installation: Installation) throws {
         if options.location.json { return try Console.json(report) }
         showReplayed(report)
-        if let note = report.note { Console.line(note) }
+        if let note = report.note { Console.line(installation.adapted(note)) }
         if let leftAlone = report.leftAlone, !leftAlone.isEmpty {
             let counts: [String] = leftAlone.sorted { $0.key < $1.key }
                 .map { "\($0.value) \(Self.reasons[$0.key] ?? $0.key)" }
