@@ -4,7 +4,7 @@
 #
 # For further containers, list their profiles in .env, so that every command includes them: COMPOSE_PROFILES=webhooks,observe
 #   cluster        three RabbitMQ nodes
-#   observe        Prometheus and Grafana
+#   observe        Prometheus, Grafana and Alertmanager, which posts alerts to ALERT_WEBHOOK_URL
 #   webhooks       posts events to ENDPOINT_URL, signed with ENDPOINT_SECRET
 #   fulfillment    ships paid orders; needs EVENT_TYPES=order.reserved,payment.completed,payment.refunded
 #
@@ -414,6 +414,34 @@ services:
     volumes:
       - ./Config/prometheus:/etc/prometheus:ro,z
       - operator-login:/run/login:ro
+      - prometheus-data:/prometheus
+
+  alertmanager:
+    image: prom/alertmanager:v0.33.1
+    logging: *logging
+    profiles: [observe]
+    restart: unless-stopped
+    entrypoint:
+      - sh
+      - -ec
+      - |
+        # Alertmanager expands no variables, and all services can read Config, so the URL goes into a tmpfs.
+        cd /etc/order-events
+        printenv ALERT_WEBHOOK_URL >alert-webhook-url
+        sed 's/:= "orderctl"/:= "docker compose exec operator orderctl"/' /etc/prometheus/alertmanager.yml >alertmanager.yml
+        [ -n "$$ALERT_WEBHOOK_URL" ] || sed -i '/^ *slack_configs: \[/d' alertmanager.yml
+        exec alertmanager --config.file=alertmanager.yml --storage.path=/alertmanager --cluster.listen-address=
+    environment:
+      # A Slack-compatible webhook. If it is empty, nothing is posted.
+      ALERT_WEBHOOK_URL: ${ALERT_WEBHOOK_URL:-}
+    ports:
+      # Alertmanager has no login.
+      - "127.0.0.1:9093:9093"
+    tmpfs:
+      - /etc/order-events
+    volumes:
+      - ./Config/prometheus:/etc/prometheus:ro,z
+      - alertmanager-data:/alertmanager
 
   grafana:
     image: grafana/grafana:12.4
@@ -447,3 +475,5 @@ volumes:
   notification-data:
   postgres-data:
   postgres-logins:
+  prometheus-data:
+  alertmanager-data:

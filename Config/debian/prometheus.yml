@@ -5,6 +5,10 @@ global:
   evaluation_interval: 15s
 rule_files:
   - alerts.yml
+alerting:
+  alertmanagers:
+    - static_configs:
+        - targets: ['127.0.0.1:9093']
 # If HTTP_KEYS contains no `open`, the first two jobs need a key with the scope `admin`:
 #   authorization: { credentials_file: /etc/prometheus/order-events.key }
 scrape_configs:

@@ -1,66 +1,230 @@
-# Each alert has a runbook in Sources/Manual/Reference/Alerts.md.
+# Each alert has a runbook in Sources/Manual/Reference/Alerts.md. Its `summary` says what has happened, and its `action`
+# what to do first.
+#
+# An alert ends when its series disappear, which would send a false "Resolved". Rules that read `ALERTS` use it to keep
+# firing while the facts are unknown. The order matters, because a rule sees the results of those above it.
 groups:
   - name: order-events
     rules:
-      - alert: OrdersFailing
-        # With a 99.9% SLO, this error rate uses 2% of the monthly error budget in one hour.
+      # Present if the broker has responded for a minute. With DNS discovery, a broker that is down has no `up`.
+      - record: broker:responding
         expr: |
-          sum(rate(http_responses_total{job="order-service",class="5xx"}[5m]))
-            / sum(rate(http_responses_total{job="order-service"}[5m])) > 0.0144
-          and
-          sum(rate(http_responses_total{job="order-service",class="5xx"}[1h]))
-            / sum(rate(http_responses_total{job="order-service"}[1h])) > 0.0144
-          or
-          sum(increase(http_responses_total{job="order-service",class="5xx"}[15m])) > 3
-          and
-          sum(increase(orders_accepted_total{job="order-service"}[15m])) == 0
+          min(min_over_time(up{job="rabbitmq"}[1m])) == 1
+            and count(up{job="rabbitmq"}) and count(up{job="rabbitmq"} offset 1m)
+      # The last known length of each queue. A queue counts as deleted if a responding broker has not reported it for two
+      # minutes. Unlike `messages_ready`, the length does not change while the dashboard or a command reads dead letters.
+      - record: queue:messages
+        expr: |
+          max by (vhost, queue) (rabbitmq_detailed_queue_messages)
+          or queue:messages and on (vhost, queue) last_over_time(rabbitmq_detailed_queue_messages[2m])
+          or queue:messages unless on () broker:responding
+
+      - alert: OrdersFailing
+        # With a 99.9% SLO, this error rate uses 2% of the monthly error budget in one hour. `increase` extrapolates, so
+        # "more than 2.5" means three errors. The last condition waits for the next order of a quiet shop.
+        expr: |
+          sum(increase(http_responses_total{job="order-service",class="5xx"}[1h])) > 2.5
+          and (
+            sum(rate(http_responses_total{job="order-service",class="5xx"}[5m]))
+              / sum(rate(http_responses_total{job="order-service"}[5m])) > 0.0144
+            and
+            sum(rate(http_responses_total{job="order-service",class="5xx"}[1h]))
+              / sum(rate(http_responses_total{job="order-service"}[1h])) > 0.0144
+            or
+            sum(increase(http_responses_total{job="order-service",class="5xx"}[15m])) > 2.5
+            and
+            sum(increase(orders_accepted_total{job="order-service"}[15m])) == 0
+            or
+            count(ALERTS{alertname="OrdersFailing"})
+            and
+            sum(increase(orders_accepted_total{job="order-service"}[15m])) == 0
+          )
         labels: { severity: critical }
-        annotations: { summary: 'More than 1.44% of the requests to the order service fail, or all orders' }
+        annotations:
+          summary: 'More than 1.44% of the requests to the order service fail, or all orders'
+          action: 'Run `orderctl doctor`. The usual causes are a full disk, the database, and a full outbox.'
       - alert: OrderServiceDown
         expr: sum(up{job="order-service"}) == 0 or absent(up{job="order-service"})
         for: 2m
         labels: { severity: critical }
-        annotations: { summary: 'No order service responds' }
+        annotations:
+          summary: 'No order service responds'
+          action: 'Read its log, and start it again. No accepted order is lost.'
+      - alert: OrderDatabaseFailing
+        # The order service writes every second, also without orders. A single error is too old before `for` has passed.
+        expr: |
+          min(database_last_error_age_seconds{job="order-service",kind!~"constraint|misuse"}) < 30
+          or count(ALERTS{alertname="OrderDatabaseFailing",alertstate="firing"}) unless max(up{job="order-service"}) == 1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: 'The database of the order service fails, so orders are refused'
+          action: 'Run `orderctl doctor`, which shows the error. Check the database server and the free disk space.'
       - alert: OrdersSlow
-        expr: histogram_quantile(0.99, sum by (le) (rate(http_request_seconds_bucket{job="order-service"}[5m]))) > 0.5
+        expr: |
+          histogram_quantile(0.99, sum by (le) (rate(http_request_seconds_bucket{job="order-service"}[5m]))) > 0.5
+          unless
+          sum(increase(http_request_seconds_bucket{job="order-service",le="+Inf"}[5m]))
+            - sum(increase(http_request_seconds_bucket{job="order-service",le="0.5"}[5m])) < 5
         for: 10m
         labels: { severity: warning }
-        annotations: { summary: '1% of the requests to the order service take longer than 0.5 s' }
+        annotations:
+          summary: '1% of the requests to the order service take longer than 0.5 s'
+          action: 'An order waits only for a database commit, so check the disk and the connection to PostgreSQL.'
       - alert: EventsNotPublished
+        # Events that are too large have their own alert.
         expr: |
-          (max(outbox_pending{job="order-service"}) > 0
+          (max(outbox_pending{job="order-service"} - outbox_oversized or outbox_pending{job="order-service"}) > 0
             and sum(increase(outbox_published_total{job="order-service"}[3m])) == 0)
           or max(outbox_pending{job="order-service"}) > 0.5 * max(outbox_limit{job="order-service"})
         for: 1m
         labels: { severity: critical }
-        annotations: { summary: 'Events waiting in the outbox: {{ $value }}' }
+        annotations:
+          summary: 'Events waiting in the outbox: {{ $value }}'
+          action: 'Run `orderctl doctor`, which shows why the order service cannot publish. When the outbox is full, orders are refused.'
+      - alert: EventTooLarge
+        # After a restart, the gauge is 0 until the broker has refused the event again.
+        expr: max by (job) (max_over_time(outbox_oversized[2m])) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: >-
+            {{ range query "group by (service) (worker_concurrency and on (instance) max_over_time(outbox_oversized[2m]) > 0)" }}
+            {{- .Labels.service }}: {{ end }}events that are too large for RabbitMQ: {{ $value }}
+          action: "Raise `max_message_size` in rabbitmq.conf above the size in the service's log, and restart RabbitMQ."
+      - alert: RefundDue
+        # The shop may refund by itself. The range covers a restart of the order service.
+        expr: max(last_over_time(orders_refund_due[5m])) > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: 'Orders for which a refund is due: {{ $value }}'
+          action: 'Run `orderctl orders --payment refund_due`. Refund each order, and post `payment.refunded`, which event.types must list.'
+
       - alert: EventsMissing
         # A service has no series while the dashboard cannot check it, for example during a deploy.
         expr: max by (service) (last_over_time(events_missing[10m])) > 0
         labels:
           severity: '{{ if match "^(inventory|notification)$" $labels.service }}critical{{ else }}warning{{ end }}'
-        annotations: { summary: '{{ $labels.service }}: missing events: {{ $value }}' }
+        annotations:
+          summary: '{{ $labels.service }}: missing events: {{ $value }}'
+          action: 'Run `orderctl doctor`, which prints the command that replays them.'
       - alert: TimersLost
         expr: max by (service) (last_over_time(timers_lost[10m])) > 0
         labels: { severity: critical }
-        annotations: { summary: '{{ $labels.service }}: lost timers: {{ $value }}' }
+        annotations:
+          summary: '{{ $labels.service }}: lost timers: {{ $value }}'
+          action: 'Run `orderctl timers resend {{ $labels.service }}`.'
+      - alert: PaidOrderNotShipped
+        expr: max by (service) (last_over_time(bookings_abandoned[10m])) > 0
+        labels: { severity: critical }
+        annotations:
+          summary: '{{ $labels.service }}: paid orders that will not be shipped: {{ $value }}'
+          action: 'Their failed booking is no longer a dead letter. Run `orderctl doctor`, which names each order and its repair.'
+      - alert: DashboardDown
+        # With DNS discovery, a dashboard that is down disappears from the targets.
+        expr: max(max_over_time(up{job="dashboard"}[1d])) == 1 unless max(up{job="dashboard"}) == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: 'The dashboard does not respond'
+          action: 'Read its log, and start it again. Until then, missing events, lost timers and unshipped orders raise no alert.'
+
       - alert: EventsHandledLate
         expr: max by (service) (worker_oldest_event_seconds) > 60
         for: 5m
         labels: { severity: warning }
-        annotations: { summary: '{{ $labels.service }}: the oldest event is {{ $value | humanizeDuration }} old' }
+        annotations:
+          summary: '{{ $labels.service }}: the oldest event is {{ $value | humanizeDuration }} old'
+          action: 'Run `orderctl doctor`, and look for an unavailable server or for retries. If the queue grows, add workers.'
       - alert: NoConsumers
         expr: |
           rabbitmq_detailed_queue_messages_ready{queue!~".+[.](dead|retry[.].+)"} > 0
             and on (vhost, queue) rabbitmq_detailed_queue_consumers == 0
+          or
+          max without (alertname, alertstate, severity) (ALERTS{alertname="NoConsumers",alertstate="firing"})
+            * on (vhost, queue) group_left () queue:messages
+            unless on (vhost, queue) rabbitmq_detailed_queue_consumers
         for: 5m
         labels: { severity: critical }
-        annotations: { summary: '{{ $labels.queue }}: no worker is running; events waiting: {{ $value }}' }
+        annotations:
+          summary: '{{ $labels.queue }}: no worker is running; events waiting: {{ $value }}'
+          action: &start-worker "Read the worker's log, and start it. `orderctl doctor` prints the command."
+      - alert: NoWorker
+        # A queue of dead letters shows that a service exists, even if its main queue was deleted. If events arrive, the
+        # alert lasts until NoConsumers replaces it.
+        expr: |
+          (
+            group by (vhost, queue) (label_replace(
+              rabbitmq_detailed_queue_consumers{queue=~".+[.]dead",queue!="order-service.dead"}, "queue", "$1", "queue", "(.+)[.]dead"
+            ))
+              unless on (vhost, queue) rabbitmq_detailed_queue_messages_ready > 0
+            or
+            group by (vhost, queue) (ALERTS{alertname="NoWorker",alertstate="firing"})
+              and label_replace(queue:messages{queue=~".+[.]dead"}, "queue", "$1", "queue", "(.+)[.]dead")
+          )
+          unless on (vhost, queue) rabbitmq_detailed_queue_consumers > 0
+          unless on (vhost, queue) ALERTS{alertname="NoConsumers",alertstate="firing"}
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: '{{ $labels.queue }}: no worker is running'
+          action: *start-worker
+      - alert: NewDeadLetters
+        expr: queue:messages{queue=~".+[.]dead"} - min_over_time(queue:messages{queue=~".+[.]dead"}[10m]) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: 'New dead letters in {{ $labels.queue }}: {{ $value }}'
+          action: &replay >-
+            Run `orderctl dead-letters list {{ reReplaceAll "[.]dead$" "" $labels.queue }} --wide`, which shows the errors.
+            Remove the cause, then replay them.
+      - alert: DeadLetters
+        # The alert also keeps its labels if another node or address begins to report the queue.
+        expr: |
+          max without (alertname, alertstate, severity) (ALERTS{alertname="DeadLetters"})
+            * on (vhost, queue) group_left () queue:messages > 0
+          or on (vhost, queue)
+          rabbitmq_detailed_queue_messages{queue=~".+[.]dead"} > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: 'Dead letters in {{ $labels.queue }}: {{ $value }}'
+          action: *replay
+      - alert: RetryRateHigh
+        # By default, one event is retried up to five times.
+        expr: |
+          sum by (service) (rate(worker_events_total{outcome="retried"}[15m]))
+            / sum by (service) (rate(worker_events_total[15m])) > 0.05
+          and sum by (service) (increase(worker_events_total{outcome="retried"}[15m])) >= 10
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: '{{ $labels.service }}: {{ $value | humanizePercentage }} of the events are retried'
+          action: 'Run `orderctl jobs groups`, which counts the retries by cause.'
+      - alert: CircuitOpen
+        # The gauge has no label `service`, but the other metrics of its worker have.
+        expr: max by (transport) (circuit_breaker_open) == 1
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: >-
+            {{ $open := printf "circuit_breaker_open{transport=%q} == 1" $labels.transport }}
+            {{- range printf "group by (service) ({__name__=~'worker_.+'} and on (instance) %s)" $open | query | sortByLabel "service" }}
+            {{- .Labels.service }}: {{ end }}{{ $labels.transport }} is unavailable
+          action: 'Run `orderctl doctor`, which shows the last error. Events wait until the server is back.'
+      - alert: PoisonMessage
+        expr: sum by (service) (increase(worker_suspects_total{outcome="convicted"}[1h])) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: '{{ $labels.service }}: an event crashed its worker repeatedly and was dead-lettered'
+          action: 'Run `orderctl dead-letters list {{ $labels.service }} --wide`. Correct the handler, then replay the event.'
+
       - alert: BrokerBlocksPublishers
         expr: max by (instance) ({__name__=~"rabbitmq_alarms_(memory_used|free_disk_space)_watermark"}) > 0
         for: 1m
         labels: { severity: critical }
-        annotations: { summary: 'RabbitMQ has a memory or disk alarm and accepts no messages' }
+        annotations:
+          summary: 'RabbitMQ has a memory or disk alarm and accepts no messages'
+          action: 'Free up disk space, or drain the queues. Until then, events wait in the outbox.'
       - alert: BrokerNodeDown
         # With DNS discovery, a node that is down also disappears from the targets.
         expr: |
@@ -68,33 +232,17 @@ groups:
           or max_over_time(count(up{job="rabbitmq"})[1d:1m]) - (count(up{job="rabbitmq"}) or vector(0)) > 0
         for: 2m
         labels: { severity: critical }
-        annotations: { summary: 'RabbitMQ nodes that do not respond: {{ $value }}' }
-      - alert: DeadLetters
-        # Messages are not ready while the dashboard or a command reads them.
-        expr: rabbitmq_detailed_queue_messages{queue=~".+[.]dead"} > 0
-        for: 15m
-        labels: { severity: warning }
-        annotations: { summary: 'Dead letters in {{ $labels.queue }}: {{ $value }}' }
-      - alert: RetryRateHigh
-        expr: |
-          sum by (service) (rate(worker_events_total{outcome="retried"}[15m]))
-            / sum by (service) (rate(worker_events_total[15m])) > 0.05
-        for: 5m
-        labels: { severity: warning }
-        annotations: { summary: '{{ $labels.service }}: {{ $value | humanizePercentage }} of the events are retried' }
-      - alert: CircuitOpen
-        expr: max by (transport) (circuit_breaker_open) == 1
-        for: 10m
-        labels: { severity: warning }
-        annotations: { summary: '{{ $labels.transport }} is unavailable, and events are waiting for it' }
-      - alert: PoisonMessage
-        expr: sum by (service) (increase(worker_suspects_total{outcome="convicted"}[1h])) > 0
-        labels: { severity: warning }
-        annotations: { summary: '{{ $labels.service }}: an event crashed its worker repeatedly and was dead-lettered' }
+        annotations:
+          summary: 'RabbitMQ nodes that do not respond: {{ $value }}'
+          action: "Read the node's log, and start it again. Without a broker, orders are accepted, but not processed."
       - alert: BrokerDiskFillsUp
+        # The forecast needs samples that are at least three hours old.
         expr: |
           predict_linear(rabbitmq_disk_space_available_bytes[6h], 86400)
             < on (instance) rabbitmq_disk_space_available_limit_bytes
+          and on (instance) last_over_time(rabbitmq_disk_space_available_bytes[3h] offset 3h)
         for: 30m
         labels: { severity: warning }
-        annotations: { summary: 'RabbitMQ will reach its free disk space limit within a day' }
+        annotations:
+          summary: 'RabbitMQ will reach its free disk space limit within a day'
+          action: 'Find what fills its disk. `orderctl services` shows the length of each queue.'

@@ -13,7 +13,9 @@ tests:
         alertname: OrdersFailing
         exp_alerts:
           - exp_labels: { severity: critical }
-            exp_annotations: { summary: 'More than 1.44% of the requests to the order service fail, or all orders' }
+            exp_annotations:
+              summary: 'More than 1.44% of the requests to the order service fail, or all orders'
+              action: 'Run `orderctl doctor`. The usual causes are a full disk, the database, and a full outbox.'
       - { eval_time: 130m, alertname: OrdersFailing, exp_alerts: [] }
   - interval: 1m
     input_series:
@@ -27,7 +29,9 @@ tests:
         alertname: OrdersFailing
         exp_alerts:
           - exp_labels: { severity: critical }
-            exp_annotations: { summary: 'More than 1.44% of the requests to the order service fail, or all orders' }
+            exp_annotations:
+              summary: 'More than 1.44% of the requests to the order service fail, or all orders'
+              action: 'Run `orderctl doctor`. The usual causes are a full disk, the database, and a full outbox.'
       - { eval_time: 80m, alertname: OrdersFailing, exp_alerts: [] }
   - interval: 1m
     input_series:
@@ -38,12 +42,16 @@ tests:
       - eval_time: 10m
         alertname: OrderServiceDown
         exp_alerts:
-          - { exp_labels: { severity: critical }, exp_annotations: { summary: 'No order service responds' } }
+          - exp_labels: { severity: critical }
+            exp_annotations:
+              summary: 'No order service responds'
+              action: 'Read its log, and start it again. No accepted order is lost.'
       - { eval_time: 20m, alertname: OrderServiceDown, exp_alerts: [] }
   - interval: 1m
     input_series:
-      # All requests take 0.25 to 1 s for 30 minutes, and then less than 0.25 s.
+      # All requests take 0.5 to 1 s for 30 minutes, and then less than 0.25 s.
       - { series: 'http_request_seconds_bucket{job="order-service",le="0.25"}', values: '0x30 100+100x30' }
+      - { series: 'http_request_seconds_bucket{job="order-service",le="0.5"}', values: '0x30 100+100x30' }
       - { series: 'http_request_seconds_bucket{job="order-service",le="1"}', values: '0+100x60' }
       - { series: 'http_request_seconds_bucket{job="order-service",le="+Inf"}', values: '0+100x60' }
     alert_rule_test:
@@ -52,7 +60,9 @@ tests:
         alertname: OrdersSlow
         exp_alerts:
           - exp_labels: { severity: warning }
-            exp_annotations: { summary: '1% of the requests to the order service take longer than 0.5 s' }
+            exp_annotations:
+              summary: '1% of the requests to the order service take longer than 0.5 s'
+              action: 'An order waits only for a database commit, so check the disk and the connection to PostgreSQL.'
       - { eval_time: 50m, alertname: OrdersSlow, exp_alerts: [] }
   - interval: 1m
     input_series:
@@ -64,7 +74,10 @@ tests:
       - eval_time: 20m
         alertname: EventsNotPublished
         exp_alerts:
-          - { exp_labels: { severity: critical }, exp_annotations: { summary: 'Events waiting in the outbox: 7' } }
+          - exp_labels: { severity: critical }
+            exp_annotations:
+              summary: 'Events waiting in the outbox: 7'
+              action: 'Run `orderctl doctor`, which shows why the order service cannot publish. When the outbox is full, orders are refused.'
       - { eval_time: 35m, alertname: EventsNotPublished, exp_alerts: [] }
   - interval: 1m
     input_series:
@@ -76,7 +89,9 @@ tests:
         alertname: EventsHandledLate
         exp_alerts:
           - exp_labels: { severity: warning, service: inventory }
-            exp_annotations: { summary: 'inventory: the oldest event is 2m 0s old' }
+            exp_annotations:
+              summary: 'inventory: the oldest event is 2m 0s old'
+              action: 'Run `orderctl doctor`, and look for an unavailable server or for retries. If the queue grows, add workers.'
       - { eval_time: 30m, alertname: EventsHandledLate, exp_alerts: [] }
   - interval: 1m
     input_series:
@@ -92,14 +107,18 @@ tests:
         alertname: NoConsumers
         exp_alerts:
           - exp_labels: { severity: critical, vhost: /, queue: inventory }
-            exp_annotations: { summary: 'inventory: no worker is running; events waiting: 9' }
+            exp_annotations:
+              summary: 'inventory: no worker is running; events waiting: 9'
+              action: "Read the worker's log, and start it. `orderctl doctor` prints the command."
       - { eval_time: 30m, alertname: NoConsumers, exp_alerts: [] }
       - { eval_time: 10m, alertname: DeadLetters, exp_alerts: [] }
       - eval_time: 24m
         alertname: DeadLetters
         exp_alerts:
           - exp_labels: { severity: warning, vhost: /, queue: inventory.dead }
-            exp_annotations: { summary: 'Dead letters in inventory.dead: 3' }
+            exp_annotations:
+              summary: 'Dead letters in inventory.dead: 3'
+              action: 'Run `orderctl dead-letters list inventory --wide`, which shows the errors. Remove the cause, then replay them.'
       - { eval_time: 30m, alertname: DeadLetters, exp_alerts: [] }
   - interval: 1m
     input_series:
@@ -111,7 +130,9 @@ tests:
         alertname: BrokerBlocksPublishers
         exp_alerts:
           - exp_labels: { severity: critical, instance: a }
-            exp_annotations: { summary: 'RabbitMQ has a memory or disk alarm and accepts no messages' }
+            exp_annotations:
+              summary: 'RabbitMQ has a memory or disk alarm and accepts no messages'
+              action: 'Free up disk space, or drain the queues. Until then, events wait in the outbox.'
       - { eval_time: 20m, alertname: BrokerBlocksPublishers, exp_alerts: [] }
   - interval: 1m
     input_series:
@@ -123,18 +144,25 @@ tests:
         alertname: RetryRateHigh
         exp_alerts:
           - exp_labels: { severity: warning, service: inventory }
-            exp_annotations: { summary: 'inventory: 10% of the events are retried' }
+            exp_annotations:
+              summary: 'inventory: 10% of the events are retried'
+              action: 'Run `orderctl jobs groups`, which counts the retries by cause.'
       - { eval_time: 85m, alertname: RetryRateHigh, exp_alerts: [] }
   - interval: 1m
     input_series:
-      - { series: 'circuit_breaker_open{transport="smtp"}', values: '0x5 1x20 0x10' }
+      - { series: 'circuit_breaker_open{transport="smtp",instance="a"}', values: '0x5 1x20 0x10' }
+      - { series: 'circuit_breaker_open{transport="smtp",instance="b"}', values: '0x35' }
+      - { series: 'worker_concurrency{service="notification",instance="a"}', values: '8x35' }
+      - { series: 'worker_concurrency{service="coupons",instance="b"}', values: '8x35' }
     alert_rule_test:
       - { eval_time: 10m, alertname: CircuitOpen, exp_alerts: [] }
       - eval_time: 20m
         alertname: CircuitOpen
         exp_alerts:
           - exp_labels: { severity: warning, transport: smtp }
-            exp_annotations: { summary: 'smtp is unavailable, and events are waiting for it' }
+            exp_annotations:
+              summary: 'notification: smtp is unavailable'
+              action: 'Run `orderctl doctor`, which shows the last error. Events wait until the server is back.'
       - { eval_time: 30m, alertname: CircuitOpen, exp_alerts: [] }
   - interval: 1m
     input_series:
@@ -147,6 +175,7 @@ tests:
           - exp_labels: { severity: warning, service: inventory }
             exp_annotations:
               summary: 'inventory: an event crashed its worker repeatedly and was dead-lettered'
+              action: 'Run `orderctl dead-letters list inventory --wide`. Correct the handler, then replay the event.'
       - { eval_time: 80m, alertname: PoisonMessage, exp_alerts: [] }
   - interval: 1m
     input_series:
@@ -154,11 +183,14 @@ tests:
       - { series: 'rabbitmq_disk_space_available_bytes{instance="a"}', values: '100000000000-100000000x500 50000000000x1000' }
       - { series: 'rabbitmq_disk_space_available_limit_bytes{instance="a"}', values: '50000000x1500' }
     alert_rule_test:
+      - { eval_time: 2h, alertname: BrokerDiskFillsUp, exp_alerts: [] }
       - eval_time: 7h
         alertname: BrokerDiskFillsUp
         exp_alerts:
           - exp_labels: { severity: warning, instance: a }
-            exp_annotations: { summary: 'RabbitMQ will reach its free disk space limit within a day' }
+            exp_annotations:
+              summary: 'RabbitMQ will reach its free disk space limit within a day'
+              action: 'Find what fills its disk. `orderctl services` shows the length of each queue.'
       - { eval_time: 20h, alertname: BrokerDiskFillsUp, exp_alerts: [] }
   - interval: 1m
     input_series:
@@ -171,7 +203,9 @@ tests:
         alertname: BrokerNodeDown
         exp_alerts: &one-node
           - exp_labels: { severity: critical }
-            exp_annotations: { summary: 'RabbitMQ nodes that do not respond: 1' }
+            exp_annotations:
+              summary: 'RabbitMQ nodes that do not respond: 1'
+              action: "Read the node's log, and start it again. Without a broker, orders are accepted, but not processed."
       - { eval_time: 25m, alertname: BrokerNodeDown, exp_alerts: [] }
       - { eval_time: 40m, alertname: BrokerNodeDown, exp_alerts: *one-node }
       - { eval_time: 55m, alertname: BrokerNodeDown, exp_alerts: [] }
@@ -188,14 +222,206 @@ tests:
         alertname: TimersLost
         exp_alerts:
           - exp_labels: { severity: critical, service: fulfillment }
-            exp_annotations: { summary: 'fulfillment: lost timers: 3' }
+            exp_annotations:
+              summary: 'fulfillment: lost timers: 3'
+              action: 'Run `orderctl timers resend fulfillment`.'
       - { eval_time: 26m, alertname: TimersLost, exp_alerts: [] }
       - { eval_time: 5m, alertname: EventsMissing, exp_alerts: [] }
       - eval_time: 18m
         alertname: EventsMissing
         exp_alerts:
           - exp_labels: { severity: critical, service: notification }
-            exp_annotations: { summary: 'notification: missing events: 7' }
+            exp_annotations:
+              summary: 'notification: missing events: 7'
+              action: 'Run `orderctl doctor`, which prints the command that replays them.'
           - exp_labels: { severity: warning, service: analytics }
-            exp_annotations: { summary: 'analytics: missing events: 2' }
+            exp_annotations:
+              summary: 'analytics: missing events: 2'
+              action: 'Run `orderctl doctor`, which prints the command that replays them.'
       - { eval_time: 26m, alertname: EventsMissing, exp_alerts: [] }
+  - name: one failed request among 58 is no alert, but three failed orders in a row are, until an order succeeds
+    interval: 1m
+    input_series:
+      - { series: 'http_responses_total{job="order-service",class="2xx"}', values: '0+3x19 57x110 58x20' }
+      - { series: 'orders_accepted_total{job="order-service"}', values: '0+3x19 57x110 58x20' }
+      - { series: 'http_responses_total{job="order-service",class="5xx"}', values: '0x19 1x79 2x3 3x3 4x42' }
+    alert_rule_test:
+      - { eval_time: 21m, alertname: OrdersFailing, exp_alerts: [] }
+      - { eval_time: 105m, alertname: OrdersFailing, exp_alerts: [] }
+      - eval_time: 108m
+        alertname: OrdersFailing
+        exp_alerts: &orders-failing
+          - exp_labels: { severity: critical }
+            exp_annotations:
+              summary: 'More than 1.44% of the requests to the order service fail, or all orders'
+              action: 'Run `orderctl doctor`. The usual causes are a full disk, the database, and a full outbox.'
+      - { eval_time: 129m, alertname: OrdersFailing, exp_alerts: *orders-failing }
+      - { eval_time: 132m, alertname: OrdersFailing, exp_alerts: [] }
+  - name: one retry among ten events, and three slow requests, are no alert
+    interval: 1m
+    input_series:
+      - { series: 'worker_events_total{service="inventory",outcome="done"}', values: '0+1x9 9x20' }
+      - { series: 'worker_events_total{service="inventory",outcome="retried"}', values: '0x4 1x25' }
+      - { series: 'http_request_seconds_bucket{job="order-service",le="0.5"}', values: '0x30' }
+      - { series: 'http_request_seconds_bucket{job="order-service",le="1"}', values: '0 1x3 2x3 3x20' }
+      - { series: 'http_request_seconds_bucket{job="order-service",le="+Inf"}', values: '0 1x3 2x3 3x20' }
+    promql_expr_test:
+      - { eval_time: 30m, expr: 'count_over_time(ALERTS{alertname=~"RetryRateHigh|OrdersSlow"}[30m])', exp_samples: [] }
+  - name: a single database error is no alert, and an outage does not end when the order service stops
+    interval: 1m
+    input_series:
+      - { series: 'database_last_error_age_seconds{job="order-service",kind="busy"}', values: '1+60x20' }
+      - { series: 'database_last_error_age_seconds{job="order-service",kind="constraint"}', values: '1x20' }
+      - { series: 'database_last_error_age_seconds{job="order-service",kind="unavailable"}', values: '_x10 1x9 stale' }
+      - { series: 'up{job="order-service"}', values: '1x19 0x9 1x10' }
+    alert_rule_test:
+      - { eval_time: 1m, alertname: OrderDatabaseFailing, exp_alerts: [] }
+      - { eval_time: 9m, alertname: OrderDatabaseFailing, exp_alerts: [] }
+      - eval_time: 11m
+        alertname: OrderDatabaseFailing
+        exp_alerts: &database
+          - exp_labels: { severity: critical }
+            exp_annotations:
+              summary: 'The database of the order service fails, so orders are refused'
+              action: 'Run `orderctl doctor`, which shows the error. Check the database server and the free disk space.'
+      - { eval_time: 29m, alertname: OrderDatabaseFailing, exp_alerts: *database }
+      - { eval_time: 30m, alertname: OrderDatabaseFailing, exp_alerts: [] }
+  - name: a refund is due, and an event is too large in an idle shop
+    interval: 1m
+    input_series:
+      - { series: 'orders_refund_due{job="order-service",instance="a"}', values: '0x4 2x24 0x10' }
+      - { series: 'outbox_oversized{job="order-service",instance="a"}', values: '0x4 1x24 0x10' }
+      - { series: 'outbox_pending{job="order-service",instance="a"}', values: '0x4 1x24 0x10' }
+      - { series: 'outbox_published_total{job="order-service",instance="a"}', values: '5x40' }
+      - { series: 'worker_concurrency{job="order-service",instance="a",service="order-service"}', values: '8x40' }
+    alert_rule_test:
+      - { eval_time: 10m, alertname: RefundDue, exp_alerts: [] }
+      - eval_time: 25m
+        alertname: RefundDue
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations:
+              summary: 'Orders for which a refund is due: 2'
+              action: 'Run `orderctl orders --payment refund_due`. Refund each order, and post `payment.refunded`, which event.types must list.'
+      - eval_time: 25m
+        alertname: EventTooLarge
+        exp_alerts:
+          - exp_labels: { severity: warning, job: order-service }
+            exp_annotations:
+              summary: 'order-service: events that are too large for RabbitMQ: 1'
+              action: "Raise `max_message_size` in rabbitmq.conf above the size in the service's log, and restart RabbitMQ."
+      - { eval_time: 25m, alertname: EventsNotPublished, exp_alerts: [] }
+      - { eval_time: 30m, alertname: RefundDue, exp_alerts: [] }
+      - { eval_time: 33m, alertname: EventTooLarge, exp_alerts: [] }
+  - name: a paid order is not shipped, and the dashboard disappears from the targets
+    interval: 1m
+    input_series:
+      - { series: 'bookings_abandoned{service="fulfillment"}', values: '0x4 1x4 0x9 stale' }
+      - { series: 'up{job="dashboard"}', values: '1x19 stale _x19 1x5' }
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: PaidOrderNotShipped
+        exp_alerts:
+          - exp_labels: { severity: critical, service: fulfillment }
+            exp_annotations:
+              summary: 'fulfillment: paid orders that will not be shipped: 1'
+              action: 'Their failed booking is no longer a dead letter. Run `orderctl doctor`, which names each order and its repair.'
+      - { eval_time: 10m, alertname: PaidOrderNotShipped, exp_alerts: [] }
+      - { eval_time: 22m, alertname: DashboardDown, exp_alerts: [] }
+      - eval_time: 26m
+        alertname: DashboardDown
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations:
+              summary: 'The dashboard does not respond'
+              action: 'Read its log, and start it again. Until then, missing events, lost timers and unshipped orders raise no alert.'
+      - { eval_time: 40m, alertname: DashboardDown, exp_alerts: [] }
+  - name: a dashboard that has never run is no alert
+    interval: 1m
+    input_series:
+      - { series: 'up{job="dashboard"}', values: '0x20' }
+    alert_rule_test:
+      - { eval_time: 20m, alertname: DashboardDown, exp_alerts: [] }
+  - name: dead letters outlast an outage of the broker, which returns with another address
+    interval: 1m
+    input_series:
+      # Letters arrive in minutes 5, 7 and 25. The broker is down from minute 40 to 59, and reports its queues from minute 61.
+      - { series: 'up{job="rabbitmq",instance="a"}', values: '1x39 stale' }
+      - { series: 'up{job="rabbitmq",instance="b"}', values: '_x60 1x40' }
+      - { series: 'rabbitmq_detailed_queue_messages{vhost="/",queue="inventory.dead",instance="a"}', values: '0x4 1x1 2x17 3x14 stale' }
+      - { series: 'rabbitmq_detailed_queue_messages{vhost="/",queue="inventory.dead",instance="b"}', values: '_x61 3x28 0x10' }
+    alert_rule_test:
+      - { eval_time: 4m, alertname: NewDeadLetters, exp_alerts: [] }
+      - eval_time: 5m
+        alertname: NewDeadLetters
+        exp_alerts: &new-letter
+          - exp_labels: { severity: warning, vhost: /, queue: inventory.dead }
+            exp_annotations:
+              summary: 'New dead letters in inventory.dead: 1'
+              action: 'Run `orderctl dead-letters list inventory --wide`, which shows the errors. Remove the cause, then replay them.'
+      - { eval_time: 20m, alertname: NewDeadLetters, exp_alerts: [] }
+      - { eval_time: 25m, alertname: NewDeadLetters, exp_alerts: *new-letter }
+      - { eval_time: 62m, alertname: NewDeadLetters, exp_alerts: [] }
+      - eval_time: 59m
+        alertname: DeadLetters
+        exp_alerts: &dead-letters
+          - exp_labels: { severity: warning, vhost: /, queue: inventory.dead, instance: a }
+            exp_annotations:
+              summary: 'Dead letters in inventory.dead: 3'
+              action: 'Run `orderctl dead-letters list inventory --wide`, which shows the errors. Remove the cause, then replay them.'
+      - { eval_time: 89m, alertname: DeadLetters, exp_alerts: *dead-letters }
+      - { eval_time: 90m, alertname: DeadLetters, exp_alerts: [] }
+  - name: the alerts of a retired service end
+    interval: 1m
+    input_series:
+      - { series: 'up{job="rabbitmq"}', values: '1x40' }
+      - { series: 'rabbitmq_detailed_queue_messages{vhost="/",queue="coupons.dead"}', values: '1x29 stale' }
+      - { series: 'rabbitmq_detailed_queue_consumers{vhost="/",queue="coupons.dead"}', values: '0x29 stale' }
+    promql_expr_test:
+      - eval_time: 29m
+        expr: &of-coupons count by (alertname) (ALERTS{queue=~"coupons.*",alertstate="firing"})
+        exp_samples: [{ labels: '{alertname="DeadLetters"}', value: 1 }, { labels: '{alertname="NoWorker"}', value: 1 }]
+      - { eval_time: 32m, expr: *of-coupons, exp_samples: [] }
+  - name: NoWorker lasts until NoConsumers replaces it, and an outage of the broker neither starts nor ends them
+    interval: 1m
+    input_series:
+      # Analytics has no worker from minute 5 to 49, and an event from minute 15. The broker is down from minute 30 to 39.
+      - { series: 'up{job="rabbitmq"}', values: '1x29 0x9 1x20' }
+      - { series: 'rabbitmq_detailed_queue_consumers{vhost="/",queue="analytics"}', values: '1x4 0x24 stale _x9 0x9 1x10' }
+      - { series: 'rabbitmq_detailed_queue_messages_ready{vhost="/",queue="analytics"}', values: '0x14 1x14 stale _x9 1x9 0x10' }
+      - { series: 'rabbitmq_detailed_queue_messages{vhost="/",queue="analytics"}', values: '0x14 1x14 stale _x9 1x9 0x10' }
+      - { series: 'rabbitmq_detailed_queue_consumers{vhost="/",queue="analytics.dead"}', values: &empty '0x29 stale _x9 0x20' }
+      - { series: 'rabbitmq_detailed_queue_messages{vhost="/",queue="analytics.dead"}', values: *empty }
+      - { series: 'rabbitmq_detailed_queue_consumers{vhost="/",queue="inventory"}', values: '1x29 stale _x9 1x20' }
+      - { series: 'rabbitmq_detailed_queue_consumers{vhost="/",queue="inventory.dead"}', values: *empty }
+      - { series: 'rabbitmq_detailed_queue_messages{vhost="/",queue="inventory.dead"}', values: *empty }
+      - { series: 'rabbitmq_detailed_queue_consumers{vhost="/",queue="inventory.lock"}', values: *empty }
+      - { series: 'rabbitmq_detailed_queue_consumers{vhost="/",queue="order-service"}', values: *empty }
+      - { series: 'rabbitmq_detailed_queue_consumers{vhost="/",queue="order-service.dead"}', values: *empty }
+    alert_rule_test:
+      - { eval_time: 9m, alertname: NoWorker, exp_alerts: [] }
+      - eval_time: 10m
+        alertname: NoWorker
+        exp_alerts: &no-worker
+          - exp_labels: { severity: warning, vhost: /, queue: analytics }
+            exp_annotations:
+              summary: 'analytics: no worker is running'
+              action: "Read the worker's log, and start it. `orderctl doctor` prints the command."
+      - { eval_time: 19m, alertname: NoWorker, exp_alerts: *no-worker }
+      - { eval_time: 20m, alertname: NoWorker, exp_alerts: [] }
+      - { eval_time: 39m, alertname: NoWorker, exp_alerts: [] }
+      - eval_time: 39m
+        alertname: NoConsumers
+        exp_alerts:
+          - exp_labels: { severity: critical, vhost: /, queue: analytics }
+            exp_annotations:
+              summary: 'analytics: no worker is running; events waiting: 1'
+              action: "Read the worker's log, and start it. `orderctl doctor` prints the command."
+      - { eval_time: 50m, alertname: NoConsumers, exp_alerts: [] }
+  - name: a new Prometheus makes no forecast of the disk
+    interval: 1m
+    input_series:
+      - { series: 'rabbitmq_disk_space_available_bytes{instance="a"}', values: '76000000000-200000000x5 75000000000x300' }
+      - { series: 'rabbitmq_disk_space_available_limit_bytes{instance="a"}', values: '50000000x305' }
+    promql_expr_test:
+      - { eval_time: 5h, expr: 'count_over_time(ALERTS{alertname="BrokerDiskFillsUp"}[5h])', exp_samples: [] }

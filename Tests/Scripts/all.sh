@@ -147,7 +147,11 @@ verify_commands() {
 }
 
 # promtool fails if the rules that the configuration names are missing.
-verify_alerts() { promtool check config "$1/usr/share/order-events/prometheus/prometheus.yml"; }
+verify_alerts() {
+  promtool check config "$1"/{usr/share,etc}/order-events/prometheus/prometheus.yml &&
+    amtool check-config "$1/etc/order-events/prometheus/alertmanager.yml" &&
+    grep -q order-events-ctl "$1/etc/order-events/prometheus/alertmanager.yml"
+}
 
 # systemd-analyze only warns about an unknown key, so any line about a unit of the package is a failure.
 verify_units() {

@@ -74,7 +74,7 @@ deployment() { /usr/bin/python3 -B Tests/Scripts/deployment.py; }
 
 # Each alert fires and resolves.
 alerts() {
-  promtool test rules Config/prometheus/alerts_test.yml
+  promtool test rules Config/prometheus/alerts_test.yml && amtool check-config Config/prometheus/alertmanager.yml
 }
 
 # All lanes share the machine's limit; see `ThrottleTrait`.

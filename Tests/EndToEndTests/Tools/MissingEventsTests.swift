@@ -23,7 +23,8 @@ struct MissingEventsTests {
                 }
             }
             let metrics = try await system.http.send(HTTPRequest("GET", "\(dashboard)/metrics")).text
-            #expect(metrics.split(separator: "\n").allSatisfy { $0.contains(/events_missing|timers_lost/) })
+            let names = /events_missing|timers_lost|bookings_abandoned/
+            #expect(metrics.split(separator: "\n").allSatisfy { $0.contains(names) })
             let doctor = try await system.orderctl("doctor", "--json")
             let findings: [DoctorFinding] = try DoctorFinding.aboutEvents(in: doctor)
             #expect(doctor.exit == .code(1))

@@ -32,6 +32,8 @@ struct MonitoringTests {
                 .replacing("../../.run", with: system.directory.text)
             let text = try DocumentationPage.read("Config/grafana/order-events.json")
             let queries = try decode(Dashboard.self, text).panels.flatMap(\.targets).map(\.expr)
+                // A system without faults has no alerts; `AlertTests` runs that query.
+                .filter { !$0.contains("ALERTS") }
             #expect(queries.count > 10)
             try await expectData(for: queries + [#"events_missing{job="dashboard"}"#], config: config, of: system)
         }

@@ -92,6 +92,11 @@ actor MissingEventsMonitor {
     var metrics: String {
         Self.gauge("events_missing", help: "Events that a service has missed.", report.counts)
             + Self.gauge("timers_lost", help: "Due timers that the broker has lost.", report.timers.counts)
+            + Self.gauge(
+                "bookings_abandoned",
+                help: "Paid orders that will not be shipped, because their failed booking is no longer a dead letter.",
+                report.timers.abandonedBookingCounts
+            )
     }
 
     private static func gauge(_ name: String, help: String, _ counts: [String: Int]) -> String {

@@ -16,6 +16,12 @@ package struct TimerReport: Sendable {
     /// The number of lost timers of each service that was checked.
     package var counts: [String: Int] { lost.mapValues(\.count) }
 
+    /// The number of paid orders that will not be shipped, by service. It is empty if an incomplete check has found none.
+    package var abandonedBookingCounts: [String: Int] {
+        guard !abandonedBookings.isEmpty || undecidedBookings == [] else { return [:] }
+        return [AbandonedBookings.service: abandonedBookings.count]
+    }
+
     package var losses: [Finding] { lost.sorted { $0.key < $1.key }.compactMap { .lost($0.value, of: $0.key) } }
 
     package var findings: [Finding] { losses + earlierLosses + abandonedBookings }
