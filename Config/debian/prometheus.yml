@@ -19,6 +19,7 @@ scrape_configs:
     static_configs:
       - targets: ['127.0.0.1:9111', '127.0.0.1:9112', '127.0.0.1:9113']
   - job_name: dashboard
+    # If you set dashboard.port, change this port, too.
     static_configs:
       - targets: ['127.0.0.1:8002']
   - job_name: rabbitmq

@@ -35,7 +35,7 @@ class RefusingCarrier(BaseHTTPRequestHandler):
 
 
 class Shop(System):
-    """It has its own broker. Every paid order becomes a dead letter, because the carrier refuses its booking."""
+    """It has its own broker. Its carrier refuses every booking."""
 
     def __init__(self, speed):
         super().__init__(ROOT, PROGRAMS)
@@ -70,9 +70,17 @@ class Shop(System):
         self.orders.append(response.body["order"]["id"])
         return self.orders[-1]
 
-    def place_and_pay(self):
+    def cause_dead_letter(self):
+        """Pays an order, and gives up its booking while that waits for 30 s. Returns the order."""
         order = self.place()
         self.orderctl("events", "publish", "payment.completed", "--subject", order, "--key", order)
+
+        def third_attempts():
+            journey = self.get(f"/orders/{order}")["journey"]
+            return [entry for entry in journey if entry["service"] == "fulfillment" and entry["attempt"] == 3]
+
+        booking = eventually("the booking has failed three times", third_attempts)[0]["event_id"]
+        self.orderctl("jobs", "fail", "fulfillment", "--id", booking)
         return order
 
     def set_mail_server(self, mode):
@@ -157,10 +165,10 @@ def bookings_are_discarded(shop, orders):
 def run(shop):
     shop.set_mail_server("greet421")
     began = time.time()
-    first = shop.place_and_pay()
-    shop.expect("NewDeadLetters", "New dead letters in fulfillment.dead: 1", began, "dead-letters list fulfillment")
-    second = shop.place_and_pay()
-    eventually("two dead letters", lambda: len(shop.report("dead-letters", "list", "fulfillment")), 2)
+    first = shop.cause_dead_letter()
+    died = time.time()
+    shop.expect("NewDeadLetters", "New dead letters in fulfillment.dead: 1", died, "dead-letters list fulfillment")
+    second = shop.cause_dead_letter()
     eventually("analytics is idle", lambda: shop.monitoring.query("sum(analytics_orders) == 2"))
 
     programs_stop(shop)
@@ -174,12 +182,11 @@ def run(shop):
 
     shop.await_silence("NewDeadLetters")
     shop.orderctl("dead-letters", "list", "fulfillment")
-    shop.expect("DeadLetters", "Dead letters in fulfillment.dead: 2", began, "dead-letters list fulfillment")
+    shop.expect("DeadLetters", "Dead letters in fulfillment.dead: 2", died, "dead-letters list fulfillment")
     broker_stops(shop)
 
-    paid = time.time()
-    third = shop.place_and_pay()
-    shop.expect("NewDeadLetters", "New dead letters in fulfillment.dead: 1", paid)
+    third = shop.cause_dead_letter()
+    shop.expect("NewDeadLetters", "New dead letters in fulfillment.dead: 1", time.time())
     bookings_are_discarded(shop, [first, second, third])
 
 
