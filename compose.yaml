@@ -426,9 +426,10 @@ services:
       - -ec
       - |
         # Alertmanager expands no variables, and all services can read Config, so the URL goes into a tmpfs.
-        cd /etc/order-events
-        printenv ALERT_WEBHOOK_URL >alert-webhook-url
-        sed 's/:= "orderctl"/:= "docker compose exec operator orderctl"/' /etc/prometheus/alertmanager.yml >alertmanager.yml
+        cd /tmp
+        printf %s "$$ALERT_WEBHOOK_URL" >alert-webhook-url
+        sed -e 's|api_url_file: .*|api_url_file: /tmp/alert-webhook-url|' \
+          -e 's|:= "orderctl"|:= "docker compose exec operator orderctl"|' /etc/prometheus/alertmanager.yml >alertmanager.yml
         [ -n "$$ALERT_WEBHOOK_URL" ] || sed -i '/^ *slack_configs: \[/d' alertmanager.yml
         exec alertmanager --config.file=alertmanager.yml --storage.path=/alertmanager --cluster.listen-address=
     environment:
@@ -438,7 +439,7 @@ services:
       # Alertmanager has no login.
       - "127.0.0.1:9093:9093"
     tmpfs:
-      - /etc/order-events
+      - /tmp
     volumes:
       - ./Config/prometheus:/etc/prometheus:ro,z
       - alertmanager-data:/alertmanager

@@ -6,11 +6,11 @@
 groups:
   - name: order-events
     rules:
-      # Present if the broker has responded for a minute. With DNS discovery, a broker that is down has no `up`.
+      # Present if all nodes of the broker have responded for two minutes. If the job has another name, the queues show that.
       - record: broker:responding
         expr: |
-          min(min_over_time(up{job="rabbitmq"}[1m])) == 1
-            and count(up{job="rabbitmq"}) and count(up{job="rabbitmq"} offset 1m)
+          group(up{job="rabbitmq"} or rabbitmq_detailed_queue_messages offset 1m)
+            unless group(last_over_time(ALERTS{alertname="BrokerNodeDown"}[2m]))
       # The last known length of each queue. A queue counts as deleted if a responding broker has not reported it for two
       # minutes. Unlike `messages_ready`, the length does not change while the dashboard or a command reads dead letters.
       - record: queue:messages
@@ -58,7 +58,7 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: 'The database of the order service fails, so orders are refused'
+          summary: 'The database of the order service is failing, so orders are refused'
           action: 'Run `orderctl doctor`, which shows the error. Check the database server and the free disk space.'
       - alert: OrdersSlow
         expr: |

@@ -282,7 +282,7 @@ tests:
         exp_alerts: &database
           - exp_labels: { severity: critical }
             exp_annotations:
-              summary: 'The database of the order service fails, so orders are refused'
+              summary: 'The database of the order service is failing, so orders are refused'
               action: 'Run `orderctl doctor`, which shows the error. Check the database server and the free disk space.'
       - { eval_time: 29m, alertname: OrderDatabaseFailing, exp_alerts: *database }
       - { eval_time: 30m, alertname: OrderDatabaseFailing, exp_alerts: [] }

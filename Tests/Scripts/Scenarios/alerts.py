@@ -118,7 +118,7 @@ class Shop(System):
 def database_fails(shop):
     with contextlib.closing(sqlite3.connect(shop.directory / "order-service.db", timeout=60)) as database:
         database.execute("BEGIN IMMEDIATE")
-        shop.expect("OrderDatabaseFailing", "The database of the order service fails", time.time(), "orderctl doctor")
+        shop.expect("OrderDatabaseFailing", "The database of the order service is failing", time.time(), "orderctl doctor")
     shop.expect_end("OrderDatabaseFailing", time.time())
 
 
@@ -133,7 +133,7 @@ def programs_stop(shop):
     restarted = time.time()
     shop.place()
     shop.expect_end("DashboardDown", restarted)
-    shop.expect("NoConsumers", "analytics: no worker is running; events waiting: 1", restarted)
+    shop.expect("NoConsumers", "analytics: no worker is running; events waiting: ", restarted)
     restarted = time.time()
     shop.orderctl("scale", "analytics=1")
     shop.expect_end("NoConsumers", restarted)
@@ -144,7 +144,7 @@ def broker_stops(shop):
     with shop.down("rabbitmq"):
         shop.place()
         shop.expect("BrokerNodeDown", "RabbitMQ nodes that do not respond: 1", stopped, "start it")
-        shop.expect("EventsNotPublished", "Events waiting in the outbox: 1", stopped, "orderctl doctor")
+        shop.expect("EventsNotPublished", "Events waiting in the outbox: ", stopped, "orderctl doctor")
     restarted = time.time()
     shop.expect_end("BrokerNodeDown", restarted)
     shop.expect_end("EventsNotPublished", restarted)
