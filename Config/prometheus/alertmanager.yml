@@ -44,7 +44,7 @@ receivers:
         title: &title >-
           {{ with .Alerts.Firing }}{{ with index . 0 }}{{ or .Labels.severity "alert" | title }}: {{ .Annotations.summary }}{{ end }}
           {{- else }}Resolved: {{ (index .Alerts 0).Annotations.summary }}{{ end }}
-          {{- if gt (len .Alerts) 1 }} (and more){{ end }}
+          {{- if gt (len .Alerts.Firing) 1 }} (and more){{ end }}
         fallback: *title
         # The default leads to Alertmanager, which only its own machine can reach.
         title_link: ''

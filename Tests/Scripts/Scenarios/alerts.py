@@ -13,7 +13,6 @@ import sqlite3
 import sys
 import threading
 import time
-from collections import Counter
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 from harness.basics import ROOT, eventually, load
@@ -23,33 +22,34 @@ from harness.system import PROGRAMS, System
 CUSTOMER = "grace@customers.example"
 
 
-class RefusingCarrier(BaseHTTPRequestHandler):
+class Carrier(BaseHTTPRequestHandler):
     def do_POST(self):
         self.rfile.read(int(self.headers["Content-Length"]))
-        self.send_response(422)
-        self.send_header("Content-Length", "0")
+        self.send_response(self.server.status)
+        self.send_header("Content-Length", "2")
         self.end_headers()
+        self.wfile.write(b"{}")
 
     def log_message(self, *_):
         pass
 
 
 class Shop(System):
-    """It has its own broker. Its carrier refuses every booking."""
+    """It has its own broker, a mail server and a carrier."""
 
     def __init__(self, speed):
         super().__init__(ROOT, PROGRAMS)
         self.speed = speed
         self.orders = []
-        self.expected = Counter()
+        self.expected = []
 
     def start(self):
-        carrier = ThreadingHTTPServer(("127.0.0.1", 0), RefusingCarrier)
-        threading.Thread(target=carrier.serve_forever, daemon=True).start()
+        self.carrier = ThreadingHTTPServer(("127.0.0.1", 0), Carrier)
+        threading.Thread(target=self.carrier.serve_forever, daemon=True).start()
         port = self.enter_context(mail_server(self.directory / "shop-mail"))[1]
         self.settings |= {
             "CATALOG_FILE": ROOT / "Tests/Support/SampleData/catalog.csv",
-            "CARRIER_URL": f"http://127.0.0.1:{carrier.server_port}/parcels",
+            "CARRIER_URL": f"http://127.0.0.1:{self.carrier.server_port}/parcels",
             "NOTIFICATION_TRANSPORT": "smtp",
             "SMTP_URL": f"smtp://127.0.0.1:{port}",
             "SMTP_TLS": "none",
@@ -70,10 +70,15 @@ class Shop(System):
         self.orders.append(response.body["order"]["id"])
         return self.orders[-1]
 
-    def cause_dead_letter(self):
-        """Pays an order, and gives up its booking while that waits for 30 s. Returns the order."""
+    def place_and_pay(self, carrier_status):
+        self.carrier.status = carrier_status
         order = self.place()
         self.orderctl("events", "publish", "payment.completed", "--subject", order, "--key", order)
+        return order
+
+    def cause_dead_letter(self):
+        """Gives up a refused booking while it waits for 30 s. Returns the order."""
+        order = self.place_and_pay(422)
 
         def third_attempts():
             journey = self.get(f"/orders/{order}")["journey"]
@@ -106,7 +111,8 @@ class Shop(System):
         message = eventually(f"{alert}: {summary}", find, timeout=120 + 1_200 / self.speed)[0]
         print(f"After {message.time - since:.0f} s: {message.title}\n{message.text}\n", flush=True)
         assert action in message.text, message
-        self.expected[alert] += 1
+        assert ("Resolved" in message.title + message.text) == summary.startswith("Resolved"), message
+        self.expected.append((alert, message))
 
     def expect_end(self, alert, since):
         self.expect(alert, "Resolved: ", since)
@@ -185,6 +191,9 @@ def run(shop):
     shop.expect("DeadLetters", "Dead letters in fulfillment.dead: 2", died, "dead-letters list fulfillment")
     broker_stops(shop)
 
+    # Three refused bookings in a row would count as an outage of the carrier.
+    shipped = shop.place_and_pay(201)
+    eventually("the order is shipped", lambda: shop.get(f"/orders/{shipped}")["status"], "shipped")
     third = shop.cause_dead_letter()
     shop.expect("NewDeadLetters", "New dead letters in fulfillment.dead: 1", time.time())
     bookings_are_discarded(shop, [first, second, third])
@@ -192,8 +201,9 @@ def run(shop):
 
 def check_all_messages(shop):
     messages = shop.monitoring.messages
-    sent = Counter({alert: sum(len(message.lines(alert)) for message in messages) for alert in shop.expected})
-    assert sent == shop.expected and len(messages) == sent.total(), "there are further messages"
+    alerts, expected = zip(*shop.expected, strict=True)
+    further = [message for message in messages if message not in expected]
+    assert not further, further
     for message in messages:
         assert message.title.startswith(("Critical: ", "Warning: ", "Resolved: ")), message
         assert not any(secret in message.title + message.text for secret in [CUSTOMER, "WEB-", *shop.orders]), message
@@ -202,7 +212,7 @@ def check_all_messages(shop):
 
     (timeline,) = load(ROOT / "Config/grafana/order-events.json")["panels"][0]["targets"]
     query = timeline["expr"].replace("$__interval", "1h")
-    assert {series["metric"]["alertname"] for series in shop.monitoring.query(query)} == set(shop.expected)
+    assert {series["metric"]["alertname"] for series in shop.monitoring.query(query)} == set(alerts)
 
 
 def main():
