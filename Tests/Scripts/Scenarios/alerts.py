@@ -112,6 +112,7 @@ class Shop(System):
         print(f"After {message.time - since:.0f} s: {message.title}\n{message.text}\n", flush=True)
         assert action in message.text, message
         assert ("Resolved" in message.title + message.text) == summary.startswith("Resolved"), message
+        eventually(f"{message} is also an email", lambda: (message.title, message.text) in self.monitoring.emails())
         self.expected.append((alert, message))
 
     def expect_end(self, alert, since):
@@ -207,8 +208,7 @@ def check_all_messages(shop):
     for message in messages:
         assert message.title.startswith(("Critical: ", "Warning: ", "Resolved: ")), message
         assert not any(secret in message.title + message.text for secret in [CUSTOMER, "WEB-", *shop.orders]), message
-    posted = sorted((message.title, message.text) for message in messages)
-    eventually("each message is also an email", lambda: sorted(shop.monitoring.emails()), posted)
+    eventually("there are no further emails", lambda: len(shop.monitoring.emails()), len(messages))
 
     (timeline,) = load(ROOT / "Config/grafana/order-events.json")["panels"][0]["targets"]
     query = timeline["expr"].replace("$__interval", "1h")

@@ -74,6 +74,8 @@ class Monitoring(contextlib.ExitStack):
         changes = {
             "\n##": "\n",
             "mail.example.com:587": f"127.0.0.1:{port}\n  smtp_require_tls: false",
+            # Alertmanager does not understand the prompts of aiosmtpd's AUTH LOGIN.
+            "  smtp_auth_username: alerts@example.com\n": "",
             "/etc/order-events": str(self.directory),
         }
         command = [
