@@ -2,7 +2,8 @@
 # Alertmanager has no login, so start it with --web.listen-address=127.0.0.1:9093 --cluster.listen-address=
 #
 # For email, uncomment the lines that begin with "##", and enter your values. If you use no webhook, also delete the two
-# lines `slack_configs: [...]`. With containers, mount the password's file in compose.override.yaml.
+# lines `slack_configs: [...]`. The password's file must not end with a newline, and Alertmanager's user must be able to
+# read it. With containers, mount it in compose.override.yaml.
 ##global:
 ##  smtp_smarthost: mail.example.com:587
 ##  smtp_from: alerts@example.com
