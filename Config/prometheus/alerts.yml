@@ -107,7 +107,9 @@ groups:
           severity: '{{ if match "^(inventory|notification)$" $labels.service }}critical{{ else }}warning{{ end }}'
         annotations:
           summary: '{{ $labels.service }}: missing events: {{ $value }}'
-          action: 'Run `orderctl doctor`, which prints the command that replays them.'
+          action: >-
+            {{ if eq $labels.service "fulfillment" }}Paid orders may be stuck. {{ end }}Run `orderctl doctor`, which prints the
+            command that replays them.
       - alert: TimersLost
         expr: max by (service) (last_over_time(timers_lost[10m])) > 0
         labels: { severity: critical }

@@ -73,7 +73,8 @@ struct DashboardActions: Sendable {
         let result: CustomerMessage.Resent
         do {
             result = try await message.resend(to: nil, key: nil, client)
-        } catch  where error.isOutcomeUnknown {
+        } catch {
+            guard error.isOutcomeUnknown else { throw error }
             try await pages.store.record(user, "\(action): the outcome is unknown.")
             let command = client.location.installation.adapted(
                 "orderctl message resend \(id) --kind \(kind.rawValue) --key 2"
