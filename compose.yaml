@@ -409,6 +409,11 @@ services:
     logging: *logging
     profiles: [observe]
     restart: unless-stopped
+    command:
+      - --config.file=/etc/prometheus/prometheus.yml
+      - --storage.tsdb.path=/prometheus
+      # With the default, a restart would make alerts pending again, which sends a false "Resolved".
+      - --rules.alert.for-grace-period=1m
     ports:
       - "127.0.0.1:9090:9090"
     volumes:

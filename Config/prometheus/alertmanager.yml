@@ -32,7 +32,7 @@ inhibit_rules:
   - source_matchers: ['alertname = "DashboardDown"']
     target_matchers: ['alertname =~ "EventsMissing|TimersLost|PaidOrderNotShipped"']
   - source_matchers: ['alertname = "OrderServiceDown"']
-    target_matchers: ['alertname = "RefundDue"']
+    target_matchers: ['alertname =~ "OrdersFailing|RefundDue"']
 
 receivers:
   # No route uses this receiver. It defines the message for those below.

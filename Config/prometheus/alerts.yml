@@ -11,6 +11,7 @@ groups:
         expr: |
           group(up{job="rabbitmq"} or rabbitmq_detailed_queue_messages offset 1m)
             unless group(last_over_time(ALERTS{alertname="BrokerNodeDown"}[2m]))
+            unless group(up{job="rabbitmq-queues"} == 0)
       # The last known length of each queue. A queue counts as deleted if a responding broker has not reported it for two
       # minutes. Unlike `messages_ready`, the length does not change while the dashboard or a command reads dead letters.
       - record: queue:messages
@@ -20,25 +21,27 @@ groups:
           or queue:messages unless on () broker:responding
 
       - alert: OrdersFailing
-        # With a 99.9% SLO, this error rate uses 2% of the monthly error budget in one hour. `increase` extrapolates, so
-        # "more than 2.5" means three errors. The last condition waits for the next order of a quiet shop.
+        # `increase` extrapolates, so "more than 2.5" means three errors. The cases are:
+        # 1. With a 99.9% SLO, this error rate uses 2% of the monthly error budget in one hour.
+        # 2. All orders fail, but other requests, such as those of the dashboard, succeed.
+        # 3. The same in a shop with few orders.
+        # 4. Only an accepted order shows that the fault has ended.
         expr: |
-          sum(increase(http_responses_total{job="order-service",class="5xx"}[1h])) > 2.5
-          and (
-            sum(rate(http_responses_total{job="order-service",class="5xx"}[5m]))
-              / sum(rate(http_responses_total{job="order-service"}[5m])) > 0.0144
-            and
-            sum(rate(http_responses_total{job="order-service",class="5xx"}[1h]))
-              / sum(rate(http_responses_total{job="order-service"}[1h])) > 0.0144
-            or
-            sum(increase(http_responses_total{job="order-service",class="5xx"}[15m])) > 2.5
-            and
-            sum(increase(orders_accepted_total{job="order-service"}[15m])) == 0
-            or
-            count(ALERTS{alertname="OrdersFailing"})
-            and
-            sum(increase(orders_accepted_total{job="order-service"}[15m])) == 0
-          )
+          sum(rate(http_responses_total{job="order-service",class="5xx"}[5m]))
+            / sum(rate(http_responses_total{job="order-service"}[5m])) > 0.0144
+          and sum(rate(http_responses_total{job="order-service",class="5xx"}[1h]))
+            / sum(rate(http_responses_total{job="order-service"}[1h])) > 0.0144
+          and sum(increase(http_responses_total{job="order-service",class="5xx"}[1h])) > 2.5
+          or
+          sum(increase(http_responses_total{job="order-service",class="5xx"}[15m])) > 2.5
+          and sum(increase(orders_accepted_total{job="order-service"}[15m])) == 0
+          or
+          sum(increase(http_responses_total{job="order-service",class="5xx"}[6h])) > 2.5
+          and sum(increase(http_responses_total{job="order-service",class="5xx"}[1h])) > 0
+          and sum(increase(orders_accepted_total{job="order-service"}[1h])) == 0
+          or
+          count(ALERTS{alertname="OrdersFailing"})
+          and sum(increase(orders_accepted_total{job="order-service"}[5m])) == 0
         labels: { severity: critical }
         annotations:
           summary: 'More than 1.44% of the requests to the order service fail, or all orders'
@@ -49,7 +52,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: 'No order service responds'
-          action: 'Read its log, and start it again. No accepted order is lost.'
+          action: 'Read its log, and start it again. No accepted order is lost. If it runs, Prometheus may lack its API key.'
       - alert: OrderDatabaseFailing
         # The order service writes every second, also without orders. A single error is too old before `for` has passed.
         expr: |
@@ -74,9 +77,11 @@ groups:
       - alert: EventsNotPublished
         # Events that are too large have their own alert.
         expr: |
-          (max(outbox_pending{job="order-service"} - outbox_oversized or outbox_pending{job="order-service"}) > 0
+          (max(outbox_pending{job="order-service"}) - (max(outbox_oversized{job="order-service"}) or vector(0)) > 0
             and sum(increase(outbox_published_total{job="order-service"}[3m])) == 0)
           or max(outbox_pending{job="order-service"}) > 0.5 * max(outbox_limit{job="order-service"})
+          or max(last_over_time(outbox_pending{job="order-service"}[1d])) > 0
+            and count(ALERTS{alertname="EventsNotPublished",alertstate="firing"}) unless max(up{job="order-service"}) == 1
         for: 1m
         labels: { severity: critical }
         annotations:
@@ -140,12 +145,12 @@ groups:
           action: 'Run `orderctl doctor`, and look for an unavailable server or for retries. If the queue grows, add workers.'
       - alert: NoConsumers
         expr: |
-          rabbitmq_detailed_queue_messages_ready{queue!~".+[.](dead|retry[.].+)"} > 0
-            and on (vhost, queue) rabbitmq_detailed_queue_consumers == 0
-          or
           max without (alertname, alertstate, severity) (ALERTS{alertname="NoConsumers",alertstate="firing"})
             * on (vhost, queue) group_left () queue:messages
-            unless on (vhost, queue) rabbitmq_detailed_queue_consumers
+            unless on (vhost, queue) rabbitmq_detailed_queue_consumers > 0
+          or on (vhost, queue)
+          rabbitmq_detailed_queue_messages_ready{queue!~".+[.](dead|retry[.].+)"} > 0
+            and on (vhost, queue) rabbitmq_detailed_queue_consumers == 0
         for: 5m
         labels: { severity: critical }
         annotations:
@@ -184,6 +189,7 @@ groups:
         expr: |
           max without (alertname, alertstate, severity) (ALERTS{alertname="DeadLetters"})
             * on (vhost, queue) group_left () queue:messages > 0
+            unless rabbitmq_detailed_queue_messages
           or on (vhost, queue)
           rabbitmq_detailed_queue_messages{queue=~".+[.]dead"} > 0
         for: 15m

@@ -45,7 +45,7 @@ tests:
           - exp_labels: { severity: critical }
             exp_annotations:
               summary: 'No order service responds'
-              action: 'Read its log, and start it again. No accepted order is lost.'
+              action: 'Read its log, and start it again. No accepted order is lost. If it runs, Prometheus may lack its API key.'
       - { eval_time: 20m, alertname: OrderServiceDown, exp_alerts: [] }
   - interval: 1m
     input_series:
@@ -247,8 +247,8 @@ tests:
       - { series: 'http_responses_total{job="order-service",class="5xx"}', values: '0x19 1x79 2x3 3x3 4x42' }
     alert_rule_test:
       - { eval_time: 21m, alertname: OrdersFailing, exp_alerts: [] }
-      - { eval_time: 105m, alertname: OrdersFailing, exp_alerts: [] }
-      - eval_time: 108m
+      - { eval_time: 103m, alertname: OrdersFailing, exp_alerts: [] }
+      - eval_time: 104m
         alertname: OrdersFailing
         exp_alerts: &orders-failing
           - exp_labels: { severity: critical }
@@ -425,3 +425,36 @@ tests:
       - { series: 'rabbitmq_disk_space_available_limit_bytes{instance="a"}', values: '50000000x305' }
     promql_expr_test:
       - { eval_time: 5h, expr: 'count_over_time(ALERTS{alertname="BrokerDiskFillsUp"}[5h])', exp_samples: [] }
+  - name: a purge does not end NoConsumers, and a failing scrape of the queues does not end DeadLetters
+    interval: 1m
+    input_series:
+      - { series: 'up{job="rabbitmq"}', values: '1x40' }
+      - { series: 'up{job="rabbitmq-queues"}', values: '1x29 0x10' }
+      - { series: 'rabbitmq_detailed_queue_consumers{vhost="/",queue="inventory"}', values: '0x29 stale' }
+      - { series: 'rabbitmq_detailed_queue_messages_ready{vhost="/",queue="inventory"}', values: &purged '4x19 0x9 stale' }
+      - { series: 'rabbitmq_detailed_queue_messages{vhost="/",queue="inventory"}', values: *purged }
+      - { series: 'rabbitmq_detailed_queue_messages{vhost="/",queue="inventory.dead"}', values: '2x29 stale' }
+    promql_expr_test:
+      - eval_time: 22m
+        expr: &of-queues 'count by (alertname) (ALERTS{alertname=~"DeadLetters|NoConsumers",alertstate="firing"})'
+        exp_samples: &both [{ labels: '{alertname="DeadLetters"}', value: 1 }, { labels: '{alertname="NoConsumers"}', value: 1 }]
+      - { eval_time: 39m, expr: *of-queues, exp_samples: *both }
+  - name: two brokers with the same queue each have an alert
+    interval: 1m
+    input_series:
+      - { series: 'rabbitmq_detailed_queue_messages{vhost="/",queue="inventory.dead",instance="staging"}', values: '5x50' }
+      - { series: 'rabbitmq_detailed_queue_messages{vhost="/",queue="inventory.dead",instance="shop"}', values: '0x29 1x20' }
+    promql_expr_test:
+      - { eval_time: 50m, expr: *of-queues, exp_samples: [{ labels: '{alertname="DeadLetters"}', value: 2 }] }
+  - name: the outbox's alert ignores an oversized event that only one instance knows, and outlasts the order service
+    interval: 1m
+    input_series:
+      - { series: 'up{job="order-service"}', values: '1x19 0x20' }
+      - { series: 'outbox_pending{job="order-service",instance="a"}', values: &pending '1x9 3x9 stale' }
+      - { series: 'outbox_pending{job="order-service",instance="b"}', values: *pending }
+      - { series: 'outbox_oversized{job="order-service",instance="a"}', values: '1x19 stale' }
+      - { series: 'outbox_oversized{job="order-service",instance="b"}', values: '0x19 stale' }
+      - { series: 'outbox_published_total{job="order-service",instance="a"}', values: '0x19 stale' }
+    promql_expr_test:
+      - { eval_time: 9m, expr: &of-outbox 'count(ALERTS{alertname="EventsNotPublished"})', exp_samples: [] }
+      - { eval_time: 35m, expr: *of-outbox, exp_samples: [{ labels: '{}', value: 1 }] }
