@@ -20,11 +20,18 @@ groups:
           or queue:messages and on (vhost, queue) last_over_time(rabbitmq_detailed_queue_messages[2m])
           or queue:messages unless on () broker:responding
 
+      # The number of failed requests at the time of the last accepted order, or of the last restart.
+      - record: orders:errors_before_last_order
+        expr: |
+          orders:errors_before_last_order <= sum(http_responses_total{job="order-service",class="5xx"})
+            unless sum(orders_accepted_total{job="order-service"}) != sum(orders_accepted_total{job="order-service"} offset 1m)
+          or sum(http_responses_total{job="order-service",class="5xx"})
+
       - alert: OrdersFailing
         # `increase` extrapolates, so "more than 2.5" means three errors. The cases are:
         # 1. With a 99.9% SLO, this error rate uses 2% of the monthly error budget in one hour.
         # 2. All orders fail, but other requests, such as those of the dashboard, succeed.
-        # 3. The same in a shop with few orders.
+        # 3. Three orders in a row fail, however far apart they are.
         # 4. Only an accepted order shows that the fault has ended.
         expr: |
           sum(rate(http_responses_total{job="order-service",class="5xx"}[5m]))
@@ -36,9 +43,8 @@ groups:
           sum(increase(http_responses_total{job="order-service",class="5xx"}[15m])) > 2.5
           and sum(increase(orders_accepted_total{job="order-service"}[15m])) == 0
           or
-          sum(increase(http_responses_total{job="order-service",class="5xx"}[6h])) > 2.5
-          and sum(increase(http_responses_total{job="order-service",class="5xx"}[1h])) > 0
-          and sum(increase(orders_accepted_total{job="order-service"}[1h])) == 0
+          sum(http_responses_total{job="order-service",class="5xx"}) - orders:errors_before_last_order >= 3
+          and sum(orders_accepted_total{job="order-service"})
           or
           count(ALERTS{alertname="OrdersFailing"})
           and sum(increase(orders_accepted_total{job="order-service"}[5m])) == 0
@@ -148,7 +154,7 @@ groups:
           max without (alertname, alertstate, severity) (ALERTS{alertname="NoConsumers",alertstate="firing"})
             * on (vhost, queue) group_left () queue:messages
             unless on (vhost, queue) rabbitmq_detailed_queue_consumers > 0
-          or on (vhost, queue)
+          or
           rabbitmq_detailed_queue_messages_ready{queue!~".+[.](dead|retry[.].+)"} > 0
             and on (vhost, queue) rabbitmq_detailed_queue_consumers == 0
         for: 5m

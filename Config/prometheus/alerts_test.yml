@@ -458,3 +458,11 @@ tests:
     promql_expr_test:
       - { eval_time: 9m, expr: &of-outbox 'count(ALERTS{alertname="EventsNotPublished"})', exp_samples: [] }
       - { eval_time: 35m, expr: *of-outbox, exp_samples: [{ labels: '{}', value: 1 }] }
+  - name: errors with accepted orders in between are no alert, also if the last one is in a quiet hour
+    interval: 1m
+    input_series:
+      - { series: 'http_responses_total{job="order-service",class="2xx"}', values: &until-noon '0+1x129 129x120' }
+      - { series: 'orders_accepted_total{job="order-service"}', values: *until-noon }
+      - { series: 'http_responses_total{job="order-service",class="5xx"}', values: '0x9 1x89 2x99 3x50' }
+    promql_expr_test:
+      - { eval_time: 250m, expr: 'count_over_time(ALERTS{alertname="OrdersFailing"}[5h])', exp_samples: [] }

@@ -61,7 +61,9 @@ enum ErrorResponse {
         guard !isCutJSON, !isMarkup, !isBinary else { return "" }
         // In Python, the exception follows the stack.
         guard text.hasPrefix("Traceback (most recent call last)") else { return String(text) }
-        return String(text.split(whereSeparator: \.isNewline).last ?? "")
+        let lines: [Substring] = text.split(whereSeparator: \.isNewline)
+        let lastFrame: Int = lines.lastIndex { $0.hasPrefix("  File ") } ?? 0
+        return lines[lastFrame...].drop { $0.hasPrefix(" ") }.joined(separator: " ")
     }
 
     /// Only strings: the groups of dead letters ignore words in double quotes, and FastAPI's lists repeat the input.

@@ -28,6 +28,11 @@ struct ErrorResponseTests {
             ("order 1202 has 2 lines", "order 1202 has … lines"), ("key=q%2F9 or cS85", "key=… or …"),
             (#"b'p\xc3\xa4ss/w0rd&x' failed"#, "… failed"), ("ann&#x40;x is gone", "…;x is gone"), ("<h1>Oops", ""),
             ("Traceback (most recent call last):\n  File \"a.py\"\nKeyError: 'sku'\n", "KeyError: 'sku'"),
+            (
+                "Traceback (most recent call last):\n  File \"a.py\"\n    run()\nError: taken\nDETAIL: id\n  ",
+                "Error: taken DETAIL: id"
+            ),
+            ("bad \(longToken.lowercased())", "bad …"),
             (#"["Ann"]"#, ""), ("[Errno 13] Permission denied", "[Errno 13] Permission denied"),
             ("<class 'KeyError'>\n  sku\n", "<class 'KeyError'> sku"), ("\n<!doctype html><p>Ann", ""),
             ("<h1>Bad Gateway</h1>", ""), ("PK\u{3}\u{4}\0", ""),

@@ -33,7 +33,7 @@ struct OrderPageTests {
     @Test("a stuck order leads to its dead letter and to the form that adds the product", arguments: [390, 1_280])
     func stuck(width: Int) async throws {
         try await run { system, browser, address in
-            let order = try await system.order(sku: "NEW-1")
+            let order = try await system.place(basket("NEW-1", 25)).accepted()
             try await system.journey(of: order, has: "inventory", "dead-lettered")
             try await system.journey(of: order, has: "notification", "done")
             try await browser.resize(width: width)

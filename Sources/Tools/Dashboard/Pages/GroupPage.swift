@@ -15,7 +15,10 @@ extension DashboardPages {
         var details = GroupDetails(group, service, references, root: address.root, mayChange: address.mayChange)
         if address.mayChange, group.cause == FailureGroup.unknownProduct {
             details.product = await missingProduct(in: group)
-            details.productName = details.product.map { Self.name(of: $0, in: group) ?? $0 }
+            let lines: [Order.Item] = details.product.map { Self.orderLines(of: $0, in: group) } ?? []
+            details.productName = lines.compactMap(\.name).first ?? details.product
+            // With less stock, the replay would reject orders, which cannot be undone.
+            details.stock = max(details.stock, lines.map(\.quantity).reduce(0, +))
             details.importCommand = try await location().installation.adapted("orderctl stock --import")
             let isComplete: Bool = details.product == nil && group.values.count <= Self.maxLookups
             let nextStep: String = isComplete ? "Now replay." : "Add all missing products before you replay."
@@ -39,11 +42,10 @@ extension DashboardPages {
         return nil
     }
 
-    /// The name that one of the first orders has for this SKU.
-    private static func name(of sku: String, in group: FailureGroup) -> String? {
-        let items: [JSONValue] = group.letters.prefix(maxLookups)
-            .flatMap { (try? JSONValue($0.message.body))?.object?["items"]?.array ?? [] }
-        return items.compactMap(\.object).first { $0["sku"]?.string == sku }?["name"]?.string
+    /// The lines with this SKU in the orders that the page shows.
+    private static func orderLines(of sku: String, in group: FailureGroup) -> [Order.Item] {
+        group.letters.prefix(GroupDetails.shown).compactMap { try? Order(JSONObject(body: $0.message.body)) }
+            .flatMap(\.items).filter { $0.sku == sku }
     }
 
     private func resultOfForm(_ address: PageAddress) async -> String? {
@@ -86,7 +88,9 @@ struct GroupDetails {
     let hidden: String?
     /// The product to add, if the error is an unknown product.
     var product: String?
+    /// The values that its form suggests.
     var productName: String?
+    var stock: Int = 10
     /// The result of adding one.
     var notice: String?
     var importCommand: String?
