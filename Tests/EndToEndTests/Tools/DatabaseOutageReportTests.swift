@@ -20,11 +20,12 @@ struct DatabaseOutageReportTests {
                     try await eventually("the dashboard shows the error") {
                         try await shop.http.send(page).text.contains(banner)
                     }
-                    let json = try await shop.doctor().filter { $0.check == "inventory" }
-                    #expect(json.count { $0.detail.hasPrefix("not ready") } == 3)
+                    let json = try await shop.doctor()
+                        .filter { $0.check == "inventory" && $0.detail.hasPrefix("not ready") }
+                    #expect(json.count == 3)
                     let text = try await shop.orderctl("doctor").output
-                    let lines = text.split(separator: "\n").filter { $0.hasPrefix("✗ inventory") }
-                    #expect(lines.count { $0.contains("not ready") } == 1 && text.contains("(3 workers)"), "\(text)")
+                    let lines = text.split(separator: "\n").filter { $0.contains(/^✗ inventory +not ready/) }
+                    #expect(lines.count == 1 && text.contains("(3 workers)"), "\(text)")
                 } afterStart: {
                     try await eventually("the error ends") { try await !shop.http.send(page).text.contains(banner) }
                 }

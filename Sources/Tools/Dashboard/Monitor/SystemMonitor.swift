@@ -73,8 +73,8 @@ actor SystemMonitor {
     let missingEvents: MissingEventsMonitor
     let http = HTTPClient(connections: 8)
     /// For health checks. With `http`, they could time out while they wait behind the requests to a frozen worker.
-    private let probes = HTTPClient(connections: 16)
-    private var workerTimeouts = WorkerTimeouts()
+    private let probes: HTTPClient = HTTPClient(connections: 16)
+    private var workerTimeouts: WorkerTimeouts = WorkerTimeouts()
     private var broker: BrokerAdmin?
     private var state = State()
     /// States of the last seconds, from which the rates are calculated.

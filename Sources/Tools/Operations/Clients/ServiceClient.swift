@@ -17,7 +17,7 @@ package struct ServiceClient: Sendable {
     let http: HTTPClient
     /// Whether it repeats a request that `http.rate` has refused, for up to 10 s.
     private var waitsForRateLimit: Bool = false
-    let workerChoices = WorkerChoices()
+    let workerChoices: WorkerChoices = WorkerChoices()
 
     package init(_ location: SystemLocation, connections: Int = 1, http: HTTPClient? = nil) {
         self.location = location
