@@ -2,7 +2,7 @@
 
 usage: python3 Tests/Scripts/Scenarios/alerts.py [SPEED]
 
-SPEED divides the durations in Config/prometheus; the default is 5. With 1, the run takes about 40 minutes, and prints the
+SPEED divides the durations in Config/prometheus; the default is 5. With 1, the run takes about 25 minutes, and prints the
 delays that an operator sees. Independent faults overlap, which saves time.
 """
 
