@@ -20,12 +20,17 @@ groups:
           or queue:messages and on (vhost, queue) last_over_time(rabbitmq_detailed_queue_messages[2m])
           or queue:messages unless on () broker:responding
 
-      # The number of failed requests at the time of the last accepted order, or of the last restart.
-      - record: orders:errors_before_last_order
+      # The failed requests since the last accepted order. It compares each instance's counters with their values at the
+      # previous evaluation, which the next two rules record, so a restart or a missed scrape changes nothing.
+      - record: orders:failed_in_a_row
         expr: |
-          orders:errors_before_last_order <= sum(http_responses_total{job="order-service",class="5xx"})
-            unless sum(orders_accepted_total{job="order-service"}) != sum(orders_accepted_total{job="order-service"} offset 1m)
-          or sum(http_responses_total{job="order-service",class="5xx"})
+          orders:failed_in_a_row + (sum(http_responses_total{job="order-service",class="5xx"} - orders:errors > 0) or vector(0))
+            unless on () (orders_accepted_total{job="order-service"} > 0) != last_over_time(orders:accepted[1h])
+          or vector(0)
+      - record: orders:errors
+        expr: http_responses_total{job="order-service",class="5xx"}
+      - record: orders:accepted
+        expr: orders_accepted_total{job="order-service"}
 
       - alert: OrdersFailing
         # `increase` extrapolates, so "more than 2.5" means three errors. The cases are:
@@ -43,7 +48,7 @@ groups:
           sum(increase(http_responses_total{job="order-service",class="5xx"}[15m])) > 2.5
           and sum(increase(orders_accepted_total{job="order-service"}[15m])) == 0
           or
-          sum(http_responses_total{job="order-service",class="5xx"}) - orders:errors_before_last_order >= 3
+          orders:failed_in_a_row >= 3
           and sum(orders_accepted_total{job="order-service"})
           or
           count(ALERTS{alertname="OrdersFailing"})

@@ -239,7 +239,7 @@ tests:
               summary: 'analytics: missing events: 2'
               action: 'Run `orderctl doctor`, which prints the command that replays them.'
       - { eval_time: 26m, alertname: EventsMissing, exp_alerts: [] }
-  - name: one failed request among 58 is no alert, but three failed orders in a row are, until an order succeeds
+  - name: one failed request among 58 raises no alert, but three failed orders in a row do, until an order succeeds
     interval: 1m
     input_series:
       - { series: 'http_responses_total{job="order-service",class="2xx"}', values: '0+3x19 57x110 58x20' }
@@ -257,7 +257,7 @@ tests:
               action: 'Run `orderctl doctor`. The usual causes are a full disk, the database, and a full outbox.'
       - { eval_time: 129m, alertname: OrdersFailing, exp_alerts: *orders-failing }
       - { eval_time: 132m, alertname: OrdersFailing, exp_alerts: [] }
-  - name: one retry among ten events, and three slow requests, are no alert
+  - name: one retry among ten events, and three slow requests, raise no alert
     interval: 1m
     input_series:
       - { series: 'worker_events_total{service="inventory",outcome="done"}', values: '0+1x9 9x20' }
@@ -267,7 +267,7 @@ tests:
       - { series: 'http_request_seconds_bucket{job="order-service",le="+Inf"}', values: '0 1x3 2x3 3x20' }
     promql_expr_test:
       - { eval_time: 30m, expr: 'count_over_time(ALERTS{alertname=~"RetryRateHigh|OrdersSlow"}[30m])', exp_samples: [] }
-  - name: a single database error is no alert, and an outage does not end when the order service stops
+  - name: a single database error raises no alert, and an outage does not end when the order service stops
     interval: 1m
     input_series:
       - { series: 'database_last_error_age_seconds{job="order-service",kind="busy"}', values: '1+60x20' }
@@ -336,7 +336,7 @@ tests:
               summary: 'The dashboard does not respond'
               action: 'Read its log, and start it again. Until then, missing events, lost timers and unshipped orders raise no alert.'
       - { eval_time: 40m, alertname: DashboardDown, exp_alerts: [] }
-  - name: a dashboard that has never run is no alert
+  - name: a dashboard that has never run raises no alert
     interval: 1m
     input_series:
       - { series: 'up{job="dashboard"}', values: '0x20' }
@@ -458,7 +458,7 @@ tests:
     promql_expr_test:
       - { eval_time: 9m, expr: &of-outbox 'count(ALERTS{alertname="EventsNotPublished"})', exp_samples: [] }
       - { eval_time: 35m, expr: *of-outbox, exp_samples: [{ labels: '{}', value: 1 }] }
-  - name: errors with accepted orders in between are no alert, also if the last one is in a quiet hour
+  - name: errors with accepted orders in between raise no alert, also if the last one is in a quiet hour
     interval: 1m
     input_series:
       - { series: 'http_responses_total{job="order-service",class="2xx"}', values: &until-noon '0+1x129 129x120' }
@@ -466,3 +466,14 @@ tests:
       - { series: 'http_responses_total{job="order-service",class="5xx"}', values: '0x9 1x89 2x99 3x50' }
     promql_expr_test:
       - { eval_time: 250m, expr: 'count_over_time(ALERTS{alertname="OrdersFailing"}[5h])', exp_samples: [] }
+  - name: the old errors of an instance that appears do not count, but errors before and after a restart do
+    interval: 1m
+    input_series:
+      # Instance a fails in minutes 20, 55 and 90, and restarts in minute 60. Instance b appears in minute 10.
+      - { series: 'http_responses_total{job="order-service",class="5xx",instance="a"}', values: '0x19 1x34 2x4 0x29 1x5' }
+      - { series: 'orders_accepted_total{job="order-service",instance="a"}', values: '7x59 0x35' }
+      - { series: 'http_responses_total{job="order-service",class="5xx",instance="b"}', values: '_x10 5x85' }
+      - { series: 'orders_accepted_total{job="order-service",instance="b"}', values: '_x10 0x85' }
+    promql_expr_test:
+      - { eval_time: 89m, expr: 'count_over_time(ALERTS{alertname="OrdersFailing"}[2h])', exp_samples: [] }
+      - { eval_time: 91m, expr: 'count(ALERTS{alertname="OrdersFailing"})', exp_samples: [{ labels: '{}', value: 1 }] }
