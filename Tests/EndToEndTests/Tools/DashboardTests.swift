@@ -67,7 +67,8 @@ struct DashboardTests {
         try await browser.fill("reason", with: "Ordered <twice>")
         try await browser.click("Cancel the order")
         try await browser.shows("canceled Ordered <twice>")
-        #expect(try await !browser.text().contains("Cancel this order"))
+        // For a second, the page can still receive the regions that were rendered before the cancellation.
+        try await eventually("the form is gone") { try await !browser.text().contains("Cancel this order") }
         try await browser.click("Orders")
         try await browser.click("Rejected")
         try await browser.shows("No orders.")
