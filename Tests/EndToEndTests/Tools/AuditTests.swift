@@ -5,7 +5,7 @@ import OrderEvents
 import TestSupport
 import Testing
 
-@Suite("orderctl audit", .serialized, .broker)
+@Suite("orderctl audit", .serialized, .broker, .tags(.core))
 struct AuditTests {
     /// The output of `orderctl audit --json`.
     private struct Report: Decodable {

@@ -4,7 +4,7 @@ import OrderEvents
 import TestSupport
 import Testing
 
-@Suite("Replayed dead letters without an order", .serialized, .broker, .tags(.postgreSQL))
+@Suite("Replayed dead letters without an order", .serialized, .broker, .tags(.core, .postgreSQL))
 struct DeadLetterReplayTests {
     @Test(
         "a replay in steps stops after the first failure, and continues at once after a success",

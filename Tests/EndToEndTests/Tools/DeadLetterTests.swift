@@ -6,7 +6,7 @@ import SystemPackage
 import TestSupport
 import Testing
 
-@Suite("Dead letters, and a killed orderctl up", .serialized, .broker)
+@Suite("Dead letters, and a killed orderctl up", .serialized, .broker, .tags(.core))
 struct DeadLetterTests {
     private struct Done: Decodable {
         var done: Int
