@@ -9,11 +9,7 @@ import Yams
 
 @Suite("The schemas of orders in OpenAPI and AsyncAPI")
 struct OrderSchemaDescriptionTests {
-    private static let basket = """
-        {"items":[{"sku":"7","name":"Lid","quantity":2,"price":1.5}],"reference":"W-9","customer_id":"4","user_id":4,\
-        "shipping":2,"tax":1,"tax_included":true,"discount":1,"total":4,"currency":"EUR","name":"Bo","email":"bo@shop.example",\
-        "phone":"030/1234567","language":"de","metadata":{"gift":true}}
-        """
+    private static let basket = OrderFieldsTests.basket
 
     /// Together, the objects must have exactly the schema's properties, and each must have the required ones.
     private func expect(_ objects: [JSONValue?], match name: String, in document: String, besides: [String] = []) throws

@@ -61,15 +61,7 @@ extension Erasure {
         let order = try applied(to: stored.order, isOwn: stored.order.isErased)
         // The reason for a cancellation is free text.
         let reason = order.isErased && stored.status == .canceled ? nil : stored.statusReason.map { redacted($0) }
-        try tx.enqueue(
-            sql: """
-                UPDATE orders SET customer_id = \(order.customerID), reference = \(order.reference), name = \(order.name),
-                    email = \(order.email), phone = \(order.phone), language = \(order.language),
-                    metadata = \(order.storedMetadata),
-                    items = \(order.storedItems), status_reason = \(reason), is_erased = \(order.isErased)
-                WHERE id = \(order.id)
-                """
-        )
+        try StoredOrder.update(order, statusReason: reason, in: tx)
         // Other keys stay, so that a repeated request does not place the order again.
         if order.isErased, let address = stored.order.email?.lowercased() ?? email {
             let select: SQLStatement = "SELECT key FROM idempotency_keys WHERE order_id = \(order.id)"

@@ -85,10 +85,7 @@ struct ErasureSearch: Sendable {
         let (select, columns): (SQLStatement, [SQLStatement]) =
             switch position.table {
             case .orders:
-                (
-                    StoredOrder.select,
-                    ["email", "customer_id", "reference", "name", "status_reason", "metadata", "items"]
-                )
+                (StoredOrder.select, StoredOrder.textColumns.map { "\(unescaped: $0.name)" } + ["status_reason"])
             case .events: ("SELECT id, subject, body FROM events", ["subject", "body"])
             case .journey: ("SELECT order_id, detail FROM journey", ["detail"])
             case .jobs: ("SELECT event_id, subject, detail FROM job_outcomes", ["subject", "detail"])

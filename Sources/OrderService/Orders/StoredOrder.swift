@@ -16,10 +16,45 @@ struct StoredOrder: Equatable, Sendable {
 }
 
 extension StoredOrder {
+    /// An order that is not stored yet, with the `order.created` that its row refers to.
+    typealias New = (order: Order, event: StoredEvent)
+    typealias Column<Source> = (name: String, value: @Sendable (Source) -> any SQLConvertible)
+
+    /// The columns with text from the client. An erasure searches and rewrites these.
+    static let textColumns: [Column<Order>] = [
+        ("customer_id", { $0.customerID }),
+        ("reference", { $0.reference }),
+        ("name", { $0.name }),
+        ("email", { $0.email }),
+        ("phone", { $0.phone }),
+        ("language", { $0.language }),
+        ("metadata", { $0.metadata.map { String(decoding: JSONValue.object($0).bytes, as: UTF8.self) } }),
+        ("items", { String(decoding: Order.Item.json($0.items), as: UTF8.self) }),
+    ]
+
+    private static let otherColumns: [Column<New>] = [
+        ("id", { $0.order.id }),
+        ("status", { _ in OrderStatus.accepted.rawValue }),
+        ("event_id", { $0.event.id }),
+        ("event_version", { $0.event.version }),
+        ("accepted_ms", { $0.event.at }),
+        ("traceparent", { $0.event.traceparent }),
+        ("currency", { $0.order.currency }),
+        ("shipping_minor", { $0.order.shipping }),
+        ("tax_minor", { $0.order.tax }),
+        ("is_tax_included", { $0.order.isTaxIncluded }),
+        ("discount_minor", { $0.order.discount }),
+        ("total_minor", { $0.order.total }),
+    ]
+
+    /// The columns that a new row has.
+    private static let columns: [Column<New>] =
+        otherColumns + textColumns.map { name, value in (name, { value($0.order) }) }
+    private static let columnNames: String = columns.map(\.name).joined(separator: ", ")
+
     static let select: SQLStatement = """
-        SELECT orders.id AS id, status, status_reason, orders.event_id AS event_id, event_version, accepted_ms,
-            customer_id, reference, currency, shipping_minor, tax_minor, discount_minor, total_minor, name, email,
-            phone, language, metadata, items, is_erased, is_tax_included, outbox.event_id AS unpublished,
+        SELECT \(unescaped: columns.map { "orders.\($0.name) AS \($0.name)" }.joined(separator: ", ")),
+            status_reason, is_erased, outbox.event_id AS unpublished,
             paid_minor, refunded_minor, \(unescaped: Payments.status) AS payment
         FROM orders LEFT JOIN outbox ON outbox.event_id = orders.event_id
         """
@@ -34,22 +69,19 @@ extension StoredOrder {
         return try tx.query(sql: "\(sql: select) WHERE orders.id \(in: ids)").keyed(by: "id", StoredOrder.init)
     }
 
-    /// - Parameter orders: New orders, each with the `order.created` that its row refers to.
-    static func insert(_ orders: [(Order, StoredEvent)], in tx: Transaction) throws {
-        let rows: [[any SQLConvertible]] = orders.map { order, event in
-            [
-                order.id, OrderStatus.accepted.rawValue, event.id, event.version, event.at, event.traceparent,
-                order.customerID, order.reference, order.name, order.email, order.phone, order.language,
-                order.currency, order.shipping, order.tax, order.isTaxIncluded, order.discount, order.total,
-                order.storedMetadata, order.storedItems,
-            ]
-        }
-        try tx.enqueueInsert(
+    static func insert(_ orders: [New], in tx: Transaction) throws {
+        let rows: [[any SQLConvertible]] = orders.map { new in columns.map { $0.value(new) } }
+        try tx.enqueueInsert(sql: "INSERT INTO orders (\(unescaped: columnNames)) \(rows: rows)")
+    }
+
+    /// Stores an order that an erasure has changed.
+    static func update(_ order: Order, statusReason: String?, in tx: Transaction) throws {
+        let texts: [SQLStatement] = textColumns.map { "\(unescaped: $0.name) = \($0.value(order))" }
+        try tx.enqueue(
             sql: """
-                INSERT INTO orders (id, status, event_id, event_version, accepted_ms, traceparent,
-                    customer_id, reference, name, email, phone, language,
-                    currency, shipping_minor, tax_minor, is_tax_included, discount_minor, total_minor,
-                    metadata, items) \(rows: rows)
+                UPDATE orders SET \(sql: texts.joined(separator: ", ")), status_reason = \(statusReason),
+                    is_erased = \(order.isErased)
+                WHERE id = \(order.id)
                 """
         )
     }
@@ -85,9 +117,4 @@ extension StoredOrder {
             isPublished: try row.textIfPresent("unpublished") == nil
         )
     }
-}
-
-extension Order {
-    var storedItems: String { String(decoding: Item.json(items), as: UTF8.self) }
-    var storedMetadata: String? { metadata.map { String(decoding: JSONValue.object($0).bytes, as: UTF8.self) } }
 }

@@ -4,10 +4,8 @@
 /// address, for example the metadata of a gift. It loses only the address, and the personal members beside it.
 package struct Erasure: Sendable {
     package static let placeholder: String = "[erased]"
-    /// The optional members of an order's events. They are removed at the top level, while others keep a placeholder.
-    private static let optionalMembers: Set<String> = [
-        "name", "email", "phone", "language", "metadata", "reason", "tracking_number", "tracking_url",
-    ]
+    /// These are removed at the top level, because they are optional in an order's events. Others keep a placeholder.
+    private static let optionalMembers: Set<String> = Set(PersonalData.ofOrders + PersonalData.erasedOnly)
     package static let orderMembers: [String] = ["order_id", "orderId", "orderID"]
     /// The recipient of a gift does not own its events.
     private static let owners: Set<String> = Set(PersonalData.prefixes)

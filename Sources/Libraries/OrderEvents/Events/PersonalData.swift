@@ -1,18 +1,20 @@
 /// What counts as personal data in an event, for erasures, webhooks and the dashboard: the members with certain names, at
 /// any depth, and email addresses in any text.
 public struct PersonalData: Sendable {
-    /// Each also counts after one of the `prefixes`. Letter case, `_`, `-` and spaces do not matter.
-    package static let names: [String] = [
-        "name", "first_name", "middle_name", "last_name", "full_name", "given_name", "family_name", "surname",
-        "username", "email", "email_address", "phone", "phone_number", "telephone", "mobile", "address", "addresses",
-        "address1", "address2", "address_line1", "address_line2", "street", "street_address", "house_number", "city",
-        "zip", "zip_code", "postcode", "postal_code", "ip", "ip_address", "iban", "cardholder", "birthday",
-        "birth_date", "date_of_birth", "metadata", "reason",
+    /// The personal members of an order's events. Each must be optional there.
+    static let ofOrders: [String] = ["name", "email", "phone", "metadata", "reason"]
+    private static let ofOtherEvents: [String] = [
+        "first_name", "middle_name", "last_name", "full_name", "given_name", "family_name", "surname", "username",
+        "email_address", "phone_number", "telephone", "mobile", "address", "addresses", "address1", "address2",
+        "address_line1", "address_line2", "street", "street_address", "house_number", "city", "zip", "zip_code",
+        "postcode", "postal_code", "ip", "ip_address", "iban", "cardholder", "birthday", "birth_date", "date_of_birth",
     ]
+    /// Each also counts after one of the `prefixes`. Letter case, `_`, `-` and spaces do not matter.
+    package static let names: [String] = ofOrders + ofOtherEvents
     package static let prefixes: [String] = [
         "customer", "user", "buyer", "payer", "recipient", "contact", "cardholder", "billing", "shipping", "delivery",
     ]
-    /// Only an erasure removes these, because other systems need them to inform the customer.
+    /// Like `ofOrders`, but only an erasure removes these, because other systems need them to inform the customer.
     package static let erasedOnly: [String] = ["tracking_number", "tracking_url", "language"]
 
     /// No setting can add these, because orders and payments would become unreadable.
