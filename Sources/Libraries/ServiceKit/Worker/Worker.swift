@@ -96,7 +96,7 @@ package struct Worker: Service {
 
     // MARK: - Settle
 
-    /// Acks the message, or publishes a copy of it first. The closures run only if the copy has replaced the message.
+    /// Acks or requeues the message, replaces it with a copy, or leaves it unsettled, as ``Disposition`` decides.
     func settle(_ delivery: Delivery, _ event: EventEnvelope, after run: HandlerRun) async {
         var delivery = delivery
         if case .returned(_, let note?) = run { note.history.write(to: &delivery.properties.headers) }
@@ -192,7 +192,8 @@ package struct Worker: Service {
         }
     }
 
-    /// Publishes a copy in place of a message, and records it if that fails.
+    /// Publishes a copy in place of a message, and records it if that fails. `onSuccess` also runs if a full queue has
+    /// refused the copy, and the worker handles the message again itself.
     func replace(
         _ delivery: Delivery,
         _ event: EventEnvelope?,
