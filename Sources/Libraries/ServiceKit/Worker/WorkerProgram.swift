@@ -1,10 +1,5 @@
-internal import FoundationEssentials
-internal import Hummingbird
 public import Logging
-internal import OrderEvents
 package import RabbitMQ
-internal import ServiceLifecycle
-internal import Synchronization
 
 /// A complete worker program: it consumes the queue of one service and applies each event once.
 ///
@@ -22,7 +17,7 @@ internal import Synchronization
 /// unavailable, and waits for it. If no broker is configured, it uses the broker and the database of a running
 /// `orderctl up` (`UP_DIRECTORY`, default `.run`).
 public struct WorkerProgram<Settings: Sendable>: Sendable {
-    private let service: String
+    let service: String
     private let summary: String
     private let migrations: [Migration]
     private let readSettings: @Sendable (inout SettingsReader) -> Settings
@@ -106,6 +101,11 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
 
     var allMigrations: [Migration] { libraryMigrations + migrations }
 
+    /// The names of the migrations that no other service has.
+    var ownMigrations: Set<String> {
+        Set(migrations.map(\.name)).subtracting((libraryMigrations + [.databaseID, .durableOutcomes]).map(\.name))
+    }
+
     private var libraryMigrations: [Migration] {
         EventReceipts.migrations + [PoisonMessages.migration] + Outbox.migrations + Timers.migrations
             + [RateLimit.migration, Subscriptions.migration, ServerRecord.migration] + HandlerLeases.migrations
@@ -128,10 +128,10 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
             context: context
         )
         setup.isOffline = isOffline
-        setup.addReceiptsRoute()
+        setup.routes.addReceiptsRoute(database: database)
         try await setUp(settings.own, setup)
         try setup.checkHandlers()
-        setup.addDataRoutes(hasFilter: settings.worker.filter != nil)
+        setup.routes.addDataRoutes(for: setup, hasFilter: settings.worker.filter != nil)
         return setup
     }
 
@@ -142,7 +142,7 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
             settings: { allSettings(reading: &$0) },
             // The worker needs a few seconds after `worker.drain` to close its connections.
             shutdownTimeout: { $0.worker.drain + .seconds(15) },
-            services: { try await services($0, $1) }
+            services: { try await WorkerStart(program: self, settings: $0, context: $1).services() }
         )
     }
 
@@ -159,153 +159,6 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
             admin: AdminSettings(reading: &reader),
             own: readSettings(&reader)
         )
-    }
-
-    private func services(_ settings: AllSettings, _ context: ProgramContext) async throws -> [any Service] {
-        let logger: Logger = context.logger
-        settings.system?.logUse(broker: settings.broker, database: settings.database, to: logger)
-        let shared: [Migration] = libraryMigrations + [.databaseID, .durableOutcomes]
-        try await SharedFile.checkBeforeJoining(
-            settings.database,
-            as: service,
-            migrations: Set(migrations.map(\.name)).subtracting(shared.map(\.name)),
-            hasFilter: settings.worker.filter != nil,
-            handledTypes: { try? await handledTypes(settings) }
-        )
-        let database = try await Database.openAtStart(
-            settings.database,
-            migrations: allMigrations,
-            connections: settings.connections,
-            logger: logger
-        )
-        database.addMetrics(to: context.metrics)
-        var broker = settings.broker.identifying(settings.database)
-        let outbox = Outbox(database, broker: broker.named("events"), metrics: context.metrics, logger: logger)
-        let folder: InstanceFolder? =
-            settings.system.map { InstanceFolder(in: $0.directory) } ?? .standalone(broker: settings.broker)
-        var keys: APIKeys = settings.admin.keys
-        if settings.system == nil, settings.admin.port != nil { folder?.addKey(to: &keys, host: settings.admin.host) }
-        let setup: WorkerSetup = try await database.runAtStart(storing: "a new product, database id or other data") {
-            try await runSetUp(settings, database: database, outbox: outbox, keys: keys, context: context)
-        }
-        for (key, value) in try await compareSettings(settings, setup, in: folder) {
-            broker.clientProperties[BrokerSettings.settingPropertyPrefix + key] = .string(value)
-        }
-        let leases = HandlerLeases(setup.subscriptions, database: database, logger: logger)
-        let firstStart: ClosedRange<Timestamp>? = try await database.runAtStart(storing: "a new handler") {
-            try await leases.acquire()
-        }
-        let subscriptionStart: SubscriptionStart? = firstStart.map {
-            SubscriptionStart(
-                types: setup.subscriptions.handled,
-                stored: $0,
-                creation: QueueCreation(of: service),
-                database: database
-            )
-        }
-        broker.queueCreation = subscriptionStart?.creation
-        broker.clientProperties[BrokerSettings.awaitedTypesProperty] =
-            .string(setup.subscriptions.awaited.joined(separator: ","))
-        setup.shareHandlers(settings.worker(for: setup).concurrency)
-        let worker = Worker(
-            WorkerDefinition(service: service, setup, leases: leases),
-            settings: settings.worker(for: setup),
-            broker: broker,
-            database: database,
-            metrics: context.metrics,
-            logger: logger
-        )
-        addHealthChecks(worker, outbox, setup)
-        LiveJobRoutes(
-            service: service,
-            name: broker.consumerTag,
-            worker: worker,
-            attempts: setup.attempts,
-            breakers: setup.breakers,
-            durableOutcomes: setup.durableOutcomes,
-            database: database
-        )
-        .add(to: setup.routes)
-        setup.conflictCheck.conflict.withLock { $0 = { worker.databaseConflict } }
-        let admin = AdminServer(
-            settings.admin,
-            router: setup.routes,
-            health: context.health,
-            metrics: context.metrics,
-            logger: logger,
-            onListening: { folder?.register(service, host: settings.admin.host, port: $0, logger: logger) }
-        )
-        let retention = DataRetention(
-            database,
-            tables: setup.expiringTables,
-            period: settings.retention,
-            metrics: context.metrics,
-            logger: logger
-        )
-        let deadline: DeadlineService = DeadlineService(
-            watchdog: setup.watchdog,
-            deadline: settings.worker.deadline,
-            worker: worker,
-            logger: logger
-        )
-        let recovery: RecoveryService = RecoveryService(breakers: setup.breakers)
-        let sharedFile = SharedFile(
-            subscriptions: setup.subscriptions,
-            hasFilter: settings.worker.filter != nil,
-            database: database,
-            logger: logger
-        )
-        // They stop in the reverse order.
-        let services: [(any Service)?] = [
-            DatabaseService(database: database), retention, recovery, sharedFile, leases, subscriptionStart, admin,
-            outbox, deadline, worker,
-        ]
-        return services.compactMap(\.self)
-    }
-
-    /// Returns the values that all workers of the service should share.
-    private func compareSettings(
-        _ settings: AllSettings,
-        _ setup: WorkerSetup,
-        in folder: InstanceFolder?
-    ) async throws -> [String: String] {
-        setup.compareWithOtherWorkers("worker.filter", settings.worker.filter?.expression, isSecret: true)
-        let values: [String: String] = try await setup.comparedSettings.published(by: setup.database)
-        guard let folder, let check = setup.checkLocalWorker else { return values }
-        let process: ProcessInfo = .processInfo
-        for worker in await folder.workers(of: service, database: settings.database) {
-            try check(worker, settings.system != nil || process.isContainer || process.isDebianPackage)
-        }
-        if settings.admin.port != nil { folder.share(values, of: service, database: settings.database) }
-        return values
-    }
-
-    /// Runs the setup on a temporary database, because only the setup registers the handlers, and it needs the tables.
-    private func handledTypes(_ settings: AllSettings) async throws -> [String] {
-        let folder: URL = URL.temporaryDirectory.appending(path: "\(name)-\(UUIDv7.next())")
-        defer { try? FileManager.default.removeItem(at: folder) }
-        let database: Database = try .open(.sqlite(path: "\(folder.path)/trial.db"), migrations: allMigrations)
-        defer { database.close() }
-        let context = ProgramContext(name: name, logger: .silent)
-        let outbox = Outbox(database, broker: settings.broker, metrics: context.metrics, logger: .silent)
-        return try await runSetUp(
-            settings,
-            database: database,
-            outbox: outbox,
-            keys: .open,
-            context: context,
-            isOffline: true
-        )
-        .subscriptions.handled
-    }
-
-    private func addHealthChecks(_ worker: Worker, _ outbox: Outbox, _ setup: WorkerSetup) {
-        setup.health.register("broker") { worker.brokerHealth }
-        setup.health.register("running_handler") { [watchdog = setup.watchdog] in watchdog.health }
-        setup.health.register("outbox") { outbox.failure.map { .failing("events are not published: \($0)") } ?? .ok }
-        setup.health.register("database") { [database = setup.database, databaseGuard = setup.databaseGuard] in
-            databaseGuard.health == .ok ? await database.health() : databaseGuard.health
-        }
     }
 }
 

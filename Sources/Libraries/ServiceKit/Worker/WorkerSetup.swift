@@ -17,20 +17,21 @@ public final class WorkerSetup {
         DataRetention.Table("event_receipts", id: "event_id"),
         DataRetention.Table("possible_poison_messages", id: "event_id"),
     ]
-    private var erasers: [@Sendable ([String], Transaction) throws -> Void] = []
-    private var customerErasers: [ErasedCustomer.Eraser] = []
+    private(set) var erasers: [@Sendable ([String], Transaction) throws -> Void] = []
+    private(set) var customerErasers: [ErasedCustomer.Eraser] = []
     var repeatingTimers: [RepeatingTimer] = []
     /// Calls that prevent the start.
     var mistakes: [String] = []
     private var optionalTypes: Set<String> = []
     /// Their handlers decide themselves whether they write receipts.
-    private var typesWithoutReceipts: [String] = []
+    private(set) var typesWithoutReceipts: [String] = []
     private(set) var breakers: [CircuitBreaker] = []
     /// By the breaker, or else the rate limit, that their handlers share.
     private var servers: [ObjectIdentifier: ExternalServer] = [:]
     /// Set by ``mailer(_:)``.
     var mailer: Mailer?
-    /// True in a `TestWorker`, in which calls wait neither for rate limits nor for other events.
+    /// True in a `TestWorker`, and in the trial run before a service joins a shared SQLite file. Calls then wait neither for
+    /// rate limits nor for other events, and the mailer records its emails instead of sending them.
     var isOffline: Bool = false
     /// Set by ``requireSharedDatabase()``.
     var databaseID: SharedValue?
@@ -42,6 +43,7 @@ public final class WorkerSetup {
 
     var service: String { transactional.service }
     var watchdog: HandlerWatchdog { transactional.watchdog }
+    var permitsRepeats: Bool { transactional.permitsRepeats }
 
     var subscriptions: Subscriptions {
         Subscriptions(service: transactional.service, handled: handlers.map(\.eventType), optional: optionalTypes)
@@ -390,59 +392,5 @@ public final class WorkerSetup {
     /// - Parameter erase: Receives 1 to 1,000 ids. The rules of `Database.write` apply.
     public func onErasure(_ erase: @escaping @Sendable (_ customerIDs: [String], Transaction) throws -> Void) {
         erasers.append(erase)
-    }
-
-    /// The routes for `orderctl` and the dashboard. They are added last, so that they can see all handlers.
-    func addDataRoutes(hasFilter: Bool) {
-        // A service that was written for an earlier release may have these paths itself.
-        let taken = routes.routes.filter { $0.method == .get }.map(\.path.description)
-        if !taken.contains("/event-types") {
-            subscriptions.addRoute(
-                to: routes,
-                database: database,
-                permitsRepeats: transactional.permitsRepeats,
-                hasFilter: hasFilter,
-                withoutReceipts: typesWithoutReceipts
-            )
-        }
-        if !taken.contains("/timers") { Timers.addRoute(to: routes, database: database) }
-        routes.get("/retention") { [database] _, _ in
-            let horizon = try await database.read(timeout: .seconds(10)) { try RetentionHorizon(in: $0) }
-            return Response.json { $0.member("deleted_before", horizon.time) }
-        }
-        let purge = PurgeRoute(database) { [database, erasers] ids in
-            guard !erasers.isEmpty, !ids.isEmpty else { return }
-            try await database.write(timeout: .seconds(30)) { tx in for erase in erasers { try erase(ids, tx) } }
-        }
-        purge.add(to: routes)
-        if !customerErasers.isEmpty {
-            ErasedCustomer.addRoute(to: routes, database: database, erasers: customerErasers)
-        }
-        TimerErasureRoute(database: database).add(to: routes)
-        if !routes.routes.contains(where: { $0.path.description.hasPrefix(JobCancellation.path) }) {
-            JobCancellation.addRoutes(to: routes, database: database, withoutReceipts: typesWithoutReceipts)
-        }
-        if !taken.contains("/queued-timers") { QueuedTimers.addRoutes(to: routes, database: database) }
-    }
-
-    /// `GET /receipts?after=<event id>&limit=N`: the events that the service has applied, for `orderctl audit`. With `only=ids`, it
-    /// returns `event_ids` instead of `receipts`.
-    func addReceiptsRoute() {
-        routes.get("/receipts") { [database] request, _ in
-            var query = QueryReader(request)
-            let limit = query.integer("limit", in: 1...10_000, default: 1_000)
-            let after = query.text("after") ?? ""
-            let isOnlyIDs: Bool = query.text("only") == "ids"
-            try query.finish()
-            if isOnlyIDs {
-                return Response.json(try await EventReceipts.pageOfIDs(after: after, limit: limit, in: database))
-            }
-            let receipts = try await EventReceipts.receipts(after: after, limit: limit, in: database)
-            let page = try JSONWriter.object { json in
-                try json.member("receipts", array: { json in for row in receipts { try json.receipt(row) } })
-                json.member(next: try receipts.count == limit ? receipts.last?.text("event_id") : nil)
-            }
-            return Response.json(page)
-        }
     }
 }
