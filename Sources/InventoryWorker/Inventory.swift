@@ -26,6 +26,7 @@ struct Inventory: Sendable {
         canceled = worker.metrics.counter("inventory_cancellations_total", help: "Cancellations applied.")
     }
 
+    /// Looks up the stock, sells or rejects each order, and stores the changes.
     func reserve(_ events: [BatchedEvent<Order.Created>], in tx: Transaction) throws -> [HandlerResult] {
         let products = events.map(\.payload.order.products)
         let rows = try tx.query(together: [
@@ -43,50 +44,40 @@ struct Inventory: Sendable {
         for event: BatchedEvent<Order.Created>,
         _ batch: inout StockBatch
     ) throws -> HandlerResult {
-        let orderID = event.payload.id
-        if let earlier = batch[reservationOf: orderID] { return earlier.result }
-        let decision = event.context.storedDecision
-        if let decision, decision != .reserved {
-            // The other services have received the rejection or the cancellation, so nothing is published.
-            let reservation = Reservation(status: decision, detail: "Already \(decision): no stock taken")
-            batch[reservationOf: orderID] = reservation
-            return reservation.result
-        }
+        if let earlier = batch[reservationOf: event.payload.id] { return earlier.result }
+        if let result = followStoredDecision(on: products, for: event, &batch) { return result }
         // A negative quantity would increase the stock. The order service never sends one, but others may.
         guard products.allSatisfy({ $0.quantity >= 1 }) else { return .deadLetter("quantity must be at least 1") }
         let (lines, unknown) = batch.lines(of: products)
-        guard unknown.isEmpty else { return deadLetter(orderID, unknown: unknown) }
-        let shortages = lines.filter { $0.quantity > $0.level.stock }
-        if decision == .reserved, !shortages.isEmpty { return requestRecount(of: shortages, event.context) }
-        var reservation =
-            try shortages.isEmpty
-            ? Reservation(status: .reserved, detail: sell(batch.add(lines, times: -1), for: event), products: products)
-            : Reservation(status: .rejected, detail: reject(event, lacking: shortages))
-        reservation.uncounted = zip(reservation.products, lines).filter { $1.level.count == nil }.map(\.0)
-        batch[reservationOf: orderID] = reservation
+        guard unknown.isEmpty else { return deadLetter(event.payload.id, unknown: unknown) }
+        let shortages = lines.filter(isShort)
+        let reservation =
+            try shortages.isEmpty ? sell(products, from: lines, for: event, &batch) : reject(event, lacking: shortages)
+        batch[reservationOf: event.payload.id] = reservation
         return reservation.result
     }
 
-    /// An order that was sold must not be rejected. There is one retry, because a cancellation that returns the stock
-    /// may be in another batch.
-    private func requestRecount(of lines: [Line], _ context: EventContext) -> HandlerResult {
-        let error =
-            "the order was already reserved, but the stock is too low; enter missing deliveries or recount, "
-            + "then replay: \(InventoryMessage.list(lines.map(\.level.sku), maxBytes: 850))"
-        return context.attempt == 1 ? .retry(error) : .deadLetter(error)
-    }
+    private func isShort(_ line: Line) -> Bool { line.quantity > line.level.stock }
 
-    private func sell(_ taken: [Line], for event: BatchedEvent<Order.Created>) -> String {
+    private func sell(
+        _ products: [Order.Product],
+        from lines: [Line],
+        for event: BatchedEvent<Order.Created>,
+        _ batch: inout StockBatch
+    ) -> Reservation {
         let order = event.payload.order
+        let taken = batch.add(lines, times: -1)
         event.onCommit { [id = order.id] in
             sold.increment()
             logger.announce(.sold(taken, orderID: id))
         }
-        return taken.count == 1
+        let detail: String =
+            taken.count == 1
             ? "Remaining stock: \(taken[0].level.text)" : "Reserved \(order.units) units of \(taken.count) products"
+        return Reservation(status: .reserved, detail: detail, products: products, uncounted: unlimited(products, lines))
     }
 
-    private func reject(_ event: BatchedEvent<Order.Created>, lacking lines: [Line]) throws -> String {
+    private func reject(_ event: BatchedEvent<Order.Created>, lacking lines: [Line]) throws -> Reservation {
         let order = event.payload.order
         let shortages = lines.map { Order.Shortage(sku: $1.sku, name: $1.name, quantity: $0, remaining: $1.stock) }
         try event.publish(Order.Rejected(order, shortages: shortages, rejectedAt: .now))
@@ -95,10 +86,26 @@ struct Inventory: Sendable {
             logger.announce(.rejected(lines, orderID: order.id), level: .warning)
         }
         // An entry of the journey has at most 256 bytes.
-        return order.isShort
+        let detail: String =
+            order.isShort
             ? InventoryMessage.shortage(ordered: shortages[0].quantity, left: shortages[0].remaining)
             : InventoryMessage(.outOfStock, skus: shortages.map(\.sku), maxBytes: 225).text
+        return Reservation(status: .rejected, detail: detail)
     }
+
+    /// The error of a dead letter has at most 1 KiB, so a longer list is also logged.
+    private func deadLetter(_ orderID: String, unknown skus: [String]) -> HandlerResult {
+        let message: InventoryMessage = InventoryMessage(.unknownProduct, skus: skus, maxBytes: 990)
+        if !message.isComplete {
+            logger.warning(
+                "Unknown products",
+                metadata: ["order_id": "\(orderID)", "skus": "\(skus.joined(separator: ", "))"]
+            )
+        }
+        return .deadLetter(message.text)
+    }
+
+    // MARK: - Cancellations and shipments
 
     func cancel(_ events: [BatchedEvent<Order.Canceled>], in tx: Transaction) throws -> [HandlerResult] {
         let rows = try tx.query(together: [
@@ -130,12 +137,7 @@ struct Inventory: Sendable {
         let orderID = event.payload.id
         let (all, unknown) = batch.lines(of: products)
         guard unknown.isEmpty else { return deadLetter(orderID, unknown: unknown) }
-        let uncounted = Set((batch[reservationOf: orderID]?.uncounted ?? []).map { ExactText($0.sku) })
-        func wasNotTaken(_ line: Line) -> Bool {
-            line.level.count != nil && uncounted.contains(ExactText(line.level.sku))
-        }
-        batch.writeOff(all.filter(wasNotTaken))
-        let lines = all.filter { !wasNotTaken($0) }
+        let lines = writeOffUncounted(among: all, of: orderID, &batch)
         batch[reservationOf: orderID] = Reservation(status: .canceled, detail: "Canceled: no stock taken")
         event.onCommit { canceled.increment() }
         guard !lines.isEmpty else { return .done("No stock to return") }
@@ -151,15 +153,45 @@ struct Inventory: Sendable {
         return events.map { _ in .done("No longer on hand") }
     }
 
-    /// The error of a dead letter has at most 1 KiB, so a longer list is also logged.
-    private func deadLetter(_ orderID: String, unknown skus: [String]) -> HandlerResult {
-        let message: InventoryMessage = InventoryMessage(.unknownProduct, skus: skus, maxBytes: 990)
-        if !message.isComplete {
-            logger.warning(
-                "Unknown products",
-                metadata: ["order_id": "\(orderID)", "skus": "\(skus.joined(separator: ", "))"]
-            )
+    // MARK: - After a restore
+
+    /// After inventory has lost data, an order is sent again with the decision that the other services have already
+    /// received, and that must not change. Returns nil for a new order, and for a reserved one that can be sold again.
+    private func followStoredDecision(
+        on products: [Order.Product],
+        for event: BatchedEvent<Order.Created>,
+        _ batch: inout StockBatch
+    ) -> HandlerResult? {
+        guard let decision = event.context.storedDecision else { return nil }
+        guard decision == .reserved else {
+            let reservation = Reservation(status: decision, detail: "Already \(decision): no stock taken")
+            batch[reservationOf: event.payload.id] = reservation
+            return reservation.result
         }
-        return .deadLetter(message.text)
+        let (lines, unknown) = batch.lines(of: products)
+        guard unknown.isEmpty, lines.contains(where: isShort) else { return nil }
+        let error =
+            "the order was already reserved, but the stock is too low; enter missing deliveries or recount, "
+            + "then replay: \(InventoryMessage.list(lines.filter(isShort).map(\.level.sku), maxBytes: 850))"
+        // There is one retry, because a cancellation that returns the stock may be in another batch.
+        return event.context.attempt == 1 ? .retry(error) : .deadLetter(error)
+    }
+
+    // MARK: - Unlimited products
+
+    /// An unlimited product, such as a download, is sold like any other. The reservation notes it for a cancellation.
+    private func unlimited(_ products: [Order.Product], _ lines: [Line]) -> [Order.Product] {
+        zip(products, lines).filter { $1.level.count == nil }.map(\.0)
+    }
+
+    /// If a product was sold as unlimited and has got a count since, the order has taken nothing from that count, so a
+    /// cancellation must not add to it. Returns the other lines.
+    private func writeOffUncounted(among lines: [Line], of orderID: String, _ batch: inout StockBatch) -> [Line] {
+        let uncounted = Set((batch[reservationOf: orderID]?.uncounted ?? []).map { ExactText($0.sku) })
+        func wasNotTaken(_ line: Line) -> Bool {
+            line.level.count != nil && uncounted.contains(ExactText(line.level.sku))
+        }
+        batch.writeOff(lines.filter(wasNotTaken))
+        return lines.filter { !wasNotTaken($0) }
     }
 }

@@ -61,33 +61,18 @@ final class Notifier: Sendable {
     }
 
     func notify(about event: CustomerEvent, _ context: EventContext) async -> HandlerReport {
-        switch await databaseGuard.value(of: { try await handle(event, context) }) {
-        case .returned(let report), .gaveUp(let report): report
-        }
-    }
-
-    private func handle(_ event: CustomerEvent, _ context: EventContext) async throws -> HandlerReport {
-        let eventID: String = context.eventID
-        if let result = try await choice.skip(eventID, event) {
-            count(.skipped)
-            return HandlerReport(result)
-        }
-        if let reason = event.reasonForNoMessage {
-            return try await withClaim(eventID, for: event) { try await skip($0, because: reason) }
-        }
-        // The currency is part of the text.
-        guard event.order.currency.isCurrencyCode else {
-            return HandlerReport(.deadLetter("currency must be three capital letters"))
-        }
-        let message = composer.message(about: event, eventID: eventID)
-        let outlet = outlets[message.channel]
-        if message.address == nil, message.customerID == nil || outlet.transport.needsAddress {
-            return try await withClaim(eventID, for: event) { try await finishWithoutAddress(message, $0) }
-        }
-        return try await repeatWhileClaimed {
-            try await send(message, about: event, context, through: outlet)
-        } then: {
-            await finish(message, $0, through: outlet)
+        await waitingForDatabase {
+            if let report = try await resultWithoutMessage(for: event, eventID: context.eventID) { return report }
+            let message = composer.message(about: event, eventID: context.eventID)
+            let outlet = outlets[message.channel]
+            if message.address == nil, message.customerID == nil || outlet.transport.needsAddress {
+                return try await withClaim(message.eventID, for: event) { try await finishWithoutAddress(message, $0) }
+            }
+            return try await waitingForClaim {
+                try await waitingForServer(outlet, context) { try await send(message, about: event, through: outlet) }
+            } then: {
+                await finish(message, $0, through: outlet)
+            }
         }
     }
 
@@ -99,39 +84,30 @@ final class Notifier: Sendable {
         case ended(HandlerReport)
     }
 
-    /// Returns the claim if the server has accepted the message.
-    ///
-    /// Nothing is claimed while the event waits for the server, so another instance can send the message. Each claim reads the
-    /// receipt, and so finds a cancellation.
+    /// Claims the event and sends its message. Returns the claim if the server has accepted the message.
     private func send(
         _ message: Message,
         about event: CustomerEvent,
-        _ context: EventContext,
         through outlet: Outlet
-    ) async throws -> Progress {
+    ) async throws -> CallOutcome<Progress> {
         let released: CallOutcome<Progress> = .inconclusive(.ended(HandlerReport(.release)))
-        let call: GuardedResult<Progress> = try await outlet.breaker.call(for: context, limits: outlet.rates) { _ in
-            if Task.isShuttingDownGracefully { return released }
-            let progress: Progress = try await claim(message.eventID, for: event)
-            guard case .claimed(let granted) = progress else { return .inconclusive(progress) }
-            if Task.isShuttingDownGracefully {
-                try await claims.release(granted, mayHaveBeenSent: false)
-                return released
-            }
-            let (claim, failure) = await deliver(message, granted, through: outlet)
-            guard let failure else { return .accepted(.claimed(claim)) }
-            count(.failed)
-            // If this fails, too, the claim expires.
-            try? await claims.release(claim, mayHaveBeenSent: failure.mayHaveTakenEffect)
-            // After the drain timeout, the failure says nothing about the server.
-            return Task.isCancelled ? released : .failed(failure)
+        if Task.isShuttingDownGracefully { return released }
+        let progress: Progress = try await claim(message.eventID, for: event)
+        guard case .claimed(let granted) = progress else { return .inconclusive(progress) }
+        if Task.isShuttingDownGracefully {
+            try await claims.release(granted, mayHaveBeenSent: false)
+            return released
         }
-        return switch call {
-        case .returned(let progress): progress
-        case .gaveUp(let report): .ended(await report.unlessCanceled(context, in: claims.database))
-        }
+        let (claim, failure) = await deliver(message, granted, through: outlet)
+        guard let failure else { return .accepted(.claimed(claim)) }
+        count(.failed)
+        // If this fails, too, the claim expires.
+        try? await claims.release(claim, mayHaveBeenSent: failure.mayHaveTakenEffect)
+        // After the drain timeout, the failure says nothing about the server.
+        return Task.isCancelled ? released : .failed(failure)
     }
 
+    /// Each claim reads the receipt, and so finds a duplicate or a cancellation.
     private func claim(_ eventID: String, for event: CustomerEvent) async throws -> Progress {
         switch try await claims.claim(eventID, for: event) {
         case .granted(let claim): return .claimed(claim)
@@ -143,79 +119,6 @@ final class Notifier: Sendable {
             return .ended(HandlerReport(result))
         case .claimedElsewhere(let remaining): return .claimedElsewhere(remaining: remaining)
         }
-    }
-
-    /// The other delivery of this event, or the confirmation of this order, is usually finished within a second.
-    private func repeatWhileClaimed(
-        _ work: () async throws -> Progress,
-        then finish: (NotificationClaims.Claim) async throws -> HandlerResult
-    ) async throws -> HandlerReport {
-        var pauses: [Int] = [750, 200, 50]
-        while true {
-            switch try await work() {
-            case .claimed(let claim): return HandlerReport(try await finish(claim))
-            case .ended(let report): return report
-            case .claimedElsewhere(let remaining):
-                guard let pause = pauses.popLast() else {
-                    return HandlerReport(.postpone("a message about this order is being sent", after: remaining))
-                }
-                try? await Task.sleep(for: .milliseconds(pause))
-            }
-        }
-    }
-
-    private func withClaim(
-        _ eventID: String,
-        for event: CustomerEvent,
-        _ work: (NotificationClaims.Claim) async throws -> HandlerResult
-    ) async throws -> HandlerReport {
-        try await repeatWhileClaimed({ try await claim(eventID, for: event) }, then: work)
-    }
-
-    private func skip(_ claim: NotificationClaims.Claim, because reason: String) async throws -> HandlerResult {
-        let result = HandlerResult.done("No message: \(reason)")
-        try await claims.complete(claim, result)
-        count(.skipped)
-        return result
-    }
-
-    /// An operator can add a customer's address to the directory and replay the event, but not a guest's.
-    private func finishWithoutAddress(
-        _ message: Message,
-        _ claim: NotificationClaims.Claim
-    ) async throws -> HandlerResult {
-        let address = message.channel == .email ? "email address" : "telephone number"
-        guard message.customerID == nil else {
-            try await claims.release(claim, mayHaveBeenSent: false)
-            count(.failed)
-            return .deadLetter("no \(address): neither the order nor the customer directory has one")
-        }
-        return try await skip(claim, because: "the guest gave no \(address)")
-    }
-
-    /// Announces a message that was sent, and writes its receipt.
-    private func finish(
-        _ message: Message,
-        _ claim: NotificationClaims.Claim,
-        through outlet: Outlet
-    ) async -> HandlerResult {
-        CrashPoint.reached(.messageSent)
-        count(.sent)
-        logger.announce(message.announcement)
-        // With the transport `log`, this line is the message, so it must be written before the receipt. After the
-        // yield, one system call writes the lines of all events that have reached this point.
-        await Task.yield()
-        Logger.flush()
-
-        let result = HandlerResult.done(outlet.transport.successNote)
-        do {
-            try await databaseGuard.record { try await claims.complete(claim, result) }
-        } catch {
-            // This uses up an attempt, because the message is sent again each time.
-            return .retry("\(error)")
-        }
-        CrashPoint.reached(.effectCommitted)
-        return result
     }
 
     /// Renews the claim while a server has not responded, and returns its current form.
@@ -252,7 +155,120 @@ final class Notifier: Sendable {
         }
     }
 
+    /// Announces a message that was sent, and writes its receipt.
+    private func finish(
+        _ message: Message,
+        _ claim: NotificationClaims.Claim,
+        through outlet: Outlet
+    ) async -> HandlerResult {
+        CrashPoint.reached(.messageSent)
+        count(.sent)
+        logger.announce(message.announcement)
+        // With the transport `log`, this line is the message, so it must be written before the receipt. After the
+        // yield, one system call writes the lines of all events that have reached this point.
+        await Task.yield()
+        Logger.flush()
+
+        let result = HandlerResult.done(outlet.transport.successNote)
+        do {
+            try await databaseGuard.record { try await claims.complete(claim, result) }
+        } catch {
+            // This uses up an attempt, because the message is sent again each time.
+            return .retry("\(error)")
+        }
+        CrashPoint.reached(.effectCommitted)
+        return result
+    }
+
     private func count(_ outcome: Outcome) {
         counters[outcome]?.increment()
+    }
+
+    // MARK: - The three waits
+
+    /// While the database is unavailable, the event waits, and the work runs again.
+    private func waitingForDatabase(_ work: @Sendable () async throws -> HandlerReport) async -> HandlerReport {
+        switch await databaseGuard.value(of: work) {
+        case .returned(let report), .gaveUp(let report): report
+        }
+    }
+
+    /// While another delivery of this event, or another message about this order, holds the claim, the work runs again.
+    /// That usually takes less than a second; otherwise, the event is postponed.
+    private func waitingForClaim(
+        _ work: () async throws -> Progress,
+        then finish: (NotificationClaims.Claim) async throws -> HandlerResult
+    ) async throws -> HandlerReport {
+        var pauses: [Int] = [750, 200, 50]
+        while true {
+            switch try await work() {
+            case .claimed(let claim): return HandlerReport(try await finish(claim))
+            case .ended(let report): return report
+            case .claimedElsewhere(let remaining):
+                guard let pause = pauses.popLast() else {
+                    return HandlerReport(.postpone("a message about this order is being sent", after: remaining))
+                }
+                try? await Task.sleep(for: .milliseconds(pause))
+            }
+        }
+    }
+
+    /// While the server is down, has no free connection or is at its rate limit, the circuit breaker delays the call.
+    /// Nothing is claimed during that time, so another instance can send the message.
+    private func waitingForServer(
+        _ outlet: Outlet,
+        _ context: EventContext,
+        call: () async throws -> CallOutcome<Progress>
+    ) async throws -> Progress {
+        switch try await outlet.breaker.call(for: context, limits: outlet.rates, { _ in try await call() }) {
+        case .returned(let progress): progress
+        case .gaveUp(let report): .ended(await report.unlessCanceled(context, in: claims.database))
+        }
+    }
+
+    // MARK: - Events without a message
+
+    /// Returns nil if the event needs a message. It needs none if the order's other event causes the confirmation, or
+    /// for a reason such as an erasure.
+    private func resultWithoutMessage(for event: CustomerEvent, eventID: String) async throws -> HandlerReport? {
+        if let result = try await choice.skip(eventID, event) {
+            count(.skipped)
+            return HandlerReport(result)
+        }
+        if let reason = event.reasonForNoMessage {
+            return try await withClaim(eventID, for: event) { try await skip($0, because: reason) }
+        }
+        // The currency is part of the text.
+        let isValid: Bool = event.order.currency.isCurrencyCode
+        return isValid ? nil : HandlerReport(.deadLetter("currency must be three capital letters"))
+    }
+
+    private func withClaim(
+        _ eventID: String,
+        for event: CustomerEvent,
+        _ work: (NotificationClaims.Claim) async throws -> HandlerResult
+    ) async throws -> HandlerReport {
+        try await waitingForClaim({ try await claim(eventID, for: event) }, then: work)
+    }
+
+    private func skip(_ claim: NotificationClaims.Claim, because reason: String) async throws -> HandlerResult {
+        let result = HandlerResult.done("No message: \(reason)")
+        try await claims.complete(claim, result)
+        count(.skipped)
+        return result
+    }
+
+    /// An operator can add a customer's address to the directory and replay the event, but not a guest's.
+    private func finishWithoutAddress(
+        _ message: Message,
+        _ claim: NotificationClaims.Claim
+    ) async throws -> HandlerResult {
+        let address = message.channel == .email ? "email address" : "telephone number"
+        guard message.customerID == nil else {
+            try await claims.release(claim, mayHaveBeenSent: false)
+            count(.failed)
+            return .deadLetter("no \(address): neither the order nor the customer directory has one")
+        }
+        return try await skip(claim, because: "the guest gave no \(address)")
     }
 }
