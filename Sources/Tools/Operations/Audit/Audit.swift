@@ -53,14 +53,14 @@ package struct Audit {
         let lastEvent: String? = try await compareEvents(sums)
         try await dropDeleted()
         for service in services {
-            let receipts = unmatched.suspects.count { $0.service == service }
+            let copies = unmatched.suspects.count { $0.service == service }
             try await unlessUnavailable("the unhandled events of \(service)") {
                 try await $0.unhandled.locate(
                     at: service,
-                    unmatchedReceipts: receipts,
-                    $0.scope,
-                    &$0.orders,
-                    &$0.report
+                    copies: copies,
+                    in: $0.scope,
+                    orders: &$0.orders,
+                    report: &$0.report
                 )
             }
             await noteTimers(of: service)

@@ -37,8 +37,7 @@ struct LossVerdict: Equatable {
     private static func heldEvents(in readings: [Reading]) -> Set<String>? {
         let lists: [[String]] = readings.compactMap(\.held)
         guard lists.count == readings.count else { return nil }
-        // A stopping worker is no longer a consumer. If its address is unknown, only the statistics show that it holds messages.
-        let reported: Int = readings.dropFirst(BrokerStatistics.secondsForReport).map(\.unacknowledged).min() ?? 0
-        return lists.contains { $0.count >= reported } ? Set(lists.joined()) : nil
+        let isConfirmed: Bool? = BrokerStatistics.confirm(lists, unacknowledged: readings.map(\.unacknowledged))
+        return isConfirmed == false ? nil : Set(lists.joined())
     }
 }

@@ -12,44 +12,62 @@ struct UnhandledEvents {
     var open: [String: [Entry]] = [:]
     /// The ids of the copies that an operator has sent with an edited body, by service.
     private(set) var editedCopies: [String: Set<String>] = [:]
+    /// How many events are older than their handler, by service.
+    private var earlierEvents: [String: Int] = [:]
     /// Nil if the dashboard has no database, or if it cannot be read.
     private var repairs: RepairHistory?
     /// The repairs are read only when the first event without a receipt is found.
     private var hasReadRepairs: Bool = false
 
-    /// Reports each open event of the service. If some seem lost, it first waits until the broker's statistics are current.
+    /// One look at the open events of a service, and at its queues.
+    private struct Reading {
+        let service: String
+        let queues: ServiceQueues
+        var events: [LoggedEvent]
+        /// How many of the events are in no queue.
+        let missing: Int
+
+        var candidates: [LoggedEvent] { UnhandledVerdict.candidates(among: events, of: service, in: queues) }
+    }
+
+    /// Reports each open event of the service. While some seem lost, it waits until the broker's statistics are current.
     ///
-    /// - Parameter unmatchedReceipts: The number of its receipts without an event, each of which can be that of a copy.
+    /// - Parameter copies: The number of its receipts without an event, each of which can be that of an edited copy.
     mutating func locate(
         at service: String,
-        unmatchedReceipts: Int,
-        _ scope: AuditScope,
-        _ orders: inout AuditedOrders,
-        _ report: inout AuditReport
+        copies: Int,
+        in scope: AuditScope,
+        orders: inout AuditedOrders,
+        report: inout AuditReport
     ) async throws {
-        var earlier = 0
-        defer {
-            if earlier > 0 {
-                report.hints.append(Self.hint(onEarlierEvents: earlier, of: service, report.installation))
-            }
+        defer { addHintOnEarlierEvents(of: service, to: &report) }
+        var reading: Reading? = try await read(service, in: scope, report: &report)
+        for _ in 0..<BrokerStatistics.secondsForAudit {
+            guard let last = reading, last.missing > 0 || copies > 0 else { break }
+            try await Task.sleep(for: .seconds(1))
+            try await readReceiptsAgain(of: service, in: scope, orders: &orders, report: &report)
+            reading = try await read(service, in: scope, report: &report)
         }
-        for second in 0...BrokerStatistics.secondsForAudit {
-            if second > 0 {
-                try await Task.sleep(for: .seconds(1))
-                try await readReceiptsAgain(of: service, scope, &orders, &report)
-            }
-            guard let entries = open[service] else { return }
-            let queues: ServiceQueues = try await scope.queues(of: service)
-            await readRepairs(at: scope.client.location, &report)
-            let kept = withoutDiscarded(entries, of: service, dead: queues.dead, &report)
-            let (expected, missing) = Self.expected(among: kept, in: queues) { scope.isExpected($0, by: service) }
-            earlier += kept.count - expected.count
-            open[service] = expected
-            let unexplained = max(missing, unmatchedReceipts)
-            guard unexplained == 0 || second == BrokerStatistics.secondsForAudit else { continue }
-            let rest = try await explain(unexplained, among: expected.map(\.event), service, queues, scope, &report)
-            return try await judge(rest, service, queues, scope, &report)
-        }
+        guard var reading else { return }
+        try await removeSkippedAndEdited(from: &reading, copies: copies, client: scope.client, report: &report)
+        noteUnreadQueues(in: reading, report: &report)
+        try await verdict(on: reading, client: scope.client).add(to: &report)
+    }
+
+    /// Returns nil if all events have a receipt.
+    private mutating func read(
+        _ service: String,
+        in scope: AuditScope,
+        report: inout AuditReport
+    ) async throws -> Reading? {
+        guard let entries = open[service] else { return nil }
+        let queues: ServiceQueues = try await scope.queues(of: service)
+        await readRepairs(at: scope.client.location, &report)
+        let kept = withoutDiscarded(entries, of: service, dead: queues.dead, &report)
+        let (expected, missing) = Self.expected(among: kept, in: queues) { scope.isExpected($0, by: service) }
+        earlierEvents[service, default: 0] += kept.count - expected.count
+        open[service] = expected
+        return Reading(service: service, queues: queues, events: expected.map(\.event), missing: missing)
     }
 
     /// Leaves out the events that only seem lost because they are older than their handler. If such an event is queued or
@@ -66,9 +84,13 @@ struct UnhandledEvents {
         return (placed.map(\.0), placed.count { $1 == .missing })
     }
 
-    private static func hint(onEarlierEvents count: Int, of service: String, _ installation: Installation) -> String {
-        "\(service) has not handled \(counted(count, "event")) from before it had a handler for the type. "
-            + "If it needs them, run: " + installation.adapted("orderctl events replay --to \(service) --type <type>")
+    private func addHintOnEarlierEvents(of service: String, to report: inout AuditReport) {
+        guard let count = earlierEvents[service], count > 0 else { return }
+        let replay: String = report.installation.adapted("orderctl events replay --to \(service) --type <type>")
+        report.hints.append(
+            "\(service) has not handled \(counted(count, "event")) from before it had a handler for the type. "
+                + "If it needs them, run: \(replay)"
+        )
     }
 
     /// - Parameter receipt: The state in the event's receipt; nil if it has none.
@@ -86,9 +108,9 @@ struct UnhandledEvents {
 
     private mutating func readReceiptsAgain(
         of service: String,
-        _ scope: AuditScope,
-        _ orders: inout AuditedOrders,
-        _ report: inout AuditReport
+        in scope: AuditScope,
+        orders: inout AuditedOrders,
+        report: inout AuditReport
     ) async throws {
         let entries = open.removeValue(forKey: service) ?? []
         var reader = scope.receipts(of: service, after: entries.first?.previous)
@@ -138,47 +160,44 @@ struct UnhandledEvents {
         return rest
     }
 
-    /// Reports up to `limit` events that were skipped or edited, and returns the others. Each event costs a request.
-    private mutating func explain(
-        _ limit: Int,
-        among events: [LoggedEvent],
-        _ service: String,
-        _ queues: ServiceQueues,
-        _ scope: AuditScope,
-        _ report: inout AuditReport
-    ) async throws -> [LoggedEvent] {
+    /// Reports the events that were skipped or edited. Each event costs a request, so it stops when the missing events
+    /// and the copies are explained.
+    private mutating func removeSkippedAndEdited(
+        from reading: inout Reading,
+        copies: Int,
+        client: ServiceClient,
+        report: inout AuditReport
+    ) async throws {
+        let service: String = reading.service
         var explained: Set<String> = []
-        for event in UnhandledVerdict.candidates(among: events, of: service, in: queues) where explained.count < limit {
+        for event in reading.candidates where explained.count < max(reading.missing, copies) {
             let copy: String? = repairs?.lastCopy(of: event.id, for: service)
-            guard let last = try await scope.client.reports(about: event, of: service, copy: copy).last,
-                let place = PresumedPlace.of(event.id, after: last, in: queues)
+            guard let last = try await client.reports(about: event, of: service, copy: copy).last,
+                let place = PresumedPlace.of(event.id, after: last, in: reading.queues)
             else { continue }
             explained.insert(event.id)
             report.count(at: place, service, event.subject)
             if place != .skipped, let id = last.eventId { editedCopies[service, default: []].insert(id) }
         }
-        return events.filter { !explained.contains($0.id) }
+        reading.events.removeAll { explained.contains($0.id) }
     }
 
-    private func judge(
-        _ events: [LoggedEvent],
-        _ service: String,
-        _ queues: ServiceQueues,
-        _ scope: AuditScope,
-        _ report: inout AuditReport
-    ) async throws {
-        if !queues.skipped.isEmpty {
-            report.notChecked.append("some queues of \(service)")
-            report.notJudged.append(
-                "\(service), because the broker login cannot read \(queues.skipped.joined(separator: " or ")); "
-                    + "events that are there count as missing"
-            )
-        }
-        let candidates = UnhandledVerdict.candidates(among: events, of: service, in: queues)
+    private func noteUnreadQueues(in reading: Reading, report: inout AuditReport) {
+        guard !reading.queues.skipped.isEmpty else { return }
+        let names: String = reading.queues.skipped.joined(separator: " or ")
+        report.notChecked.append("some queues of \(reading.service)")
+        report.notJudged.append(
+            "\(reading.service), because the broker login cannot read \(names); events that are there count as missing"
+        )
+    }
+
+    /// Reads the last outcomes of the events only if the queues have too few messages.
+    private func verdict(on reading: Reading, client: ServiceClient) async throws -> UnhandledVerdict {
+        let candidates: [LoggedEvent] = reading.candidates
         var outcomes: [String: Journey.Entry] = [:]
-        for event in candidates where candidates.count > queues.waiting {
-            outcomes[event.id] = try await scope.client.reports(about: event, of: service).last
+        for event in candidates where candidates.count > reading.queues.waiting {
+            outcomes[event.id] = try await client.reports(about: event, of: reading.service).last
         }
-        UnhandledVerdict(events, of: service, in: queues, lastOutcomes: outcomes).add(to: &report)
+        return UnhandledVerdict(reading.events, of: reading.service, in: reading.queues, lastOutcomes: outcomes)
     }
 }

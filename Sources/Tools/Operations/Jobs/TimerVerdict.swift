@@ -53,12 +53,14 @@ enum TimerVerdict: Equatable {
         let tolerated: Int = readings.allSatisfy(\.coversAllWorkers) ? (readings.count - 1) / 2 : 0
         guard doubts.count <= tolerated else { return doubts.last }
 
-        let current = readings.dropFirst(BrokerStatistics.secondsForReport)
         guard readings.count == BrokerStatistics.secondsUntilCurrent,
-            let unacknowledged = current.compactMap(\.unacknowledged).min()
+            let isConfirmed = BrokerStatistics.confirm(
+                readings.map(\.held),
+                unacknowledged: readings.map(\.unacknowledged)
+            )
         else { return "the broker has not reported how many messages its workers hold" }
-        // A stopping worker is no longer a consumer. If its address is unknown, only the statistics show its messages.
-        guard readings.contains(where: { $0.held.count >= unacknowledged }) else { return unlistedJobs }
+        guard isConfirmed else { return unlistedJobs }
+        let current = readings.dropFirst(BrokerStatistics.secondsForReport)
         return current.contains { $0.betweenQueues == 0 } ? nil : "the broker is moving messages between its queues"
     }
 }
