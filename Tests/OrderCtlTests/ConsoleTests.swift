@@ -111,7 +111,9 @@ struct ConsoleTests {
             let response = HTTPResponse(status: status, headers: [], body: Array(problem.utf8))
             return ServiceClient.error(response, from: "inventory")
         }
-        #expect(error(422) == .refusal("inventory: Invalid\n  quantity: out of range", status: 422))
+        #expect(
+            error(422) == CommandError(.refusedRequest(status: 422), "inventory: Invalid\n  quantity: out of range")
+        )
         #expect(error(503).code == 69 && error(401).code == 78)
         #expect(error(401).message.contains("ORDER_SERVICE_KEY"))
         let options = try LocationOptions.parse(["--order-service", "http://127.0.0.1:1"])

@@ -88,10 +88,13 @@ struct AccessMiddleware: RouterMiddleware {
     private static func status(of error: any Error) -> HTTPResponse.Status {
         switch error {
         case let problem as HTTPProblem: return problem.status
-        case let error as CommandError where error.code == CommandError.negativeResult.code:
-            guard let status = error.status, [400, 409, 422].contains(status) else { return .notFound }
-            return HTTPResponse.Status(code: status)
-        case is CommandError, is any ExplainedError: return .serviceUnavailable
+        case let error as CommandError:
+            return switch error.cause {
+            case .refusedRequest(let status) where [400, 409, 422].contains(status): HTTPResponse.Status(code: status)
+            case .negativeResult, .refusedRequest, .refusedLogin, .missingDeadLetterQueue: .notFound
+            default: .serviceUnavailable
+            }
+        case is any ExplainedError: return .serviceUnavailable
         default: return .internalServerError
         }
     }

@@ -74,7 +74,7 @@ struct DashboardActions: Sendable {
         do {
             result = try await message.resend(to: nil, key: nil, client)
         } catch {
-            guard error.isOutcomeUnknown else { throw error }
+            guard error.cause == .unknownOutcome else { throw error }
             try await pages.store.record(user, "\(action): the outcome is unknown.")
             let command = client.location.installation.adapted(
                 "orderctl message resend \(id) --kind \(kind.rawValue) --key 2"

@@ -101,7 +101,7 @@ package final class Restart: Sendable {
                     requests.takeRequest(id) == nil
                     ? "`orderctl up` continues to replace the workers of \(service); its log shows the result."
                     : "The workers of \(service) were not replaced, and keep running."
-                throw CommandError.interrupted(by: signal, "Interrupted. \(state)\(skippedNote(after: service))")
+                throw CommandError(.interrupted(signal: signal), "Interrupted. \(state)\(skippedNote(after: service))")
             }
             try await Task.sleep(for: .milliseconds(100))
         }

@@ -120,10 +120,7 @@ package enum Backup {
                 let letters = try await deadLetters(of: part.name, at: system.location)
                 try folder.deadLetters.append(letters)
                 manifest.services[index].deadLetters = letters.count
-            } catch let error as CommandError where error.code == ExitCode.settings.rawValue {
-                guard case .deletes = await DeliveryLimit.of("\(part.name).dead", at: system.location) else {
-                    throw error
-                }
+            } catch let error as CommandError where error.cause == .deliveryLimit {
                 Progress.note(error.message)
                 (manifest.services[index].deadLetters, manifest.services[index].deadLettersUnread) = (0, true)
             } catch let error as QueueReader.Unavailable {

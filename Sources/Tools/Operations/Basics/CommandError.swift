@@ -2,48 +2,60 @@ import ServiceKit
 
 /// Ends a command: `orderctl` prints the message and exits with the code.
 package struct CommandError: Error, Equatable, CustomStringConvertible {
-    package let code: Int32
+    package enum Cause: Equatable, Sendable {
+        /// A check found a problem, or the requested object does not exist.
+        case negativeResult
+        /// A service has refused the request, for example because an order's status prevents a change.
+        case refusedRequest(status: Int)
+        /// The management API refuses the login, because the password is wrong or the login lacks a tag.
+        case refusedLogin
+        case missingDeadLetterQueue
+        case usage
+        /// A required server is unavailable.
+        case unavailable
+        /// The request may have had its effect, and repeating it automatically is not safe.
+        case unknownOutcome
+        case failure
+        case settings
+        /// A service requires an API key, or another one.
+        case refusedKey
+        /// Reading the queue would delete messages.
+        case deliveryLimit
+        case interrupted(signal: Int32)
+    }
+
+    package let cause: Cause
     package let message: String
-    /// The HTTP status, if a service has refused the request.
-    package private(set) var status: Int?
-    /// Whether the effect may have happened. Only a resend sets this.
-    package internal(set) var isOutcomeUnknown: Bool = false
+
+    package init(_ cause: Cause, _ message: String) {
+        self.cause = cause
+        self.message = message
+    }
+
+    /// The exit code. Several causes share one, so branch on ``cause`` instead.
+    package var code: Int32 {
+        switch cause {
+        case .negativeResult, .refusedRequest, .refusedLogin, .missingDeadLetterQueue: 1
+        case .usage: ExitCode.usage.rawValue
+        case .unavailable, .unknownOutcome: ExitCode.unavailable.rawValue
+        case .failure: ExitCode.failure.rawValue
+        case .settings, .refusedKey, .deliveryLimit: ExitCode.settings.rawValue
+        // A shell reports the same for a program that the signal has ended.
+        case .interrupted(let signal): 128 + signal
+        }
+    }
 
     package var description: String { message }
 
     /// The same error, with a further line that says what to do.
-    package func adding(_ remedy: String) -> CommandError { CommandError(code: code, message: "\(message)\n\(remedy)") }
-
-    /// A negative result: a check found a problem, or the requested object does not exist.
-    package static func negativeResult(_ message: String) -> CommandError { CommandError(code: 1, message: message) }
-
-    /// A negative result from a service, for example because an order's status prevents a change.
-    static func refusal(_ message: String, status: Int) -> CommandError {
-        CommandError(code: 1, message: message, status: status)
-    }
+    package func adding(_ remedy: String) -> CommandError { CommandError(cause, "\(message)\n\(remedy)") }
 
     /// A negative result that the command has already printed.
-    package static let negativeResult = CommandError(code: 1, message: "")
+    package static let negativeResult = CommandError(.negativeResult, "")
 
-    package static func usage(_ message: String) -> CommandError {
-        CommandError(code: ExitCode.usage.rawValue, message: message)
-    }
-
-    /// A required server is unavailable.
-    package static func unavailable(_ message: String) -> CommandError {
-        CommandError(code: ExitCode.unavailable.rawValue, message: message)
-    }
-
-    package static func failure(_ message: String) -> CommandError {
-        CommandError(code: ServiceKit.ExitCode.failure.rawValue, message: message)
-    }
-
-    /// Has the exit code that a shell reports for a program that this signal has ended.
-    package static func interrupted(by signal: Int32, _ message: String) -> CommandError {
-        CommandError(code: 128 + signal, message: message)
-    }
-
-    package static func settings(_ message: String) -> CommandError {
-        CommandError(code: ExitCode.settings.rawValue, message: message)
-    }
+    package static func negativeResult(_ message: String) -> CommandError { CommandError(.negativeResult, message) }
+    package static func usage(_ message: String) -> CommandError { CommandError(.usage, message) }
+    package static func unavailable(_ message: String) -> CommandError { CommandError(.unavailable, message) }
+    package static func failure(_ message: String) -> CommandError { CommandError(.failure, message) }
+    package static func settings(_ message: String) -> CommandError { CommandError(.settings, message) }
 }

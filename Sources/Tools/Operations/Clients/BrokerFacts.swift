@@ -136,7 +136,7 @@ package struct BrokerFacts: Sendable {
             do throws(CommandError) {
                 return try await api.get(Value.self, path)
             } catch {
-                guard error.isRefusedLogin else { throw error }
+                guard error.cause == .refusedLogin else { throw error }
                 skipped.insert(part)
                 return nil
             }

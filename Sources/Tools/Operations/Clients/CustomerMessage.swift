@@ -86,14 +86,12 @@ extension CustomerMessage {
         do {
             response = try await client.send("POST", "/messages", to: Self.service, body: body, timeout: .seconds(60))
         } catch {
-            var unknown = error.adding("The message may have been sent. Repeat the command: it sends no second copy.")
-            unknown.isOutcomeUnknown = true
-            throw unknown
+            throw CommandError(.unknownOutcome, error.message)
+                .adding("The message may have been sent. Repeat the command: it sends no second copy.")
         }
         guard response.status == 200, let result = try? JSONValue(response.body) else {
-            var error: CommandError = ServiceClient.error(response, from: Self.service)
-            error.isOutcomeUnknown = response.status == 504
-            throw error
+            let error: CommandError = ServiceClient.error(response, from: Self.service)
+            throw response.status == 504 ? CommandError(.unknownOutcome, error.message) : error
         }
         return Resent(json: result)
     }

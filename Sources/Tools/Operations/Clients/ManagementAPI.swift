@@ -109,7 +109,8 @@ package struct ManagementAPI: Sendable {
             Self.timeouts.withLock { $0[url] = nil }
             switch response.status {
             case 200, 404: return response
-            case 401, 403: throw .negativeResult("The management API at \(url) refuses the login of \(endpoint.user).")
+            case 401, 403:
+                throw CommandError(.refusedLogin, "The management API at \(url) refuses the login of \(endpoint.user).")
             default: failure = .unavailable("The management API at \(url) returned status \(response.status).")
             }
         }
@@ -126,7 +127,4 @@ extension CommandError {
     static let lavinMQ: CommandError = .settings(
         "The broker is LavinMQ, but only RabbitMQ is supported: LavinMQ has no quorum queues, and can drop a due retry."
     )
-
-    /// For an error of ``ManagementAPI``: whether the password is wrong, or the login lacks a tag.
-    var isRefusedLogin: Bool { code == CommandError.negativeResult.code }
 }

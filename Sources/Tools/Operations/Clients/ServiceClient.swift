@@ -130,7 +130,7 @@ package struct ServiceClient: Sendable {
                 guard [429, 502, 503, 504].contains(response.status), !isLast else { return response }
                 delay = max(delay, min(response.retryAfter ?? .zero, .seconds(5)))
             } catch {
-                guard error.code == ExitCode.unavailable.rawValue, !isLast else { throw error }
+                guard error.cause == .unavailable, !isLast else { throw error }
             }
             try? await Task.sleep(for: delay)
         }
@@ -255,9 +255,12 @@ package struct ServiceClient: Sendable {
         let text = ([summary] + fields).joined(separator: "\n  ")
         return switch response.status {
         case 401, 403:
-            .settings("\(service) requires an API key that permits this: \(Installation.adviceOnKey). (\(text))")
+            CommandError(
+                .refusedKey,
+                "\(service) requires an API key that permits this: \(Installation.adviceOnKey). (\(text))"
+            )
         case 421, 429, 500...: .unavailable("\(service): \(text)")
-        default: .refusal("\(service): \(text)", status: response.status)
+        default: CommandError(.refusedRequest(status: response.status), "\(service): \(text)")
         }
     }
 }

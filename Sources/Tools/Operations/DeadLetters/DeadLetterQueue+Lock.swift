@@ -79,7 +79,8 @@ extension DeadLetterQueue {
         case .harmless: break
         case .unknown: queue.hasUnknownLimit = true
         case .deletes(let cause, let remedy):
-            throw CommandError.settings(
+            throw CommandError(
+                .deliveryLimit,
                 "\(service).dead was not read: \(cause), so reading would delete dead letters. \(remedy)"
             )
         }

@@ -29,7 +29,7 @@ extension AwaitedTypes {
             listed = try await client.eventTypes(of: OrderEvents.orderService, timeout: .seconds(5)).listed ?? []
         } catch {
             // Another check reports an order service that does not respond.
-            guard error.code != ExitCode.unavailable.rawValue else { return [] }
+            guard error.cause != .unavailable else { return [] }
             let detail = "not compared with the workers' types: \(error)"
             return [.warning("event.types", detail, "export ORDER_SERVICE_KEY=…  # a key with the scope admin")]
         }

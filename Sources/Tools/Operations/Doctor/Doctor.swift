@@ -87,11 +87,11 @@ package struct Doctor {
                         )
                     ], [], [:]
                 )
-            } else if let refusal, refusal.advice != .giveUp, !error.isRefusedLogin {
+            } else if let refusal, refusal.advice != .giveUp, error.cause != .refusedLogin {
                 // The broker does not respond either, so the plugin is not the cause.
                 let remedy: String = LoginChecks.remedy(for: refusal, at: endpoint)
                 findings = [.problem("management API", "is unavailable, too", remedy)]
-            } else if !error.isRefusedLogin {
+            } else if error.cause != .refusedLogin {
                 let remedy = "rabbitmq-plugins enable rabbitmq_management  # or set MANAGEMENT_URL"
                 findings = [.problem("management API", error.message, remedy)]
             } else if refusal == nil {

@@ -44,7 +44,7 @@ struct QueueChecks {
                 counts[name] = try await reader.counts(of: name)
                 // Without the API, the retry queues of the settings may not be those of the workers.
                 if counts[name] == nil, expected.contains(name), existing.contains(name),
-                    facts != nil || services.errors.queues?.isRefusedLogin == true || !name.contains(".retry.")
+                    facts != nil || services.errors.queues?.cause == .refusedLogin || !name.contains(".retry.")
                 {
                     findings.problem("queue \(name)", "is missing", "orderctl topology apply")
                 }

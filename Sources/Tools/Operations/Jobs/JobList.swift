@@ -205,9 +205,9 @@ package struct JobList: Sendable {
             jobs = stored.jobs
         } catch {
             guard service.hasTimers else { return }
-            let isOld: Bool = error.code == CommandError.negativeResult.code
+            let lacksRoute: Bool = error.cause == .refusedRequest(status: 404)
             notes.append(
-                "\(name): its timers are unknown\(isOld ? ", because they need a worker of 1.4.0 or later" : ""). \(error)"
+                "\(name): its timers are unknown\(lacksRoute ? ", because they need a worker of 1.4.0 or later" : ""). \(error)"
             )
         }
         for (index, job) in jobs.enumerated() where job.isRepeating == true {

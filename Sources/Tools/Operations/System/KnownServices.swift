@@ -26,7 +26,7 @@ package struct KnownServices: Sendable {
     /// new system declares their queues, but no retry queues.
     package var neverStarted: Set<String> {
         // Without the records, that is unknown; but an order service that is down is the problem to report first.
-        let isDown: Bool = errors.records?.code == ExitCode.unavailable.rawValue
+        let isDown: Bool = errors.records?.cause == .unavailable
         guard !client.location.isUp, errors.records == nil || isDown else { return [] }
         return Set(StandardService.names).subtracting(records.keys).subtracting(addressed)
             .filter { service in !queues.contains { $0.hasPrefix("\(service).retry.") } }

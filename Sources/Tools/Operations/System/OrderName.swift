@@ -55,7 +55,7 @@ package struct OrderName: Sendable {
             let name = try await OrderName(text, client).existing()
             guard let id = UUIDv7(try name.onlySubject()) else { throw name.unknown }
             return id
-        } catch let error as CommandError where error.code == ExitCode.settings.rawValue {
+        } catch let error as CommandError where error.cause == .refusedKey {
             // The key may still permit the command, so `ship` goes on with its other orders.
             throw CommandError.negativeResult(
                 "Cannot look up the reference \"\(text)\"; give the order's id instead. \(error)"

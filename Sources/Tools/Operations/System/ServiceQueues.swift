@@ -43,7 +43,7 @@ struct ServiceQueues {
             try await QueueReader.with(location, withStatistics: true) { reader in
                 var names: [String] = Array(Set(reader.entries.keys).union([service]))
                 if let error = reader.error {
-                    guard error.isRefusedLogin else { throw error }
+                    guard error.cause == .refusedLogin else { throw error }
                     names = ServiceTopology(service).topology(retry: location.retry).queues.map(\.name)
                     result.skipped.append("the messages that its workers hold (no tag management)")
                 }

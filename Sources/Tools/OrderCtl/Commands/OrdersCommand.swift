@@ -119,7 +119,7 @@ struct OrdersCommand: AsyncParsableCommand {
                 return try await client.orders(filters, after: id, limit: limit)
             } catch {
                 guard id != nil else { throw error }
-                guard error.code == ServiceKit.ExitCode.unavailable.rawValue, ContinuousClock.now < deadline else {
+                guard error.cause == .unavailable, ContinuousClock.now < deadline else {
                     throw error.adding("The output is incomplete.")
                 }
             }

@@ -42,8 +42,9 @@ struct ShipCommand: AsyncParsableCommand {
                 Console.line(location.json ? LogText.escapedJSON(shipped.json.bytes) : "Order \(id) \(text).")
             } catch let error as CommandError {
                 failures.append("\(order): \(error.message)")
-                guard error.code == CommandError.negativeResult.code else {
-                    throw failures.dropLast().reduce(error) { $0.adding($1) }
+                switch error.cause {
+                case .negativeResult, .refusedRequest: continue
+                default: throw failures.dropLast().reduce(error) { $0.adding($1) }
                 }
             }
         }

@@ -34,7 +34,7 @@ struct DeadLetterListOptions: ParsableArguments {
             let mayLackQueue: Bool = known.records[name] == nil && !known.queues.contains("\(name).dead")
             do {
                 listing.queues.append((name, selection.select(try await selection.readAll(from: name), filter)))
-            } catch let error as CommandError where mayLackQueue && error.code == CommandError.negativeResult.code {
+            } catch let error as CommandError where mayLackQueue && error.cause == .missingDeadLetterQueue {
                 continue
             } catch {
                 listing.failures.append("\(name): \((error as? any ExplainedError)?.explanation ?? "\(error)")")

@@ -102,7 +102,8 @@ struct DeadLetterOptions: ParsableArguments {
                 return try await body(queue, location)
             }
         } catch let error as RabbitMQError where error.kind == .refused(.notFound) {
-            throw CommandError.negativeResult(
+            throw CommandError(
+                .missingDeadLetterQueue,
                 "Queue \(service).dead does not exist. Has \(service) ever been started?"
                     + serviceSuggestion(for: service, among: location.servicesWithWorkers)
             )
