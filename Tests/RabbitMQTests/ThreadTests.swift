@@ -2,68 +2,68 @@ import Testing
 
 @testable import RabbitMQ
 
-@Suite("Threads and mailboxes", .timeLimit(.minutes(1)))
+@Suite("Threads and their commands", .timeLimit(.minutes(1)))
 struct ThreadTests {
     @Test("commands are returned once, in their order, up to the capacity")
     func order() {
-        let mailbox = Mailbox<Int>(capacity: 3)
-        #expect((1...4).map { mailbox.offer($0) } == [.accepted, .accepted, .accepted, .full])
-        #expect(mailbox.offer(5, isUrgent: true) == .accepted)
-        #expect(mailbox.takeAll() == [1, 2, 3, 5])
-        #expect(mailbox.takeAll().isEmpty)
-        #expect(mailbox.offer(6) == .accepted)
-        #expect(mailbox.close() == [6])
-        #expect(mailbox.offer(7) == .closed)
+        let buffer = CommandBuffer<Int>(capacity: 3)
+        #expect((1...4).map { buffer.offer($0) } == [.accepted, .accepted, .accepted, .full])
+        #expect(buffer.offer(5, isUrgent: true) == .accepted)
+        #expect(buffer.takeAll() == [1, 2, 3, 5])
+        #expect(buffer.takeAll().isEmpty)
+        #expect(buffer.offer(6) == .accepted)
+        #expect(buffer.close() == [6])
+        #expect(buffer.offer(7) == .closed)
     }
 
     @Test("a command wakes the thread, also if it arrives before the thread sleeps")
     func waking() async throws {
-        let mailbox = Mailbox<Int>(capacity: 1_000)
+        let buffer = CommandBuffer<Int>(capacity: 1_000)
         async let owner: Void = DedicatedThread.run(named: "owner") {
             var sum = 0
             while sum < 4_950 {
-                let wakeup = mailbox.waitForBatch(until: .after(.seconds(20)), minimum: 1)
+                let wakeup = buffer.waitForBatch(until: .after(.seconds(20)), minimum: 1)
                 precondition(wakeup == .raised, "slept through a command")
-                sum += mailbox.takeAll().reduce(0, +)
+                sum += buffer.takeAll().reduce(0, +)
             }
         }
-        for number in 0..<100 { #expect(mailbox.offer(number) == .accepted) }
+        for number in 0..<100 { #expect(buffer.offer(number) == .accepted) }
         try await owner
     }
 
     @Test("a thread that waits for a batch sleeps until the batch is complete")
     func batch() async throws {
-        let mailbox = Mailbox<Int>(capacity: 10)
-        #expect(mailbox.offer(1, canWait: true) == .accepted)
+        let buffer = CommandBuffer<Int>(capacity: 10)
+        #expect(buffer.offer(1, canWait: true) == .accepted)
         async let owner: Void = DedicatedThread.run(named: "owner") {
-            let wakeup = mailbox.waitForBatch(until: .after(.seconds(20)), minimum: 3)
+            let wakeup = buffer.waitForBatch(until: .after(.seconds(20)), minimum: 3)
             precondition(wakeup == .raised, "slept through the batch")
-            precondition(mailbox.takeAll().count == 3, "woken too early")
+            precondition(buffer.takeAll().count == 3, "woken too early")
         }
-        for number in 2...3 { #expect(mailbox.offer(number, canWait: true) == .accepted) }
+        for number in 2...3 { #expect(buffer.offer(number, canWait: true) == .accepted) }
         try await owner
     }
 
     @Test("an incomplete batch is returned after the deadline")
     func incompleteBatch() {
-        let mailbox = Mailbox<Int>(capacity: 10)
-        _ = mailbox.offer(1, canWait: true)
+        let buffer = CommandBuffer<Int>(capacity: 10)
+        _ = buffer.offer(1, canWait: true)
         let deadline = Deadline.after(.microseconds(300))
-        #expect(mailbox.waitForBatch(until: deadline, minimum: 2).isEmpty)
+        #expect(buffer.waitForBatch(until: deadline, minimum: 2).isEmpty)
         #expect(deadline.isPast(at: .now))
-        #expect(mailbox.takeAll() == [1])
+        #expect(buffer.takeAll() == [1])
     }
 
     @Test("a command that cannot wait ends the wait for a batch, or prevents it", arguments: [true, false])
     func urgency(isEarly: Bool) async throws {
-        let mailbox = Mailbox<Int>(capacity: 10)
-        if isEarly { _ = mailbox.offer(1) }
+        let buffer = CommandBuffer<Int>(capacity: 10)
+        if isEarly { _ = buffer.offer(1) }
         async let owner: Void = DedicatedThread.run(named: "owner") {
-            let wakeup = mailbox.waitForBatch(until: .after(.seconds(20)), minimum: 100)
+            let wakeup = buffer.waitForBatch(until: .after(.seconds(20)), minimum: 100)
             precondition(wakeup == .raised, "slept through a command")
-            precondition(mailbox.takeAll() == [1], "woken without a command")
+            precondition(buffer.takeAll() == [1], "woken without a command")
         }
-        if !isEarly { _ = mailbox.offer(1) }
+        if !isEarly { _ = buffer.offer(1) }
         try await owner
     }
 
@@ -97,7 +97,7 @@ struct ThreadTests {
     }
 }
 
-extension Mailbox {
+extension CommandBuffer {
     fileprivate func takeAll() -> [Command] {
         var commands: [Command] = []
         takeAll(into: &commands)

@@ -122,7 +122,7 @@ public final class BrokerAdmin: Service {
 
     /// Settles a delivery.
     public func settle(_ tag: DeliveryTag, _ settlement: Settlement) {
-        _ = connection.mailbox.offer(.channel(.settle(tag, settlement)), isUrgent: true)
+        _ = connection.commands.offer(.channel(.settle(tag, settlement)), isUrgent: true)
     }
 
     /// Whether the connection of the delivery has ended, so that the message is back in its queue.
@@ -155,7 +155,7 @@ public final class BrokerAdmin: Service {
             deadline: deadline,
             reply: reply
         )
-        switch connection.mailbox.offer(.channel(.request(request))) {
+        switch connection.commands.offer(.channel(.request(request))) {
         case .accepted: break
         case .full: request.fail(.busy, "try again later")
         case .closed: request.fail(.shutDown, "the client has stopped")

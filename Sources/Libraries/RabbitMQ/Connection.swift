@@ -122,13 +122,13 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
     private mutating func resolve(_ endpoint: Endpoint) throws(RabbitMQError) -> [SocketAddress] {
         step = (.resolve, "the name resolution of \(endpoint.host)")
         resolution = nil
-        let (mailbox, attempt) = (handle.mailbox, attempt)
+        let (commands, attempt) = (handle.commands, attempt)
         do throws(DedicatedThread.Unavailable) {
             try DedicatedThread.start(named: "amqp:resolve") {
                 let result = Result { () throws(RabbitMQError) in
                     try SocketAddress.resolve(endpoint.host, port: endpoint.port)
                 }
-                _ = mailbox.offer(.resolved(attempt: attempt, result), isUrgent: true)
+                _ = commands.offer(.resolved(attempt: attempt, result), isUrgent: true)
             }
         } catch {
             throw RabbitMQError(.unreachable, during: .resolve, error.description)
@@ -449,10 +449,10 @@ extension Connection {
         // This turn may have completed the last pending work.
         if isOpen, stopDeadline != nil, channel.isIdle { return }
         if isOpen, let minimum = channel.takeReadPause() {
-            _ = handle.mailbox.waitForBatch(until: now.advanced(by: .microseconds(200)), minimum: minimum)
+            _ = handle.commands.waitForBatch(until: now.advanced(by: .microseconds(200)), minimum: minimum)
             return
         }
-        let wakeup = handle.mailbox.waitForBatch(
+        let wakeup = handle.commands.waitForBatch(
             until: hasMoreToWrite ? now : nextDeadline(before: end),
             minimum: channel.wakeThreshold,
             watching: socket?.descriptor,
@@ -467,7 +467,7 @@ extension Connection {
 
     /// - Returns: Whether one of the commands concerned the connection itself.
     private mutating func takeCommands(at now: Deadline) -> Bool {
-        handle.mailbox.takeAll(into: &commands)
+        handle.commands.takeAll(into: &commands)
         var isForConnection = false
         for command in commands {
             switch command {

@@ -15,7 +15,7 @@ final class ConnectionHandle<Channel: BrokerChannel>: Sendable {
     let topology: Topology
     let backoff: Backoff
     let logger: Logger
-    let mailbox: Mailbox<Command>
+    let commands: CommandBuffer<Command>
     private let threadName: String
     private let currentStatus = Mutex(ConnectionStatus.idle)
     private let hasStarted = Mutex(false)
@@ -34,7 +34,7 @@ final class ConnectionHandle<Channel: BrokerChannel>: Sendable {
         self.topology = topology
         self.backoff = backoff
         self.logger = logger
-        mailbox = Mailbox(capacity: 8_192)
+        commands = CommandBuffer(capacity: 8_192)
         threadName = "amqp:\(purpose)"
     }
 
@@ -86,12 +86,12 @@ final class ConnectionHandle<Channel: BrokerChannel>: Sendable {
     /// Ends the client and completes the requests that are still waiting.
     func finish(_ channel: inout Channel) {
         status = .stopped
-        for case .channel(let command) in mailbox.close() { channel.perform(command, at: .now) }
+        for case .channel(let command) in commands.close() { channel.perform(command, at: .now) }
         channel.closed(.stopped)
     }
 
     func stop() {
-        _ = mailbox.offer(.stop, isUrgent: true)
+        _ = commands.offer(.stop, isUrgent: true)
     }
 
     /// The time until the next attempt: none for the next endpoint, and a delay after all of them have failed.

@@ -98,7 +98,7 @@ public final class Consumer: Service {
     /// Settles a delivery, which must happen exactly once; acknowledgements are collected for up to 5 ms.
     public func settle(_ tag: DeliveryTag, _ settlement: Settlement) {
         // The prefetch limits the number of settlements.
-        _ = connection.mailbox.offer(
+        _ = connection.commands.offer(
             .channel(.settle(tag, settlement)),
             isUrgent: true,
             canWait: settlement == .acknowledge
@@ -113,7 +113,7 @@ public final class Consumer: Service {
     /// Stops receiving; ``next()`` returns the deliveries that have arrived, which can still be settled, and then
     /// `nil`.
     public func cancel() {
-        _ = connection.mailbox.offer(.channel(.cancel), isUrgent: true)
+        _ = connection.commands.offer(.channel(.cancel), isUrgent: true)
     }
 
     /// Sends the settlements and closes the connection, so that the broker requeues the unsettled messages.

@@ -107,7 +107,7 @@ public final class Publisher: Service {
         }
         let reply = Promise<[PublishOutcome]>()
         let request = PublisherChannel.Request(messages: messages, deadline: deadline, reply: reply)
-        switch connection.mailbox.offer(.channel(.publish(request))) {
+        switch connection.commands.offer(.channel(.publish(request))) {
         case .accepted: break
         case .full: request.complete(.notSent("too many publishes are waiting"))
         case .closed: request.complete(.notSent("the publisher has stopped"))
@@ -144,11 +144,11 @@ public final class Publisher: Service {
     /// Use it if a message is unroutable although the topology contains a queue for it: someone may have deleted the
     /// queue. Messages that wait for a confirm become unknown.
     public func redeclareTopology() {
-        _ = connection.mailbox.offer(.channel(.redeclareTopology))
+        _ = connection.commands.offer(.channel(.redeclareTopology))
     }
 
     /// If the publisher is waiting for its next attempt to connect, it makes that attempt now.
     package func skipBackoff() {
-        _ = connection.mailbox.offer(.skipBackoff)
+        _ = connection.commands.offer(.skipBackoff)
     }
 }

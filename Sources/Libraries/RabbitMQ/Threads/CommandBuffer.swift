@@ -1,6 +1,6 @@
 internal import Synchronization
 
-// One thread owns one connection. Tasks send it commands through a `Mailbox` and wait for a `Promise`, so no task
+// One thread owns one connection. Tasks send it commands through a `CommandBuffer` and wait for a `Promise`, so no task
 // blocks and no two threads use the same connection. The thread must fulfill each promise, at the latest when the
 // task's timeout ends.
 
@@ -8,7 +8,7 @@ internal import Synchronization
 ///
 /// When it is full, a command fails at once. An actor would not do, because its queue of waiting calls would grow without
 /// limit while the broker is slow.
-final class Mailbox<Command: Sendable>: Sendable {
+final class CommandBuffer<Command: Sendable>: Sendable {
     /// The result of an offer; only an accepted command is stored.
     enum Offer: Equatable, Sendable {
         case accepted
@@ -39,7 +39,7 @@ final class Mailbox<Command: Sendable>: Sendable {
 
     /// Offers a command without waiting.
     ///
-    /// `isUrgent` accepts it even if the mailbox is full, for the few commands that must not be lost. With `canWait`, a
+    /// `isUrgent` accepts it even if the buffer is full, for the few commands that must not be lost. With `canWait`, a
     /// thread that waits for a batch sleeps until the batch is complete.
     func offer(_ command: Command, isUrgent: Bool = false, canWait: Bool = false) -> Offer {
         var wakes = false
