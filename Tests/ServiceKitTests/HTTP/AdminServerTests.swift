@@ -1,4 +1,5 @@
 import CoreMetrics
+import FoundationEssentials
 import Hummingbird
 import Logging
 import ServiceLifecycle
@@ -13,8 +14,13 @@ struct AdminServerTests {
     private let metrics = PrometheusRegistry()
     private let quiet = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
 
-    private func server(port: Int?, onListening: @escaping @Sendable (Int) -> Void = { _ in }) -> AdminServer {
+    private func server(
+        host: String = "127.0.0.1",
+        port: Int?,
+        onListening: @escaping @Sendable (Int) -> Void = { _ in }
+    ) -> AdminServer {
         var settings = AdminSettings()
+        settings.host = host
         settings.port = port
         let router = Router(keys: settings.keys, metrics: PrometheusRegistry())
         router.get("/stock") { _, _ in Response.json(Array("[]".utf8)) }
@@ -92,11 +98,18 @@ struct AdminServerTests {
         }
     }
 
-    @Test("with admin.port=off, it only waits for the shutdown")
+    @Test("with admin.port=off, nothing listens, and it waits for the shutdown")
     func off() async throws {
-        let group = ServiceGroup(services: [server(port: nil)], logger: quiet)
+        // No other test uses these addresses. The second server shows how long a start takes.
+        let (ports, port) = AsyncStream.makeStream(of: Int.self)
+        let servers = [server(host: "127.0.77.1", port: nil), server(host: "127.0.77.2", port: 0) { port.yield($0) }]
+        let group = ServiceGroup(services: servers, logger: quiet)
         try await withThrowingTaskGroup { tasks in
             tasks.addTask { try await group.run() }
+            _ = await ports.first { _ in true }
+            // The kernel lists the bytes of an address in reverse order.
+            let sockets = try String(contentsOfFile: "/proc/net/tcp", encoding: .utf8)
+            #expect(sockets.contains(": 024D007F:") && !sockets.contains(": 014D007F:"))
             await group.triggerGracefulShutdown()
             try await tasks.waitForAll()
         }
