@@ -23,7 +23,7 @@ extension ReferenceTests {
 
     @Test("every flag of orderctl that a page names exists, and every variable is explained")
     func orderctl() async throws {
-        let help = try await Self.help().values.joined(separator: " ")
+        let help = try await Self.help("--help-hidden").values.joined(separator: " ")
         let pages = [
             "Reference/Settings", "Reference/orderctl", "Reference/Limits", "Guides/Services", "Guides/Orders",
             "Guides/Tour", "Guides/Production", "Guides/Scaling", "Guides/Troubleshooting", "Guides/Dashboard",
@@ -44,15 +44,15 @@ extension ReferenceTests {
     }
 
     /// The help of each command that has no subcommands, on one line, by its name such as `events list`.
-    private static func help(below command: [String] = []) async throws -> [String: String] {
-        let finished = try await ProgramUnderTest.run("orderctl", command + ["--help"])
+    private static func help(_ flag: String = "--help", below command: [String] = []) async throws -> [String: String] {
+        let finished = try await ProgramUnderTest.run("orderctl", command + [flag])
         #expect(finished.exit == .code(0))
         guard let list = finished.output.split(separator: "SUBCOMMANDS:", maxSplits: 1).dropFirst().first else {
             return [command.joined(separator: " "): finished.output.replacing(/\s+/, with: " ")]
         }
         var all: [String: String] = [:]
         for name in list.matches(of: /\n  ([a-z-]+)\s/) {
-            all.merge(try await help(below: command + [String(name.1)])) { first, _ in first }
+            all.merge(try await help(flag, below: command + [String(name.1)])) { first, _ in first }
         }
         return all
     }
