@@ -1,5 +1,4 @@
 import CoreMetrics
-import FoundationEssentials
 import Hummingbird
 import Logging
 import ServiceLifecycle
@@ -102,13 +101,13 @@ struct AdminServerTests {
     func off() async throws {
         // No other test uses these addresses. The second server shows how long a start takes.
         let (ports, port) = AsyncStream.makeStream(of: Int.self)
-        let servers = [server(host: "127.0.77.1", port: nil), server(host: "127.0.77.2", port: 0) { port.yield($0) }]
-        let group = ServiceGroup(services: servers, logger: quiet)
+        let off = server(host: "127.0.77.1", port: nil) { Issue.record("it listens on port \($0)") }
+        let group = ServiceGroup(services: [off, server(host: "127.0.77.2", port: 0) { port.yield($0) }], logger: quiet)
         try await withThrowingTaskGroup { tasks in
             tasks.addTask { try await group.run() }
             _ = await ports.first { _ in true }
             // The kernel lists the bytes of an address in reverse order.
-            let sockets = try String(contentsOfFile: "/proc/net/tcp", encoding: .utf8)
+            let sockets = try TextFile(path: "/proc/net/tcp", maxMiB: 64).text
             #expect(sockets.contains(": 024D007F:") && !sockets.contains(": 014D007F:"))
             await group.triggerGracefulShutdown()
             try await tasks.waitForAll()
