@@ -156,7 +156,7 @@ struct Inventory: Sendable {
     // MARK: - After a restore
 
     /// After inventory has lost data, an order is sent again with the decision that the other services have already
-    /// received, and that must not change. Returns nil for a new order, and for a reserved one that can be sold again.
+    /// received, and that must not change. Returns nil for a new order, and for a reserved one unless its stock is too low.
     private func followStoredDecision(
         on products: [Order.Product],
         for event: BatchedEvent<Order.Created>,

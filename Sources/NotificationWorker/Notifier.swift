@@ -63,13 +63,17 @@ final class Notifier: Sendable {
     func notify(about event: CustomerEvent, _ context: EventContext) async -> HandlerReport {
         await waitingForDatabase {
             if let report = try await resultWithoutMessage(for: event, eventID: context.eventID) { return report }
+            // The currency is part of the text.
+            guard event.order.currency.isCurrencyCode else {
+                return HandlerReport(.deadLetter("currency must be three capital letters"))
+            }
             let message = composer.message(about: event, eventID: context.eventID)
             let outlet = outlets[message.channel]
             if message.address == nil, message.customerID == nil || outlet.transport.needsAddress {
                 return try await withClaim(message.eventID, for: event) { try await finishWithoutAddress(message, $0) }
             }
-            return try await waitingForClaim {
-                try await waitingForServer(outlet, context) { try await send(message, about: event, through: outlet) }
+            return try await repeatWhileClaimed {
+                try await send(message, about: event, context, through: outlet)
             } then: {
                 await finish(message, $0, through: outlet)
             }
@@ -84,27 +88,30 @@ final class Notifier: Sendable {
         case ended(HandlerReport)
     }
 
-    /// Claims the event and sends its message. Returns the claim if the server has accepted the message.
+    /// Returns the claim if the server has accepted the message.
     private func send(
         _ message: Message,
         about event: CustomerEvent,
+        _ context: EventContext,
         through outlet: Outlet
-    ) async throws -> CallOutcome<Progress> {
+    ) async throws -> Progress {
         let released: CallOutcome<Progress> = .inconclusive(.ended(HandlerReport(.release)))
-        if Task.isShuttingDownGracefully { return released }
-        let progress: Progress = try await claim(message.eventID, for: event)
-        guard case .claimed(let granted) = progress else { return .inconclusive(progress) }
-        if Task.isShuttingDownGracefully {
-            try await claims.release(granted, mayHaveBeenSent: false)
-            return released
+        return try await waitingForServer(outlet, context) {
+            if Task.isShuttingDownGracefully { return released }
+            let progress: Progress = try await claim(message.eventID, for: event)
+            guard case .claimed(let granted) = progress else { return .inconclusive(progress) }
+            if Task.isShuttingDownGracefully {
+                try await claims.release(granted, mayHaveBeenSent: false)
+                return released
+            }
+            let (claim, failure) = await deliver(message, granted, through: outlet)
+            guard let failure else { return .accepted(.claimed(claim)) }
+            count(.failed)
+            // If this fails, too, the claim expires.
+            try? await claims.release(claim, mayHaveBeenSent: failure.mayHaveTakenEffect)
+            // After the drain timeout, the failure says nothing about the server.
+            return Task.isCancelled ? released : .failed(failure)
         }
-        let (claim, failure) = await deliver(message, granted, through: outlet)
-        guard let failure else { return .accepted(.claimed(claim)) }
-        count(.failed)
-        // If this fails, too, the claim expires.
-        try? await claims.release(claim, mayHaveBeenSent: failure.mayHaveTakenEffect)
-        // After the drain timeout, the failure says nothing about the server.
-        return Task.isCancelled ? released : .failed(failure)
     }
 
     /// Each claim reads the receipt, and so finds a duplicate or a cancellation.
@@ -184,7 +191,7 @@ final class Notifier: Sendable {
         counters[outcome]?.increment()
     }
 
-    // MARK: - The three waits
+    // MARK: - Outages, and claims of other workers
 
     /// While the database is unavailable, the event waits, and the work runs again.
     private func waitingForDatabase(_ work: @Sendable () async throws -> HandlerReport) async -> HandlerReport {
@@ -195,7 +202,7 @@ final class Notifier: Sendable {
 
     /// While another delivery of this event, or another message about this order, holds the claim, the work runs again.
     /// That usually takes less than a second; otherwise, the event is postponed.
-    private func waitingForClaim(
+    private func repeatWhileClaimed(
         _ work: () async throws -> Progress,
         then finish: (NotificationClaims.Claim) async throws -> HandlerResult
     ) async throws -> HandlerReport {
@@ -235,12 +242,8 @@ final class Notifier: Sendable {
             count(.skipped)
             return HandlerReport(result)
         }
-        if let reason = event.reasonForNoMessage {
-            return try await withClaim(eventID, for: event) { try await skip($0, because: reason) }
-        }
-        // The currency is part of the text.
-        let isValid: Bool = event.order.currency.isCurrencyCode
-        return isValid ? nil : HandlerReport(.deadLetter("currency must be three capital letters"))
+        guard let reason = event.reasonForNoMessage else { return nil }
+        return try await withClaim(eventID, for: event) { try await skip($0, because: reason) }
     }
 
     private func withClaim(
@@ -248,7 +251,7 @@ final class Notifier: Sendable {
         for event: CustomerEvent,
         _ work: (NotificationClaims.Claim) async throws -> HandlerResult
     ) async throws -> HandlerReport {
-        try await waitingForClaim({ try await claim(eventID, for: event) }, then: work)
+        try await repeatWhileClaimed({ try await claim(eventID, for: event) }, then: work)
     }
 
     private func skip(_ claim: NotificationClaims.Claim, because reason: String) async throws -> HandlerResult {

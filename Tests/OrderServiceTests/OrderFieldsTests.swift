@@ -86,7 +86,7 @@ struct OrderFieldsTests {
         var expected = placed.merging(properties(of: Self.empty).filter { !Self.notPersonal.contains($0.key) }) { $1 }
         let response = try await rig.send(.get, "/orders/\(order.id)")
         let shown = try Order(JSONObject(body: Array(response.body.utf8)))
-        #expect(differences(properties(of: shown), expected) == [], "a response has all but the personal properties")
+        #expect(differences(properties(of: shown), expected) == [], "see writeWithoutPersonalData and notPersonal")
 
         let request = #"{"email":"bo@shop.example","subjects":["\#(order.id)"]}"#
         try #require(
@@ -94,7 +94,7 @@ struct OrderFieldsTests {
         )
         expected["isErased"] = "true"
         let erased = try await copies(of: order, in: rig)
-        #expect(differences(properties(of: erased.event), expected) == [], "see PersonalData.ofOrders")
+        try #require(differences(properties(of: erased.event), expected) == [], "see PersonalData.ofOrders")
         #expect(differences(properties(of: erased.row), expected) == [], "see StoredOrder.textColumns")
     }
 }

@@ -18,7 +18,7 @@ struct OrderSchemaDescriptionTests {
         let properties = try #require(schema["properties"]?.mapping).keys.compactMap(\.string)
         let required = try #require(schema["required"]?.sequence).compactMap(\.string)
         let members = objects.map { Set($0?.object?.members.map(\.name) ?? []) }
-        #expect(Set(members.joined()) == Set(properties + besides), "\(name)")
+        #expect(Set(members.joined()).symmetricDifference(properties + besides) == [], "the schema \(name) differs")
         #expect(members.allSatisfy { $0.isSuperset(of: required) }, "\(name)")
     }
 
@@ -40,6 +40,15 @@ struct OrderSchemaDescriptionTests {
         try expect(orders, match: "Order", in: document, besides: ["event", "journey"])
         try expect(orders.map { $0?.object?["items"]?.array?.first }, match: "Item", in: document)
         #expect(document.contains("enum: [\(OrderStatus.allCases.map(\.rawValue).joined(separator: ", "))]"))
+    }
+
+    @Test("the members that personal=true adds are described")
+    func personal() throws {
+        let order = try Order(JSONObject(body: Array((#"{"id":"","created_at":"","# + Self.basket.dropFirst()).utf8)))
+        let added = try JSONObject(body: JSONWriter.object(order.writePersonalData)).members.map(\.name)
+        let schema = try compose(yaml: APIDescriptions.openAPI)?["components"]?["schemas"]?["ShownOrder"]
+        let properties = try #require(schema?["allOf"]?.sequence?.last?["properties"]?.mapping)
+        #expect(Set(properties.keys.compactMap(\.string)).symmetricDifference(added + ["ignored"]) == [])
     }
 
     @Test("OpenAPI and AsyncAPI state the limits of an order that the service applies")

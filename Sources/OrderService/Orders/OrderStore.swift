@@ -86,7 +86,7 @@ struct OrderStore: Sendable {
 
     private static func place(_ requests: [Request], _ outbox: Outbox, in tx: Transaction) throws -> [Placement] {
         var (keyed, newest) = try KeyedOrder.find(requests.compactMap(\.key?.text), in: tx)
-        var new: [StoredOrder.New] = []
+        var new: [StoredOrder.NewOrder] = []
         let placements: [Placement] = try requests.map { draft, key, traceParent in
             if let key, let earlier = keyed[key.text] { return earlier.placement(of: draft) }
             var order = draft.order

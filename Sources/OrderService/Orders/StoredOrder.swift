@@ -17,7 +17,7 @@ struct StoredOrder: Equatable, Sendable {
 
 extension StoredOrder {
     /// An order that is not stored yet, with the `order.created` that its row refers to.
-    typealias New = (order: Order, event: StoredEvent)
+    typealias NewOrder = (order: Order, event: StoredEvent)
     typealias Column<Source> = (name: String, value: @Sendable (Source) -> any SQLConvertible)
 
     /// The columns with text from the client. An erasure searches and rewrites these.
@@ -32,7 +32,7 @@ extension StoredOrder {
         ("items", { String(decoding: Order.Item.json($0.items), as: UTF8.self) }),
     ]
 
-    private static let otherColumns: [Column<New>] = [
+    private static let otherColumns: [Column<NewOrder>] = [
         ("id", { $0.order.id }),
         ("status", { _ in OrderStatus.accepted.rawValue }),
         ("event_id", { $0.event.id }),
@@ -48,8 +48,8 @@ extension StoredOrder {
     ]
 
     /// The columns that a new row has.
-    private static let columns: [Column<New>] =
-        otherColumns + textColumns.map { name, value in (name, { value($0.order) }) }
+    private static let columns: [Column<NewOrder>] =
+        otherColumns + textColumns.map { column in (column.name, { new in column.value(new.order) }) }
     private static let columnNames: String = columns.map(\.name).joined(separator: ", ")
 
     static let select: SQLStatement = """
@@ -69,7 +69,7 @@ extension StoredOrder {
         return try tx.query(sql: "\(sql: select) WHERE orders.id \(in: ids)").keyed(by: "id", StoredOrder.init)
     }
 
-    static func insert(_ orders: [New], in tx: Transaction) throws {
+    static func insert(_ orders: [NewOrder], in tx: Transaction) throws {
         let rows: [[any SQLConvertible]] = orders.map { new in columns.map { $0.value(new) } }
         try tx.enqueueInsert(sql: "INSERT INTO orders (\(unescaped: columnNames)) \(rows: rows)")
     }

@@ -34,8 +34,12 @@ struct WorkerStart<Settings: Sendable> {
             worker: worker,
             logger: logger
         )
-        let services: [(any Service)?] = [leases, firstStart, admin, outbox, deadline, worker]
-        return [DatabaseService(database: database)] + backgroundServices(setup) + services.compactMap(\.self)
+        let services: [(any Service)?] = [
+            DatabaseService(database: database), makeRetention(setup), RecoveryService(breakers: setup.breakers),
+            SharedFile(subscriptions: setup.subscriptions, hasFilter: hasFilter, database: database, logger: logger),
+            leases, firstStart, admin, outbox, deadline, worker,
+        ]
+        return services.compactMap(\.self)
     }
 
     private func openDatabase() async throws -> Database {
@@ -70,6 +74,7 @@ struct WorkerStart<Settings: Sendable> {
             .subscriptions.handled
     }
 
+    /// Runs the service's setup, which also adds its routes, so the API keys are completed first.
     private func registerHandlers(
         database: Database,
         outbox: Outbox,
@@ -82,7 +87,8 @@ struct WorkerStart<Settings: Sendable> {
         }
     }
 
-    /// Returns the values that all workers of the service should share.
+    /// Returns the values that all workers of the service should share. Throws if the service refuses to start beside
+    /// another worker of this machine.
     private func compareWithOtherWorkers(
         _ setup: WorkerSetup,
         in folder: InstanceFolder?
@@ -91,9 +97,8 @@ struct WorkerStart<Settings: Sendable> {
         let values: [String: String] = try await setup.comparedSettings.published(by: setup.database)
         guard let folder, let check = setup.checkLocalWorker else { return values }
         let process: ProcessInfo = .processInfo
-        for worker in await folder.workers(of: service, database: settings.database) {
-            try check(worker, settings.system != nil || process.isContainer || process.isDebianPackage)
-        }
+        let isSupervised: Bool = settings.system != nil || process.isContainer || process.isDebianPackage
+        for worker in await folder.workers(of: service, database: settings.database) { try check(worker, isSupervised) }
         if settings.admin.port != nil { folder.share(values, of: service, database: settings.database) }
         return values
     }
@@ -123,7 +128,7 @@ struct WorkerStart<Settings: Sendable> {
         )
     }
 
-    /// Adds the health checks and the routes that need the worker.
+    /// Completes the health checks and the routes with those parts that need the worker.
     private func makeAdminServer(
         _ setup: WorkerSetup,
         worker: Worker,
@@ -148,24 +153,14 @@ struct WorkerStart<Settings: Sendable> {
         )
     }
 
-    /// Retention, the recovery of circuit breakers, and the check of a shared SQLite file.
-    private func backgroundServices(_ setup: WorkerSetup) -> [any Service] {
-        let retention = DataRetention(
+    private func makeRetention(_ setup: WorkerSetup) -> DataRetention {
+        DataRetention(
             setup.database,
             tables: setup.expiringTables,
             period: settings.retention,
             metrics: context.metrics,
             logger: logger
         )
-        return [
-            retention, RecoveryService(breakers: setup.breakers),
-            SharedFile(
-                subscriptions: setup.subscriptions,
-                hasFilter: hasFilter,
-                database: setup.database,
-                logger: logger
-            ),
-        ]
     }
 }
 

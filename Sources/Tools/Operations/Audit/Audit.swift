@@ -53,11 +53,11 @@ package struct Audit {
         let lastEvent: String? = try await compareEvents(sums)
         try await dropDeleted()
         for service in services {
-            let copies = unmatched.suspects.count { $0.service == service }
+            let receipts = unmatched.suspects.count { $0.service == service }
             try await unlessUnavailable("the unhandled events of \(service)") {
                 try await $0.unhandled.locate(
                     at: service,
-                    copies: copies,
+                    unmatchedReceipts: receipts,
                     in: $0.scope,
                     orders: &$0.orders,
                     report: &$0.report

@@ -30,12 +30,13 @@ struct UnhandledEvents {
         var candidates: [LoggedEvent] { UnhandledVerdict.candidates(among: events, of: service, in: queues) }
     }
 
-    /// Reports each open event of the service. While some seem lost, it waits until the broker's statistics are current.
+    /// Reports each open event of the service. While some seem lost or edited, it waits until the broker's statistics are
+    /// current.
     ///
-    /// - Parameter copies: The number of its receipts without an event, each of which can be that of an edited copy.
+    /// - Parameter unmatchedReceipts: The number of its receipts without an event, each of which can be that of an edited copy.
     mutating func locate(
         at service: String,
-        copies: Int,
+        unmatchedReceipts: Int,
         in scope: AuditScope,
         orders: inout AuditedOrders,
         report: inout AuditReport
@@ -43,18 +44,19 @@ struct UnhandledEvents {
         defer { addHintOnEarlierEvents(of: service, to: &report) }
         var reading: Reading? = try await read(service, in: scope, report: &report)
         for _ in 0..<BrokerStatistics.secondsForAudit {
-            guard let last = reading, last.missing > 0 || copies > 0 else { break }
+            guard let last = reading, last.missing > 0 || unmatchedReceipts > 0 else { break }
             try await Task.sleep(for: .seconds(1))
             try await readReceiptsAgain(of: service, in: scope, orders: &orders, report: &report)
             reading = try await read(service, in: scope, report: &report)
         }
         guard var reading else { return }
-        try await removeSkippedAndEdited(from: &reading, copies: copies, client: scope.client, report: &report)
+        let limit: Int = max(reading.missing, unmatchedReceipts)
+        try await removeSkippedAndEdited(from: &reading, limit: limit, client: scope.client, report: &report)
         noteUnreadQueues(in: reading, report: &report)
         try await verdict(on: reading, client: scope.client).add(to: &report)
     }
 
-    /// Returns nil if all events have a receipt.
+    /// Also removes the open events that are discarded, or older than their handler. Returns nil if all have a receipt.
     private mutating func read(
         _ service: String,
         in scope: AuditScope,
@@ -160,17 +162,16 @@ struct UnhandledEvents {
         return rest
     }
 
-    /// Reports the events that were skipped or edited. Each event costs a request, so it stops when the missing events
-    /// and the copies are explained.
+    /// Reports up to `limit` events that were skipped or edited. Each event costs a request.
     private mutating func removeSkippedAndEdited(
         from reading: inout Reading,
-        copies: Int,
+        limit: Int,
         client: ServiceClient,
         report: inout AuditReport
     ) async throws {
         let service: String = reading.service
         var explained: Set<String> = []
-        for event in reading.candidates where explained.count < max(reading.missing, copies) {
+        for event in reading.candidates where explained.count < limit {
             let copy: String? = repairs?.lastCopy(of: event.id, for: service)
             guard let last = try await client.reports(about: event, of: service, copy: copy).last,
                 let place = PresumedPlace.of(event.id, after: last, in: reading.queues)

@@ -10,14 +10,17 @@ package struct CommandError: Error, Equatable, CustomStringConvertible {
         /// The management API refuses the login, because the password is wrong or the login lacks a tag.
         case refusedLogin
         case missingDeadLetterQueue
+        /// The command line is invalid.
         case usage
         /// A required server is unavailable.
         case unavailable
         /// The request may have had its effect, and repeating it automatically is not safe.
         case unknownOutcome
+        /// An internal error.
         case failure
+        /// A setting, or a file that a setting names, is invalid.
         case settings
-        /// A service requires an API key, or another one.
+        /// The API key is missing, invalid, or lacks a scope.
         case refusedKey
         /// Reading the queue would delete messages.
         case deliveryLimit
