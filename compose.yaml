@@ -430,6 +430,10 @@ services:
       - sh
       - -ec
       - |
+        # An override keeps its own command, or the configuration that it mounts at the image's default path.
+        [ $$# -eq 0 ] || exec alertmanager "$$@"
+        ! grep -q ' /etc/alertmanager' /proc/mounts ||
+          exec alertmanager --config.file=/etc/alertmanager/alertmanager.yml --storage.path=/alertmanager
         # Alertmanager expands no variables, and all services can read Config, so the URL goes into a tmpfs.
         cd /tmp
         printf %s "$$ALERT_WEBHOOK_URL" >alert-webhook-url
@@ -437,6 +441,7 @@ services:
           -e 's|:= "orderctl"|:= "docker compose exec operator orderctl"|' /etc/prometheus/alertmanager.yml >alertmanager.yml
         [ -n "$$ALERT_WEBHOOK_URL" ] || sed -i '/^ *slack_configs: \[/d' alertmanager.yml
         exec alertmanager --config.file=alertmanager.yml --storage.path=/alertmanager --cluster.listen-address=
+      - alertmanager
     environment:
       # A Slack-compatible webhook. If it is empty, nothing is posted.
       ALERT_WEBHOOK_URL: ${ALERT_WEBHOOK_URL:-}
