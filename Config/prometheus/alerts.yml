@@ -155,11 +155,14 @@ groups:
           summary: '{{ $labels.service }}: the oldest event is {{ $value | humanizeDuration }} old'
           action: 'Run `orderctl doctor`, and look for an unavailable server or for retries. If the queue grows, add workers.'
       - alert: NoConsumers
+        # A purge does not end it for a service, which has a queue of dead letters, because its worker is still missing.
         expr: |
           max without (alertname, alertstate, severity) (ALERTS{alertname="NoConsumers",alertstate="firing"})
             * on (vhost, queue) group_left () queue:messages
+            and on (vhost, queue)
+              (queue:messages > 0 or label_replace(queue:messages{queue=~".+[.]dead"}, "queue", "$1", "queue", "(.+)[.]dead"))
             unless on (vhost, queue) rabbitmq_detailed_queue_consumers > 0
-          or
+          or on (vhost, queue)
           rabbitmq_detailed_queue_messages_ready{queue!~".+[.](dead|retry[.].+)"} > 0
             and on (vhost, queue) rabbitmq_detailed_queue_consumers == 0
         for: 5m

@@ -439,6 +439,15 @@ tests:
         expr: &of-queues 'count by (alertname) (ALERTS{alertname=~"DeadLetters|NoConsumers",alertstate="firing"})'
         exp_samples: &both [{ labels: '{alertname="DeadLetters"}', value: 1 }, { labels: '{alertname="NoConsumers"}', value: 1 }]
       - { eval_time: 39m, expr: *of-queues, exp_samples: *both }
+  - name: NoConsumers ends when another application has emptied its own queue without a consumer
+    interval: 1m
+    input_series:
+      - { series: 'rabbitmq_detailed_queue_consumers{vhost="/",queue="nightly"}', values: '0x30' }
+      - { series: 'rabbitmq_detailed_queue_messages_ready{vhost="/",queue="nightly"}', values: &emptied '4x19 0x10' }
+      - { series: 'rabbitmq_detailed_queue_messages{vhost="/",queue="nightly"}', values: *emptied }
+    promql_expr_test:
+      - { eval_time: 19m, expr: *of-queues, exp_samples: [{ labels: '{alertname="NoConsumers"}', value: 1 }] }
+      - { eval_time: 21m, expr: *of-queues, exp_samples: [] }
   - name: two brokers with the same queue each have an alert
     interval: 1m
     input_series:

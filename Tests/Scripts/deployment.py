@@ -1,4 +1,4 @@
-"""Checks compose.yaml and Config/package, without containers and without a build."""
+"""Checks compose.yaml, changed alert rules and Config/package, without containers and without a build."""
 
 import os
 import re
@@ -43,6 +43,38 @@ class Containers(unittest.TestCase):
                 continue
             if any(volume.startswith("./Config") for volume in service.get("volumes", [])):
                 self.assertIn(name, restarted)
+
+    def test_an_override_of_alertmanager_keeps_its_own_command(self):
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (folder / "alertmanager").symlink_to("/bin/echo")
+        entrypoint = [part.replace("$$", "$") for part in self.services["alertmanager"]["entrypoint"]]
+        finished = run(*entrypoint, "--config.file=/own.yml", PATH=f"{folder}:{os.environ['PATH']}")
+        self.assertEqual(finished.stdout, "--config.file=/own.yml\n", finished.stderr)
+
+
+class AlertRules(unittest.TestCase):
+    def test_the_alerts_of_queues_keep_firing_with_a_label_for_routing(self):
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        rules = (ROOT / "Config/prometheus/alerts.yml").read_text(encoding="utf-8")
+        (folder / "alerts.yml").write_text(rules.replace("{ severity:", "{ team: shop, severity:"), encoding="utf-8")
+        series = [("consumers", "a", 0), ("messages_ready", "a", 4), ("messages", "a", 4), ("messages", "a.dead", 1)]
+        case = {
+            "interval": "1m",
+            "input_series": [
+                {"series": f'rabbitmq_detailed_queue_{name}{{vhost="/",queue="{queue}"}}', "values": f"{value}x30"}
+                for name, queue, value in series
+            ],
+            "promql_expr_test": [
+                {
+                    "eval_time": "30m",
+                    "expr": 'count(ALERTS{alertname=~"NoConsumers|DeadLetters",alertstate="firing",team="shop"})',
+                    "exp_samples": [{"labels": "{}", "value": 2}],
+                }
+            ],
+        }
+        (folder / "test.yml").write_text(yaml.dump({"rule_files": ["alerts.yml"], "tests": [case]}), encoding="utf-8")
+        finished = run("promtool", "test", "rules", folder / "test.yml")
+        self.assertEqual(finished.returncode, 0, finished.stdout + finished.stderr)
 
 
 class PackageInNewClone(unittest.TestCase):
