@@ -203,39 +203,56 @@ package struct EventReplay {
             }
             defer { group.cancelAll() }
             return try await BrokerSession.withPublisher(client.location.broker) { publisher in
-                var (position, report) = (start, report)
-                var progress = Progress("events replayed")
-                // Four batches per second.
-                let size = max(1, min(Self.maxBatchSize, rate / 4))
-                var next = ContinuousClock.now
-                while !isInterrupted.load(ordering: .relaxed) {
-                    let page = try await client.events(position.filter, after: position.position, limit: size)
-                    guard let last = page.events.last else {
-                        try await client.deleteReplayPosition(of: to)
-                        report.finished = true
-                        report.total = report.replayed
-                        break
-                    }
-                    try await Task.sleep(until: next)
-                    let start: ContinuousClock.Instant = max(.now, next)
-                    let events = try await select(page.events, repairs, &report)
-                    next = start.advanced(by: .seconds(1) * events.count / rate)
-                    let tooLarge = try await publish(events, publisher)
-                    report.skipped.tooLarge += tooLarge
-                    position.position = last.id
-                    position.replayed += events.count - tooLarge
-                    position.skipped = report.skipped
-                    position.leftAlone = report.leftAlone
-                    // A position would block other replays, although nothing was sent.
-                    if missing == nil || position.replayed > 0 { try await client.store(position, of: to) }
-                    report.record(events)
-                    report.replayed = position.replayed
-                    progress.advance(to: position.replayed)
+                try await replayBatches(from: start, repairs: repairs, report: report, through: publisher) {
+                    isInterrupted.load(ordering: .relaxed)
                 }
-                progress.finish()
-                return report
             }
         }
+    }
+
+    private func replayBatches(
+        from start: ReplayPosition,
+        repairs: RepairHistory?,
+        report: Report,
+        through publisher: Publisher,
+        isInterrupted: () -> Bool
+    ) async throws -> Report {
+        var (position, report) = (start, report)
+        var progress = Progress("events replayed")
+        // Four batches per second.
+        let size = max(1, min(Self.maxBatchSize, rate / 4))
+        var next = ContinuousClock.now
+        do {
+            while !isInterrupted() {
+                let page = try await client.events(position.filter, after: position.position, limit: size)
+                guard let last = page.events.last else {
+                    try await client.deleteReplayPosition(of: to)
+                    report.finished = true
+                    report.total = report.replayed
+                    break
+                }
+                try await Task.sleep(until: next)
+                let start: ContinuousClock.Instant = max(.now, next)
+                let events = try await select(page.events, repairs, &report)
+                next = start.advanced(by: .seconds(1) * events.count / rate)
+                let tooLarge = try await publish(events, publisher)
+                report.skipped.tooLarge += tooLarge
+                position.position = last.id
+                position.replayed += events.count - tooLarge
+                position.skipped = report.skipped
+                position.leftAlone = report.leftAlone
+                // A position would block other replays, although nothing was sent.
+                if missing == nil || position.replayed > 0 { try await client.store(position, of: to) }
+                report.record(events)
+                report.replayed = position.replayed
+                progress.advance(to: position.replayed)
+            }
+        } catch let error as CommandError where position.replayed > 0 {
+            // The order service's error may say that nothing was changed.
+            throw error.adding("Events replayed before that: at least \(position.replayed).")
+        }
+        progress.finish()
+        return report
     }
 
     /// Publishes until the broker has confirmed every event whose size it accepts, and returns the number of the others.
