@@ -39,6 +39,7 @@ struct DoctorRemedyTests {
         let environment = try TestBroker.current().host.environment.merging(settings) { $1 }
         let result = try await ProgramUnderTest.runOrderctl(["doctor"], environment: environment)
         #expect(result.output.contains("sudo systemctl start order-events-inventory@1"), "\(result)")
+        #expect(result.output.contains("sudo journalctl -n 30 -u 'order-events-inventory*'"), "\(result)")
         #expect(!result.output.contains("orderctl up"), "\(result)")
     }
 

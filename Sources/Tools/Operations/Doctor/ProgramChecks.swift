@@ -56,7 +56,7 @@ struct ProgramChecks {
                 if location.isUp {
                     "orderctl scale  # shows the workers that run;"
                 } else if ProcessInfo.processInfo.isDebianPackage {
-                    "sudo systemctl start order-events-\(unit)  #"
+                    "sudo systemctl start order-events-\(unit)  # if it ends again, run \(Self.logCommand(for: service));"
                 } else {
                     "orderctl up  #"
                 }
@@ -73,6 +73,11 @@ struct ProgramChecks {
         )
     }
 
+    /// For the Debian package. The pattern matches all workers of a service.
+    private static func logCommand(for service: String) -> String {
+        "sudo journalctl -n 30 -u 'order-events-\(service)*'"
+    }
+
     private func notReady(
         _ response: HTTPResponse,
         of service: String,
@@ -84,10 +89,12 @@ struct ProgramChecks {
         let instance: String = location.instance(of: service, at: address)
         guard !outages.isEmpty else {
             let cause: String = others.isEmpty ? "status \(response.status)" : others.joined(separator: "; ")
+            let log: String =
+                location.installation == .debianPackage ? Self.logCommand(for: service) : "the log of \(instance)"
             return .problem(
                 check,
                 "not ready: \(cause)",
-                "orderctl doctor  # after you have removed the cause; see the log of \(instance)"
+                "orderctl doctor  # after you have removed the cause; see \(log)"
             )
         }
         let causes: [String] = others + outages + [running.lastFailure].compactMap(\.self)
