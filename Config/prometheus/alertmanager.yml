@@ -12,16 +12,16 @@
 
 route:
   receiver: operator
-  group_by: [alertname]
+  # In a shared group, a new warning about one service would repeat the "Resolved" of another.
+  group_by: [alertname, queue, service, transport]
   group_wait: 30s
   group_interval: 1m
   repeat_interval: 4h
   routes:
-    # These alerts end after a fixed time, even without a repair. With a group of its own and a short interval, an alert
-    # that ends and fires again sends a new message.
+    # These alerts end after a fixed time, even without a repair. With a short interval, an alert that ends and fires again
+    # sends a new message.
     - matchers: ['alertname =~ "NewDeadLetters|PoisonMessage"']
       receiver: operator-without-resolved
-      group_by: [alertname, queue, service]
       group_interval: 10s
     # NoConsumers replaces NoWorker when events arrive, which must not look like a repair.
     - matchers: ['alertname =~ "NoWorker|NoConsumers"']

@@ -63,7 +63,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: 'No order service responds'
-          action: 'Read its log, and start it again. No accepted order is lost. If it runs, Prometheus may lack its API key.'
+          action: 'Run `orderctl doctor`, which shows how to start it. No accepted order is lost. If it is ready, Prometheus may lack its API key.'
       - alert: OrderDatabaseFailing
         # The order service writes every second, also without orders. A single error is too old before `for` has passed.
         expr: |
@@ -145,7 +145,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: 'The dashboard does not respond'
-          action: 'Read its log, and start it again. Until then, missing events, lost timers and unshipped orders raise no alert.'
+          action: 'Read its log, and start it again; with the Debian package, its unit is order-events-dashboard. Until then, missing events, lost timers and unshipped orders raise no alert.'
 
       - alert: EventsHandledLate
         expr: max by (service) (worker_oldest_event_seconds) > 60
@@ -246,7 +246,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: 'RabbitMQ has a memory or disk alarm and accepts no messages'
-          action: 'Free up disk space, or drain the queues. Until then, events wait in the outbox.'
+          action: 'Run `orderctl doctor`, which names the alarm and its repair. Until then, events wait in the outbox.'
       - alert: BrokerNodeDown
         # With DNS discovery, a node that is down also disappears from the targets.
         expr: |
@@ -256,7 +256,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: 'RabbitMQ nodes that do not respond: {{ $value }}'
-          action: "Read the node's log, and start it again. Without a broker, orders are accepted, but not processed."
+          action: 'Run `orderctl doctor`, which shows how to start it. Without a broker, orders are accepted, but not processed.'
       - alert: BrokerDiskFillsUp
         # The forecast needs samples that are at least three hours old.
         expr: |

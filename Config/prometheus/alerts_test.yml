@@ -45,7 +45,7 @@ tests:
           - exp_labels: { severity: critical }
             exp_annotations:
               summary: 'No order service responds'
-              action: 'Read its log, and start it again. No accepted order is lost. If it runs, Prometheus may lack its API key.'
+              action: 'Run `orderctl doctor`, which shows how to start it. No accepted order is lost. If it is ready, Prometheus may lack its API key.'
       - { eval_time: 20m, alertname: OrderServiceDown, exp_alerts: [] }
   - interval: 1m
     input_series:
@@ -132,7 +132,7 @@ tests:
           - exp_labels: { severity: critical, instance: a }
             exp_annotations:
               summary: 'RabbitMQ has a memory or disk alarm and accepts no messages'
-              action: 'Free up disk space, or drain the queues. Until then, events wait in the outbox.'
+              action: 'Run `orderctl doctor`, which names the alarm and its repair. Until then, events wait in the outbox.'
       - { eval_time: 20m, alertname: BrokerBlocksPublishers, exp_alerts: [] }
   - interval: 1m
     input_series:
@@ -205,7 +205,7 @@ tests:
           - exp_labels: { severity: critical }
             exp_annotations:
               summary: 'RabbitMQ nodes that do not respond: 1'
-              action: "Read the node's log, and start it again. Without a broker, orders are accepted, but not processed."
+              action: 'Run `orderctl doctor`, which shows how to start it. Without a broker, orders are accepted, but not processed.'
       - { eval_time: 25m, alertname: BrokerNodeDown, exp_alerts: [] }
       - { eval_time: 40m, alertname: BrokerNodeDown, exp_alerts: *one-node }
       - { eval_time: 55m, alertname: BrokerNodeDown, exp_alerts: [] }
@@ -334,7 +334,7 @@ tests:
           - exp_labels: { severity: warning }
             exp_annotations:
               summary: 'The dashboard does not respond'
-              action: 'Read its log, and start it again. Until then, missing events, lost timers and unshipped orders raise no alert.'
+              action: 'Read its log, and start it again; with the Debian package, its unit is order-events-dashboard. Until then, missing events, lost timers and unshipped orders raise no alert.'
       - { eval_time: 40m, alertname: DashboardDown, exp_alerts: [] }
   - name: a dashboard that has never run raises no alert
     interval: 1m
