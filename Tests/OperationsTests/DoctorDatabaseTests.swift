@@ -8,7 +8,12 @@ struct DoctorDatabaseTests {
     private func findings(_ ages: [String: Double], check: String = "inventory") -> [Finding] {
         let lines = ages.map { "database_last_error_age_seconds{kind=\"\($0.key)\"} \($0.value)\n" }
         let metrics = MetricSamples("# TYPE database_last_error_age_seconds gauge\nother 1\n" + lines.joined())
-        return Finding.databaseErrors(in: metrics, of: "inventory-worker-2", check: check)
+        return Finding.databaseErrors(
+            in: metrics,
+            of: "inventory-worker-2",
+            log: "the log of inventory-worker-2",
+            check: check
+        )
     }
 
     @Test(

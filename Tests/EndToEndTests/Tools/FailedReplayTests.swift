@@ -14,7 +14,7 @@ struct FailedReplayTests {
             )
             let result = try await system.orderctl("events", "replay", "--to", "analytics")
             #expect(result.exit != .code(0))
-            #expect(result.error.contains("Events replayed before that: at least 2."), "\(result)")
+            #expect(result.error.contains("the replay had sent at least 2 events."), "\(result)")
         }
     }
 }

@@ -5,7 +5,8 @@ extension Finding {
     /// Reports the recent database errors in the metrics of one instance.
     ///
     /// `/health/ready` does not show them if the database responds and only some statements fail.
-    static func databaseErrors(in metrics: MetricSamples, of instance: String, check: String) -> [Finding] {
+    static func databaseErrors(in metrics: MetricSamples, of instance: String, log: String, check: String) -> [Finding]
+    {
         metrics.values(of: "database_last_error_age_seconds", by: "kind").sorted { $0.key < $1.key }
             .compactMap { kind, age in
                 // In a worker, a violated constraint causes a dead letter, which another check reports.
@@ -18,7 +19,7 @@ extension Finding {
                 return .problem(
                     check,
                     "\(instance) had a database error (\(kind)) \(Int(age)) s ago: \(meaning)",
-                    "orderctl doctor  # after you have fixed the cause, which is in the log of \(instance)"
+                    "orderctl doctor  # after you have fixed the cause, which is in \(log)"
                 )
             }
     }

@@ -78,6 +78,11 @@ struct ProgramChecks {
         "sudo journalctl -n 30 -u 'order-events-\(service)*'"
     }
 
+    private func log(of service: String, instance: String) -> String {
+        location.installation == .debianPackage
+            ? "the output of \(Self.logCommand(for: service))" : "the log of \(instance)"
+    }
+
     private func notReady(
         _ response: HTTPResponse,
         of service: String,
@@ -89,12 +94,10 @@ struct ProgramChecks {
         let instance: String = location.instance(of: service, at: address)
         guard !outages.isEmpty else {
             let cause: String = others.isEmpty ? "status \(response.status)" : others.joined(separator: "; ")
-            let log: String =
-                location.installation == .debianPackage ? Self.logCommand(for: service) : "the log of \(instance)"
             return .problem(
                 check,
                 "not ready: \(cause)",
-                "orderctl doctor  # after you have removed the cause; see \(log)"
+                "orderctl doctor  # after you have removed the cause; see \(log(of: service, instance: instance))"
             )
         }
         let causes: [String] = others + outages + [running.lastFailure].compactMap(\.self)
@@ -117,7 +120,12 @@ struct ProgramChecks {
             let detail = "cannot read the metrics of \(instance), so its database errors are unknown"
             return [.warning(check, detail, "curl \(address)/metrics  # if it requires a key, set ORDER_SERVICE_KEY")]
         }
-        return Finding.databaseErrors(in: metrics, of: instance, check: check)
+        return Finding.databaseErrors(
+            in: metrics,
+            of: instance,
+            log: log(of: service, instance: instance),
+            check: check
+        )
             + Finding.oversizedEvents(in: metrics, of: instance, check: check) + Finding.payments(in: metrics)
             + Finding.heldOutbox(in: metrics, of: instance, check: check)
     }

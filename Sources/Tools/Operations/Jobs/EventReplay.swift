@@ -249,7 +249,10 @@ package struct EventReplay {
             }
         } catch let error as CommandError where position.replayed > 0 {
             // The order service's error may say that nothing was changed.
-            throw error.adding("Events replayed before that: at least \(position.replayed).")
+            let sent: String = counted(position.replayed, "event")
+            throw error.adding(
+                "Before this error, the replay had sent at least \(sent). Repeat the command to finish it."
+            )
         }
         progress.finish()
         return report
