@@ -432,7 +432,7 @@ services:
       - |
         # An override keeps its own command, or the configuration that it mounts at the image's default path.
         [ $$# -eq 0 ] || exec alertmanager "$$@"
-        ! grep -q ' /etc/alertmanager' /proc/mounts ||
+        ! grep -Eq ' /etc/alertmanager(/alertmanager.yml)? ' /proc/mounts ||
           exec alertmanager --config.file=/etc/alertmanager/alertmanager.yml --storage.path=/alertmanager
         # Alertmanager expands no variables, and all services can read Config, so the URL goes into a tmpfs.
         cd /tmp

@@ -25,7 +25,7 @@ route:
       group_interval: 10s
     # NoConsumers replaces NoWorker when events arrive, which must not look like a repair.
     - matchers: ['alertname =~ "NoWorker|NoConsumers"']
-      group_by: [vhost]
+      group_by: [vhost, queue]
 
 # If the program that measures them is down, these alerts end without a repair.
 inhibit_rules:
