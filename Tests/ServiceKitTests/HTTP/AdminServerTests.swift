@@ -102,7 +102,10 @@ struct AdminServerTests {
         // No other test uses these addresses. The second server shows how long a start takes.
         let (ports, port) = AsyncStream.makeStream(of: Int.self)
         let off = server(host: "127.0.77.1", port: nil) { Issue.record("it listens on port \($0)") }
-        let group = ServiceGroup(services: [off, server(host: "127.0.77.2", port: 0) { port.yield($0) }], logger: quiet)
+        let group = ServiceGroup(
+            services: [off, server(host: "127.0.77.2", port: 0) { port.yield($0) }],
+            logger: quiet
+        )
         try await withThrowingTaskGroup { tasks in
             tasks.addTask { try await group.run() }
             _ = await ports.first { _ in true }
