@@ -250,9 +250,7 @@ package struct EventReplay {
         } catch let error as CommandError where position.replayed > 0 {
             // The order service's error may say that nothing was changed.
             let sent: String = counted(position.replayed, "event")
-            throw error.adding(
-                "Before this error, the replay had sent at least \(sent). Repeat the command to finish it."
-            )
+            throw error.adding("Before this error, the replay had sent at least \(sent).")
         }
         progress.finish()
         return report
