@@ -86,9 +86,8 @@ groups:
           summary: '1% of the requests to the order service take longer than 0.5 s'
           action: 'An order waits only for a database commit, so check the disk and the connection to PostgreSQL.'
       - alert: EventsNotPublished
-        # Events that are too large have their own alert.
         expr: |
-          (max(outbox_pending{job="order-service"}) - (max(outbox_oversized{job="order-service"}) or vector(0)) > 0
+          (max(outbox_pending{job="order-service"}) > 0
             and sum(increase(outbox_published_total{job="order-service"}[3m])) == 0)
           or max(outbox_pending{job="order-service"}) > 0.5 * max(outbox_limit{job="order-service"})
           or max(last_over_time(outbox_pending{job="order-service"}[1d])) > 0
@@ -155,7 +154,7 @@ groups:
           summary: '{{ $labels.service }}: the oldest event is {{ $value | humanizeDuration }} old'
           action: 'Run `orderctl doctor`, and look for an unavailable server or for retries. If the queue grows, add workers.'
       - alert: NoConsumers
-        # A purge does not end it for a service, which has a queue of dead letters, because its worker is still missing.
+        # After a purge, the worker is still missing, so the alert lasts for a queue that has a `.dead` queue beside it.
         expr: |
           max without (alertname, alertstate, severity) (ALERTS{alertname="NoConsumers",alertstate="firing"})
             * on (vhost, queue) group_left () queue:messages

@@ -310,7 +310,6 @@ tests:
             exp_annotations:
               summary: 'order-service: events that are too large for RabbitMQ: 1'
               action: "Raise `max_message_size` in rabbitmq.conf above the size in the service's log, and restart RabbitMQ."
-      - { eval_time: 25m, alertname: EventsNotPublished, exp_alerts: [] }
       - { eval_time: 30m, alertname: RefundDue, exp_alerts: [] }
       - { eval_time: 33m, alertname: EventTooLarge, exp_alerts: [] }
   - name: a paid order is not shipped, and the dashboard disappears from the targets
@@ -455,7 +454,7 @@ tests:
       - { series: 'rabbitmq_detailed_queue_messages{vhost="/",queue="inventory.dead",instance="shop"}', values: '0x29 1x20' }
     promql_expr_test:
       - { eval_time: 50m, expr: *of-queues, exp_samples: [{ labels: '{alertname="DeadLetters"}', value: 2 }] }
-  - name: the outbox's alert ignores an oversized event that only one instance knows, and outlasts the order service
+  - name: the outbox's alert also fires for an oversized event in an idle shop, and outlasts the order service
     interval: 1m
     input_series:
       - { series: 'up{job="order-service"}', values: '1x19 0x20' }
@@ -465,7 +464,7 @@ tests:
       - { series: 'outbox_oversized{job="order-service",instance="b"}', values: '0x19 stale' }
       - { series: 'outbox_published_total{job="order-service",instance="a"}', values: '0x19 stale' }
     promql_expr_test:
-      - { eval_time: 9m, expr: &of-outbox 'count(ALERTS{alertname="EventsNotPublished"})', exp_samples: [] }
+      - { eval_time: 9m, expr: &of-outbox 'count(ALERTS{alertname="EventsNotPublished"})', exp_samples: [{ labels: '{}', value: 1 }] }
       - { eval_time: 35m, expr: *of-outbox, exp_samples: [{ labels: '{}', value: 1 }] }
   - name: errors with accepted orders in between raise no alert, also if the last one is in a quiet hour
     interval: 1m
