@@ -184,7 +184,7 @@ struct Inventory: Sendable {
         zip(products, lines).filter { $1.level.count == nil }.map(\.0)
     }
 
-    /// If a product was sold as unlimited and has got a count since, the order has taken nothing from that count, so a
+    /// If a product was sold as unlimited and has since been counted, the order has taken nothing from that count, so a
     /// cancellation must not add to it. Returns the other lines.
     private func writeOffUncounted(among lines: [Line], of orderID: String, _ batch: inout StockBatch) -> [Line] {
         let uncounted = Set((batch[reservationOf: orderID]?.uncounted ?? []).map { ExactText($0.sku) })

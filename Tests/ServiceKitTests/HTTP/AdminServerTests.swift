@@ -97,7 +97,7 @@ struct AdminServerTests {
         }
     }
 
-    @Test("with admin.port=off, nothing listens, and it waits for the shutdown")
+    @Test("with admin.port=off, nothing listens, and it waits for the shutdown", .timeLimit(.minutes(1)))
     func off() async throws {
         // No other test uses these addresses. The second server shows how long a start takes.
         let (ports, port) = AsyncStream.makeStream(of: Int.self)
