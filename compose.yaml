@@ -446,8 +446,8 @@ services:
       # A Slack-compatible webhook. If it is empty, nothing is posted.
       ALERT_WEBHOOK_URL: ${ALERT_WEBHOOK_URL:-}
     ports:
-      # Alertmanager has no login.
-      - "127.0.0.1:9093:9093"
+      # Alertmanager has no login. Docker chooses a free port, because the host or an override may already use 9093.
+      - "127.0.0.1::9093"
     tmpfs:
       - /tmp
     volumes:

@@ -44,6 +44,10 @@ class Containers(unittest.TestCase):
             if any(volume.startswith("./Config") for volume in service.get("volumes", [])):
                 self.assertIn(name, restarted)
 
+    def test_alertmanager_stays_on_loopback_and_leaves_its_port_to_an_existing_one(self):
+        address, host_port, _ = self.services["alertmanager"]["ports"][0].split(":")
+        self.assertEqual((address, host_port), ("127.0.0.1", ""))
+
     def test_an_override_of_alertmanager_keeps_its_own_command(self):
         folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
         (folder / "alertmanager").symlink_to("/bin/echo")
