@@ -124,7 +124,8 @@ struct ReplayTests {
             let exit = try await replay.exit()
             if signal == SIGINT {
                 #expect(exit == .code(1))
-                #expect(replay.errorLines.contains { $0.contains("The same command resumes the replay.") })
+                let advice = "The same command resumes the replay. With --restart, it starts over."
+                #expect(replay.errorLines.contains { $0.contains(advice) })
             }
         }
     }

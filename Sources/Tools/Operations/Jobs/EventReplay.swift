@@ -37,6 +37,8 @@ package struct EventReplay {
         package var note: String?
     }
 
+    package static let howToResume: String = "The same command resumes the replay. With --restart, it starts over."
+
     private let to: String
     /// Events per second.
     private let rate: Int
@@ -282,7 +284,7 @@ package struct EventReplay {
             guard let reason = failed.last?.1 else { return tooLarge }
             guard ContinuousClock.now < deadline else {
                 throw CommandError.unavailable(
-                    "The broker did not confirm the events: \(reason). The same command resumes the replay."
+                    "The broker did not confirm the events: \(reason). \(Self.howToResume)"
                 )
             }
             waiting = failed.map(\.0)

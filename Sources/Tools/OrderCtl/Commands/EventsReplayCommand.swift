@@ -69,7 +69,7 @@ struct EventsReplayCommand: AsyncParsableCommand {
         }
         guard dryRun || report.finished else {
             throw CommandError.negativeResult(
-                "Interrupted after \(counted(report.replayed, "event")). The same command resumes the replay."
+                "Interrupted after \(counted(report.replayed, "event")). \(EventReplay.howToResume)"
             )
         }
         guard dryRun || report.skipped.tooLarge == 0 else {
