@@ -1,46 +1,73 @@
 import FoundationEssentials
 import SystemPackage
 import TestSupport
+import Testing
 
 /// An earlier release, whose fixtures are in `Releases`.
-struct Release {
+struct Release: Equatable {
+    /// Oldest first. The comments say what each format has added.
+    static let all: [Release] = [
+        Release(version: "1.0.0", commit: "753b093", format: 1),
+        Release(version: "1.0.0", commit: "3c00dd2", format: 2),  // PostgreSQL
+        Release(version: "1.0.0", commit: "34981c8", format: 3),  // Baskets and backups
+        Release(version: "1.1.0", commit: "cefad8b", format: 4),  // Timers and posted events
+        Release(version: "1.2.0", commit: "a2ebc72", format: 5),  // Payments and service records
+        Release(version: "1.3.0", commit: "3e845a6", format: 6),  // Database ids and pending erasures
+        Release(version: "1.4.0", commit: "608263c5", format: 7),  // Handler leases and job results
+        Release(version: "1.5.0", commit: "e59b0a64", format: 8),  // Service leases
+        Release(version: "1.6.0", commit: "61b14a38", format: 9),  // Canceled jobs
+        Release(version: "1.7.0", commit: "5c6ce64a", format: 9),
+        Release(version: "1.8.0", commit: "80577662", format: 9),
+        Release(version: "1.9.0", commit: "2979d4fa", format: 9),
+    ]
+
     /// The releases that `Tests/Scripts/Scenarios/record.py` has recorded.
-    static let recorded = [Release(name: "3c00dd2")] + withBackups
-    /// The releases that have baskets and backups.
-    static let withBackups = [Release(name: "34981c8")] + withTimers
-    /// The releases that also have timers and posted events.
-    static let withTimers: [Release] = [Release(name: "cefad8b")] + withPayments
-    /// The releases that also have payments and service records.
-    static let withPayments: [Release] = [Release(name: "a2ebc72")] + withErasures
-    /// The releases that also have database ids and pending erasures.
-    static let withErasures: [Release] = [Release(name: "3e845a6")] + withJobResults
-    /// The releases that also have handler leases and job results. The core leaves out 1.5.0, which has the tables of 1.8.0.
-    static let withJobResults: [Release] =
-        [Release(name: "608263c5")] + (isCore ? [] : [Release(name: "e59b0a64")]) + withCanceledJobs
-    /// The releases that also have canceled jobs, and job ids in pending erasures. The core has only the newest, for the same reason.
-    static let withCanceledJobs: [Release] =
-        (isCore ? [] : [Release(name: "61b14a38"), Release(name: "5c6ce64a")]) + [Release(name: "80577662")]
+    static let recorded: [Release] = all.filter { $0.format >= 2 }
 
-    fileprivate static let isCore: Bool = ProcessInfo.processInfo.environment["TEST_SUITES"] == "core"
+    let version: String
+    let commit: String
+    /// Rises if a release stores something new in a database, a queue or a backup.
+    let format: Int
 
-    let name: String
+    var folder: FilePath { PackageLayout.root.appending("Tests/CompatibilityTests/Releases/\(commit)") }
 
-    var folder: FilePath { PackageLayout.root.appending("Tests/CompatibilityTests/Releases/\(name)") }
+    static func at(_ commit: String) throws -> Release {
+        let release = all.first { $0.commit == commit }
+        return try #require(release)
+    }
+
+    /// The first and the newest release of each format, whose databases, queues and backups are kept.
+    ///
+    /// To save time, the core leaves out 1.5.0 and 1.6.0, which have the tables of 1.9.0.
+    static func withData(sinceFormat format: Int) -> [Release] {
+        all.filter { $0.format >= format && $0.isFirstOrNewestOfFormat }.exceptInCore("1.5.0", "1.6.0")
+    }
+
+    /// The oldest and the newest release, because each release was checked against the earlier ones. Also 1.8.0, which was
+    /// the last before the code was restructured.
+    static func withBehavior(sinceFormat format: Int) -> [Release] {
+        let releases = all.filter { $0.format >= format }
+        return releases.filter { $0 == releases.first || $0 == releases.last || $0.version == "1.8.0" }
+    }
 
     /// Runs a function of `Tests/Scripts/Scenarios/compatibility.py`.
     ///
     /// The checks share their code with the recorder, and none with the programs, so they cannot change with them.
     func check(_ function: String) async throws {
-        try await Scenario.run("compatibility", function, name)
+        try await Scenario.run("compatibility", function, commit)
+    }
+
+    private var isFirstOrNewestOfFormat: Bool {
+        let releases = Self.all.filter { $0.format == format }
+        return self == releases.first || self == releases.last
     }
 }
 
 extension [Release] {
-    /// Each release was checked against the earlier ones, so the newest has the behavior of all that are in between.
-    var oldestAndNewest: [Release] { Array(prefix(1)) + suffix(1) }
-
     /// To save time, the core leaves out 1.4.0, whose tables are those of 1.6.0 without `service_leases`.
-    var fewerInCore: [Release] {
-        Release.isCore ? filter { $0.name != "608263c5" } : self
+    var fewerInCore: [Release] { exceptInCore("1.4.0") }
+
+    fileprivate func exceptInCore(_ versions: String...) -> [Release] {
+        ProcessInfo.processInfo.environment["TEST_SUITES"] == "core" ? filter { !versions.contains($0.version) } : self
     }
 }

@@ -5,56 +5,65 @@ import Testing
 struct UpgradeTests {
     @Test(
         "responses, events, metrics, templates, filters and the README's service work as before",
-        arguments: Release.recorded.oldestAndNewest
+        arguments: Release.withBehavior(sinceFormat: 2)
     )
     func behavior(release: Release) async throws {
         try await release.check("same_behavior")
     }
 
-    @Test("orders, idempotency keys, the backlog and dead letters are kept", arguments: Release.recorded)
+    @Test(
+        "orders, idempotency keys, the backlog and dead letters are kept",
+        arguments: Release.withData(sinceFormat: 2)
+    )
     func data(release: Release) async throws {
         try await release.check("data")
     }
 
-    @Test("baskets, cancellations and erasures work as before", arguments: Release.withBackups.oldestAndNewest)
+    @Test("baskets, cancellations and erasures work as before", arguments: Release.withBehavior(sinceFormat: 3))
     func baskets(release: Release) async throws {
         try await release.check("same_baskets")
     }
 
-    @Test("a backup is restored with its orders, stock, dead letters and backlog", arguments: Release.withBackups)
+    @Test(
+        "a backup is restored with its orders, stock, dead letters and backlog",
+        arguments: Release.withData(sinceFormat: 3)
+    )
     func backup(release: Release) async throws {
         try await release.check("backup")
     }
 
     @Test(
         "waiting timers and posted events survive an upgrade and a restore",
-        arguments: Release.withTimers.fewerInCore
+        arguments: Release.withData(sinceFormat: 4).fewerInCore
     )
     func timers(release: Release) async throws {
         try await release.check("timers_and_posted_events")
     }
 
-    @Test("payments and service records survive an upgrade and a restore", arguments: Release.withPayments.fewerInCore)
+    @Test(
+        "payments and service records survive an upgrade and a restore",
+        arguments: Release.withData(sinceFormat: 5).fewerInCore
+    )
     func payments(release: Release) async throws {
         try await release.check("payments_and_services")
     }
 
     @Test(
         "database ids and pending erasures survive an upgrade and a restore",
-        arguments: Release.withErasures.fewerInCore
+        arguments: Release.withData(sinceFormat: 6).fewerInCore
     )
     func erasures(release: Release) async throws {
         try await release.check("pending_erasures")
     }
 
-    @Test("job results and leases survive an upgrade and a restore", arguments: Release.withJobResults)
+    @Test("job results and leases survive an upgrade and a restore", arguments: Release.withData(sinceFormat: 7))
     func jobResults(release: Release) async throws {
         try await release.check("job_results_and_leases")
     }
 
     @Test(
         "canceled jobs and the jobs of pending erasures survive an upgrade and a restore",
-        arguments: Release.withCanceledJobs
+        arguments: Release.withData(sinceFormat: 9)
     )
     func canceledJobs(release: Release) async throws {
         try await release.check("canceled_jobs")
@@ -62,26 +71,26 @@ struct UpgradeTests {
 
     @Test("the sums of odd amounts stay after an upgrade and a restore, and the audit accepts them")
     func oddAmounts() async throws {
-        try await Release(name: "a2ebc72").check("odd_amounts")
+        try await Release.at("a2ebc72").check("odd_amounts")
     }
 
     @Test("unusual inputs that worked in 1.1.0 work, and none is guessed", arguments: ["events", "operations"])
     func unusualInputs(kind: String) async throws {
-        try await Release(name: "a2ebc72").check("unusual_\(kind)")
+        try await Release.at("a2ebc72").check("unusual_\(kind)")
     }
 
     @Test("the databases of the first release, which had only SQLite, are migrated", .sqliteOnly)
     func firstFormat() async throws {
-        try await Release(name: "753b093").check("first_format")
+        try await Release.at("753b093").check("first_format")
     }
 
     @Test("old orders have a status and can be canceled, and a replay corrects the old revenue")
     func oldOrders() async throws {
-        try await Release(name: "3c00dd2").check("old_orders")
+        try await Release.at("3c00dd2").check("old_orders")
     }
 
     @Test("orders whose events and journeys have expired are unknown, and canceling undoes only what was done")
     func expiredOrders() async throws {
-        try await Release(name: "3c00dd2").check("expired_orders")
+        try await Release.at("3c00dd2").check("expired_orders")
     }
 }
