@@ -45,11 +45,14 @@ package struct DeadLetter: Hashable, Sendable {
         return (reason.replacing("_", with: "-"), time)
     }
 
+    /// Scripts select dead letters by a part of this text, so add to it only at the end.
+    package static let deliveryLimitError: String =
+        "redelivered too often without an ack: the worker crashed or lost its connection each time, "
+        + "or it was read with Get messages in the management UI, or it got a nack with requeue"
+
     private static func explanation(of reason: String) -> String {
         switch reason {
-        case "delivery-limit":
-            "redelivered too often without an ack: a nack with requeue, or the worker crashed or lost its connection "
-                + "each time, or it was read with Get messages in the management UI"
+        case "delivery-limit": deliveryLimitError
         case "expired": "it expired in the queue"
         case "rejected": "rejected without a reason, or the copy with the reason exceeded a frame or max_message_size"
         default: "dead-lettered by the broker"
