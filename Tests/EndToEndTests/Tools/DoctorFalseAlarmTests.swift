@@ -82,7 +82,9 @@ struct DoctorFalseAlarmTests {
             _ = try await concurrently(1_001) { _ in
                 try await host.publish("text", to: "inventory.failures", key: "dead")
             }
-            try await expectNotChecked("inventory, because it has more than 1,000 dead letters", shop)
+            let warnings = try await shop.doctor().filter { $0.check == "events" && $0.state != "ok" }
+            #expect(warnings.map(\.detail) == ["not checked: inventory, because it has more than 1,000 dead letters"])
+            #expect(warnings.first?.state == "warning")
         }
     }
 

@@ -17,9 +17,11 @@ extension DeadLetterCache {
 }
 
 extension DeadLetterQueue {
+    static let tooManyToCheck: String = "it has more than 1,000 dead letters"
+
     /// Throws if reading would take long, or could reach a delivery limit.
     func refuseCostlyCheck(count: Int) throws(JobPlaceReader.Unreadable) {
-        if count > 1_000 { throw .init(reason: "it has more than 1,000 dead letters") }
+        if count > 1_000 { throw .init(reason: Self.tooManyToCheck) }
         if hasUnknownLimit { throw .init(reason: "the delivery limit of its dead letters is unknown") }
     }
 }
