@@ -32,6 +32,32 @@ struct NotFoundTests {
         }
     }
 
+    @Test("behind a proxy that passes only some paths, audit names those that it lacks")
+    func proxy() async throws {
+        try await Terminals.run { shop in
+            let service = try await shop.startReady("order-service")
+            let worker = try await shop.startReady("inventory-worker")
+            let settings = try await shop.addresses(of: ["INVENTORY_URL": worker])
+            try await shop.waitForOutcome("done", of: shop.order(), at: "inventory")
+            func audit(alsoPassing paths: [String]) async throws -> FinishedProgram {
+                let arguments = [try await service.address(), "/orders", "/events"] + paths
+                return try await PythonServer.run("some_paths_only", arguments) { proxy in
+                    try await shop.orderctl(
+                        "audit",
+                        "--order-service",
+                        "http://127.0.0.1:\(proxy.port)",
+                        settings: settings
+                    )
+                }
+            }
+            let refused = try await audit(alsoPassing: [])
+            #expect(refused.exit == .code(69))
+            let advice = try #require(refused.error.firstMatch(of: /proxy.*/), "\(refused)").0
+            let repaired = try await audit(alsoPassing: advice.matches(of: /\/[a-z\/]+/).map { String($0.0) })
+            #expect(repaired.exit == .code(0), "\(repaired)")
+        }
+    }
+
     @Test("an export fails if a later page is not found")
     func laterPage() async throws {
         try await Terminals.run { shop in

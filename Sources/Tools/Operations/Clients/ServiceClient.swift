@@ -98,12 +98,14 @@ package struct ServiceClient: Sendable {
         return true
     }
 
-    /// Below a wrong path, every object and every route would seem to be missing.
+    /// Below a wrong path, or behind a proxy that passes only some paths, objects and routes would seem to be missing.
     func checkAddress(of service: String) async throws(CommandError) {
         guard try await send("GET", "/health/live", to: service).status == 404 else { return }
         let addresses: String = addresses(of: service).joined(separator: ", ")
+        let paths = service == OrderEvents.orderService ? "/health/live, /services and /retention" : "/health/live"
         throw .unavailable(
-            "\(service) at \(addresses) returns 404 even for /health/live; correct \(Self.setting(of: service))."
+            "\(service) at \(addresses) returns 404 even for /health/live; correct \(Self.setting(of: service)). "
+                + "If that is the address of a proxy, let it pass all paths, including \(paths)."
         )
     }
 
