@@ -30,6 +30,26 @@ struct DoctorRemedyTests {
         }
     }
 
+    @Test("doctor and audit do not advise retiring inventory, or a service whose worker is frozen")
+    func retirement() async throws {
+        try await Terminals.run { shop in
+            try await shop.startReady("order-service")
+            try await shop.order()
+            let frozen = try await shop.startReady("loyalty-worker", ["RABBITMQ_HEARTBEAT": "2s"])
+            frozen.process.send(SIGSTOP)
+            try await eventually(within: .seconds(60), every: .seconds(1), "the broker has closed its connection") {
+                try await shop.doctor().contains { $0.check == "queue loyalty" }
+            }
+            let doctor = try await shop.orderctl("doctor").output
+            let audit = try await shop.orderctl("audit").output
+            for text in [doctor, audit] {
+                #expect(text.contains("retire notification"))
+                #expect(!text.contains("retire inventory"))
+                #expect(!text.contains("retire loyalty"))
+            }
+        }
+    }
+
     @Test("for the Debian package, doctor advises systemctl")
     func debianPackage() async throws {
         let settings = [

@@ -93,14 +93,21 @@ package struct Audit {
             if isLive || (StandardService.names.contains(service) && known.addressed.contains(service)) {
                 scope.services.append(service)
             } else {
-                let retire: String =
-                    "or, if it is no longer used, delete its queues: "
-                    + report.installation.adapted("orderctl services retire \(service.shellQuoted)")
-                report.leftOut.append("\(service), because \(KnownServices.unreachable(service)), \(retire)")
+                let reason: String = await reasonToLeaveOut(service)
+                report.leftOut.append("\(service), because \(reason)")
                 report.notChecked.append(service)
                 if known.addressed.contains(service) { unresponsive.append(service) }
             }
         }
+    }
+
+    private func reasonToLeaveOut(_ service: String) async -> String {
+        if let address = await client.workersThatTimeOut(of: service, after: .seconds(2)).first {
+            return "none of its workers responds. The one at \(address) may be frozen; restart it"
+        }
+        guard Retirement.isAdvisable(for: service) else { return KnownServices.unreachable(service) }
+        let retire: String = report.installation.adapted("orderctl services retire \(service.shellQuoted)")
+        return "\(KnownServices.unreachable(service)), or, if it is no longer used, delete its queues: \(retire)"
     }
 
     /// Returns the id of the last event.

@@ -65,14 +65,26 @@ extension Finding {
         return [.problem("queue \(queue)", detail, remedy)]
     }
 
-    static func missingWorker(of service: String, waiting: Int, isScalable: Bool) -> Finding {
-        let start: String = isScalable ? "orderctl scale \(service)=1  #" : "orderctl services  # start a worker,"
+    static func missingWorker(of service: String, waiting: Int, isScalable: Bool, mayRetire: Bool) -> Finding {
+        let start: String = isScalable ? "orderctl scale \(service)=1" : "orderctl services  # start a worker"
+        let separator: String = isScalable ? "  # " : ", "
+        let retire = "or remove the service: orderctl services retire \(service.shellQuoted)"
         return Finding(
             check: "queue \(service)",
             state: waiting > 0 ? .problem : .warning,
             detail: waiting > 0
                 ? "\(counted(waiting, "message")), but no consumer" : "no worker is running, so it has no consumer",
-            remedy: "\(start) or remove the service: orderctl services retire \(service.shellQuoted)"
+            remedy: mayRetire ? start + separator + retire : start
+        )
+    }
+
+    /// The broker closes the connection of a frozen worker when its heartbeats stop.
+    static func frozenWorker(of service: String, at address: String, waiting: Int) -> Finding {
+        Finding(
+            check: "queue \(service)",
+            state: waiting > 0 ? .problem : .warning,
+            detail: "\(counted(waiting, "message")), but no consumer; the worker at \(address) may be frozen",
+            remedy: "orderctl doctor  # after you have restarted that worker"
         )
     }
 

@@ -46,7 +46,8 @@ struct OtherQueueChecks {
             state: isFull ? .problem : .warning,
             detail: "\(isFull ? "it is full and" : "when it is full, it") refuses events (reject-publish), so they are "
                 + "published again and again, and later ones stay in the outbox",
-            remedy: "rabbitmqctl delete_queue \(queue.name.shellQuoted)  # or empty it; for debugging, use drop-head"
+            remedy: "rabbitmqctl delete_queue \(queue.name.shellQuoted)  # only if no service needs it; "
+                + "otherwise, raise its limit. For debugging, use drop-head"
         )
     }
 

@@ -80,8 +80,16 @@ struct QueueChecks {
                 findings.append(.idleWorker(of: name, at: address, waiting: waiting))
                 continue
             }
-            let isScalable: Bool = location.scalableServices.contains(name)
-            var finding: Finding = .missingWorker(of: name, waiting: waiting, isScalable: isScalable)
+            if let address = await ServiceClient(location).workersThatTimeOut(of: name, after: .seconds(2)).first {
+                findings.append(.frozenWorker(of: name, at: address, waiting: waiting))
+                continue
+            }
+            var finding: Finding = .missingWorker(
+                of: name,
+                waiting: waiting,
+                isScalable: location.scalableServices.contains(name),
+                mayRetire: Retirement.isAdvisable(for: name)
+            )
             if !expected.contains(name), services.neverStarted.contains(name) { finding.state = .warning }
             findings.append(finding)
         }

@@ -11,6 +11,9 @@ package struct Retirement: Encodable, Sendable {
     package let deletedQueues: [String]
     package let deletedMessages: Int
 
+    /// Whether a tool may suggest it. Without inventory, no order is ever reserved or rejected.
+    static func isAdvisable(for service: String) -> Bool { service != StandardService.inventory.name }
+
     package static func run(
         _ service: String,
         force: Bool,
