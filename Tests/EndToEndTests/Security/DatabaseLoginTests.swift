@@ -95,6 +95,38 @@ struct DatabaseLoginTests {
         #expect(try await read(as: "analytics").error.contains("permission denied for schema inventory"))
     }
 
+    @Test("a container without the logins of the services names the container backup", .broker)
+    func wrongContainer() async throws {
+        try await Terminals.run { shop in
+            let service = try await shop.startReady("order-service")
+            let worker = try await shop.startReady("notification-worker")
+            try await shop.waitForOutcome("done", of: shop.order(), at: "notification")
+            await worker.stop()
+            let url = try #require(shop.databaseURL)
+            var settings = ["ORDER_EVENTS_CONTAINER": "1", "DATABASE_URL": url]
+            let permitted = try await shop.orderctl("backup", "saved", settings: settings)
+            #expect(permitted.exit == .code(0), "\(permitted)")
+
+            let role = try await TestPostgreSQL.shared().createRole()
+            settings["DATABASE_URL"] = url.replacing(/\/\/[^@]*@/, with: "//\(role)@")
+            let backup = try await shop.orderctl("backup", "refused", settings: settings)
+            let cancel = try await shop.orderctl(
+                "jobs",
+                "cancel",
+                "notification",
+                "--type=order.created",
+                "--since=1h",
+                settings: settings
+            )
+            await service.stop()
+            let restore = try await shop.orderctl("restore", "saved", "--force", settings: settings)
+            #expect([backup.exit, cancel.exit, restore.exit] == [.code(78), .code(69), .code(78)])
+            for (run, command) in [(backup, "backup"), (cancel, "jobs cancel"), (restore, "restore")] {
+                #expect(run.error.contains("backup orderctl \(command)") && !run.error.contains("GRANT"), "\(run)")
+            }
+        }
+    }
+
     @Test("the script of a second system on a server changes nothing, unless its roles have a suffix")
     func secondSystem() async throws {
         try await TestPostgreSQL.withServer { server in

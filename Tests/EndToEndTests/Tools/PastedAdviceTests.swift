@@ -67,6 +67,84 @@ struct PastedAdviceTests {
                 text.contains(/sudo kill -KILL [0-9]+ .*systemd restarts it/) && !text.contains("export "),
                 "\(text)"
             )
+            let inContainer = try await shop.orderctl("doctor", settings: Self.containers).output
+            #expect(inContainer.contains(/docker compose up --detach .*EVENT_TYPES=\S+ in .env/), "\(inContainer)")
+        }
+    }
+
+    @Test(
+        "key names the files of the installation and the other clients, and ends with a check",
+        arguments: [
+            ("ORDER_EVENTS_CONTAINER", ["file .env", "FULFILLMENT_KEY", "docker compose up --detach"]),
+            ("ORDER_EVENTS_DEBIAN", ["order-service.env", "remove the entry open", "fulfillment.env", "Prometheus"]),
+        ]
+    )
+    func newKey(variable: String, texts: [String]) async throws {
+        let settings = [variable: "1", "HTTP_PORT": "8123"]
+        let advice = try await ProgramUnderTest.runOrderctl(["key", "--name", "shop"], environment: settings).error
+        for text in texts { #expect(advice.contains(text)) }
+        #expect(!advice.contains("Config/"))
+        #expect(advice.contains("401") && advice.hasSuffix("curl -i http://127.0.0.1:8123/orders"))
+    }
+
+    @Test(
+        "hints and errors have the command of the installation, and JSON keeps orderctl",
+        .sqliteOnly,
+        arguments: [
+            ("ORDER_EVENTS_CONTAINER", "docker compose exec operator orderctl"),
+            ("ORDER_EVENTS_DEBIAN", "sudo order-events-ctl"),
+        ]
+    )
+    func hints(variable: String, program: String) async throws {
+        try await Terminals.run { shop in
+            func output(of command: String) async throws -> String {
+                try await shop.paste("\(variable)=1 orderctl \(command) 2>&1 || true").output
+            }
+            let service = try await shop.startReady("order-service")
+            let worker = try await shop.startReady("inventory-worker")
+            let order = try await shop.order()
+            let hints = [
+                ("backup saved", "events replay --to notification"),
+                ("events replay --to other", "topology apply other"),
+                ("erase --email ann@example.com", "services retire notification"), ("jobs list other", "services"),
+                ("dead-letters list inventory --id \(order)", "dead-letters list inventory --order"),
+            ]
+            for (command, hint) in hints {
+                let text = try await output(of: command)
+                #expect(text.contains("\(program) \(hint)"))
+            }
+            await worker.stop()
+            await service.stop()
+            let text = try await output(of: "restore saved --force")
+            #expect(text.contains("run: \(program) events replay"))
+            let json = try await output(of: "restore saved --force --json")
+            #expect(json.contains("run: orderctl events replay"))
+        }
+    }
+
+    @Test(
+        "doctor says how to restart a broker that runs, but accepts no connections",
+        arguments: [
+            ("ORDER_EVENTS_CONTAINER", "docker compose restart rabbitmq"),
+            ("ORDER_EVENTS_DEBIAN", "sudo systemctl restart rabbitmq-server"),
+        ]
+    )
+    func brokenBroker(variable: String, command: String) async throws {
+        let server = """
+            import os, socket
+            listener = socket.create_server(("127.0.0.1", 0))
+            os.write(1, b"Listening on 127.0.0.1:%d\\n" % listener.getsockname()[1])
+            while True:
+                listener.accept()[0].close()
+            """
+        try await ProgramUnderTest.with(Scenario.systemPython, ["-c", server]) { broker in
+            let url = try await broker.address()
+            let settings = [
+                variable: "1", "RABBITMQ_URL": url.replacing("http", with: "amqp"), "MANAGEMENT_URL": url,
+                "ORDER_SERVICE_URL": url,
+            ]
+            let run = try await ProgramUnderTest.runOrderctl(["doctor"], environment: settings)
+            #expect(run.output.contains("already running, run \(command)"))
         }
     }
 

@@ -28,7 +28,13 @@ package enum Backup {
             }
         }
         let parts = try await Self.parts(of: system)
-        for part in parts { try await part.database?.checkBeforeBackup() }
+        for database in parts.compactMap(\.database) {
+            if let advice = try system.adviceOnContainer(toOpen: database.service, for: "backup /backups/<name>") {
+                // Docker would create the folder for root.
+                throw CommandError.settings(advice).adding("Before the first backup, run: mkdir -p backups")
+            }
+            try await database.checkBeforeBackup()
+        }
         try await checkRelease(of: system)
         let folder = BackupFolder(path: path)
         return try await untilInterrupted("Interrupted; no backup was made.") {
@@ -85,7 +91,8 @@ package enum Backup {
             }
             guard parts.last?.hasQueues == true else {
                 throw CommandError.settings(
-                    "The broker has no queues of the order service; check RABBITMQ_URL, or run `orderctl topology apply`."
+                    "The broker has no queues of the order service; check RABBITMQ_URL, "
+                        + "or run `\(Installation.current.orderctl) topology apply`."
                 )
             }
             return parts

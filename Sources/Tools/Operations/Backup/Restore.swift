@@ -89,7 +89,7 @@ package enum Restore {
             guard database.file == file else {
                 let remedy =
                     file.hasSuffix(".db")
-                    ? "restore it to SQLite, then use `orderctl database copy`"
+                    ? "restore it to SQLite, then use `\(Installation.current.orderctlWithDatabases) database copy`"
                     : "set DATABASE_URL or \(SystemData.variable(of: service.name)) to a PostgreSQL database"
                 throw CommandError.settings("\(file) is from another engine than \(database.location); \(remedy).")
             }
@@ -118,7 +118,12 @@ package enum Restore {
                 "Nothing was restored, because data exists. --force replaces:\(list)\(loss)"
             )
         }
-        for database in databases { try await database.checkBeforeRestore(from: folder) }
+        for database in databases {
+            if let advice = try system.adviceOnContainer(toOpen: database.service, for: "restore /backups/<name>") {
+                throw CommandError.settings(advice)
+            }
+            try await database.checkBeforeRestore(from: folder)
+        }
         if let orders = databases.first(where: { $0.service == OrderEvents.orderService }) {
             try await Self.checkHeartbeat(of: orders)
         }

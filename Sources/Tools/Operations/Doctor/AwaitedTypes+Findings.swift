@@ -53,6 +53,9 @@ extension AwaitedTypes {
     }
 
     private func remedy(listing types: String) -> String {
+        if client.location.installation == .containers {
+            return "docker compose up --detach  # after you have set EVENT_TYPES=\(types.shellQuoted) in .env"
+        }
         guard client.location.installation == .debianPackage else {
             return "export EVENT_TYPES=\(types.shellQuoted)  # or set event.types in order-service.yaml; then restart "
                 + (client.location.isUp ? "`orderctl up`" : "each order service")

@@ -68,7 +68,8 @@ struct BrokerChecks {
             var findings: [Finding] = []
             if !node.running {
                 let remedy =
-                    "sudo systemctl start rabbitmq-server  # on that host, or: rabbitmqctl forget_cluster_node"
+                    "sudo systemctl start rabbitmq-server  # on that host; restart the node if it is already running. "
+                    + "If it is gone for good: rabbitmqctl forget_cluster_node"
                 findings.problem(check, "is down", "\(remedy) \(node.name)")
             } else if node.beingDrained == true {
                 findings.append(

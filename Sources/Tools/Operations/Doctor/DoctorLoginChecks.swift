@@ -1,5 +1,4 @@
 import BrokerNode
-import FoundationEssentials
 import OrderEvents
 import RabbitMQ
 import ServiceKit
@@ -188,9 +187,16 @@ extension LoginChecks {
                 "openssl s_client -connect \(endpoint.host):\(endpoint.port) </dev/null  # shows the certificate; "
                 + "correct amqp:// or amqps:// in RABBITMQ_URL, or RABBITMQ_CA"
         default:
-            let start: String =
-                ProcessInfo.processInfo.isDebianPackage ? "sudo systemctl start rabbitmq-server" : "orderctl up"
-            return "\(start)  # or set RABBITMQ_URL, if the broker is somewhere else"
+            // After a full disk, the broker can keep running although it resets every connection.
+            let (start, restart): (String, String) =
+                switch Installation.current {
+                case .containers: ("orderctl up", "run docker compose restart rabbitmq")
+                case .debianPackage:
+                    ("sudo systemctl start rabbitmq-server", "run sudo systemctl restart rabbitmq-server")
+                case .other: ("orderctl up", "restart it")
+                }
+            return
+                "\(start)  # or set RABBITMQ_URL, if the broker is somewhere else. If it is already running, \(restart)"
         }
     }
 }

@@ -60,7 +60,9 @@ struct ProgramChecks {
                 } else {
                     "orderctl up  #"
                 }
-            return .problem(check, "no response at \(address)", "\(start) or set \(ServiceClient.setting(of: service))")
+            let remedy =
+                "\(start) or set \(ServiceClient.setting(of: service)). If the program is already running, restart it"
+            return .problem(check, "no response at \(address)", remedy)
         }
         let remedy: String =
             location.installation == .debianPackage

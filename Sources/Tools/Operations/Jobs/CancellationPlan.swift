@@ -44,7 +44,9 @@ struct CancellationPlan {
         }
         guard isTimer || stored.handledTypes.map({ $0.contains(type) || $0.contains(HandledTypes.wildcard) }) ?? true
         else {
-            throw .negativeResult("\(service) does not handle \(type); see `orderctl services`.")
+            throw .negativeResult(
+                "\(service) does not handle \(type); see `\(Installation.current.orderctl) services`."
+            )
         }
     }
 

@@ -51,7 +51,7 @@ package struct CancellationReport: Encodable, Sendable {
     private var isEmpty: Bool { count + finished + dead + running.count == 0 }
 
     static func advice(forRunningJob id: String, at service: String) -> String {
-        "If the handler is one of onExternal, use `orderctl jobs fail \(service) --id \(id)`. Otherwise, "
+        "If the handler is one of onExternal, use `\(Installation.current.orderctl) jobs fail \(service) --id \(id)`. Otherwise, "
             + "stop the workers and repeat this command."
     }
 

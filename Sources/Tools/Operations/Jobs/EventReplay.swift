@@ -129,7 +129,8 @@ package struct EventReplay {
 
     private var noQueue: CommandError {
         .negativeResult(
-            "There is no queue \(to). If \(to) is a service, declare its queue: orderctl topology apply \(to)"
+            "There is no queue \(to). If \(to) is a service, declare its queue: "
+                + "\(Installation.current.orderctl) topology apply \(to)"
         )
     }
 

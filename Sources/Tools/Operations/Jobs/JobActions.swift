@@ -129,7 +129,8 @@ package struct JobActions: Sendable {
             throw CommandError.negativeResult(
                 "\(name) is running, and cannot be stopped: its handler is not one of onExternal, or is storing its result."
                     + (job.canCancel == true
-                        ? " For a job that is only waiting, see `orderctl jobs cancel --help`." : "")
+                        ? " For a job that is only waiting, see `\(Installation.current.orderctl) jobs cancel --help`."
+                        : "")
             )
         }
         let warning = "Its writes are not stored, but its effect on another system may still happen."

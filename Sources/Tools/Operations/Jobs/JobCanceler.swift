@@ -28,7 +28,7 @@ package struct JobCanceler {
         if let error = known.errors.records { throw error }
         guard known.warning != nil || known.names.contains(service) else {
             throw CommandError.negativeResult(
-                "There is no service \(service); see `orderctl services`."
+                "There is no service \(service); see `\(Installation.current.orderctl) services`."
                     + serviceSuggestion(for: service, among: known.names)
             )
         }

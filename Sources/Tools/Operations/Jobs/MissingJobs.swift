@@ -52,8 +52,9 @@ final class MissingJobs {
     private func note(onUnknown event: LoggedEvent) -> String {
         let subject: String = event.subject.isEmpty ? "" : " --order=\(event.subject.shellQuoted)"
         return "Event \(event.id) is left alone as unknown: it was dead-lettered, and may have been discarded. To find "
-            + "out, set DASHBOARD_DATABASE to the dashboard's database. To send it anyway, run: orderctl events replay "
-            + "--to \(service)\(subject) --type \(event.type.shellQuoted) --since \(event.time) --until \(event.time)"
+            + "out, set DASHBOARD_DATABASE to the dashboard's database. To send it anyway, run: "
+            + "\(Installation.current.orderctl) events replay --to \(service)\(subject) "
+            + "--type \(event.type.shellQuoted) --since \(event.time) --until \(event.time)"
     }
 
     private func typesWithoutReceipts(_ report: EventTypesReport) throws -> [String] {

@@ -46,7 +46,7 @@ struct RetryQueues {
         try await DeadLetterQueue.withLock(of: service, at: location) { _, reader in
             guard try await reader.counts(of: ServiceTopology(service).queue) != nil else {
                 throw CommandError.negativeResult(
-                    "Queue \(service) does not exist; see `orderctl services`."
+                    "Queue \(service) does not exist; see `\(Installation.current.orderctl) services`."
                         + serviceSuggestion(for: service, among: location.servicesWithWorkers)
                 )
             }

@@ -66,7 +66,8 @@ final class ServiceReceipts {
     @discardableResult
     private func open(after failure: CommandError? = nil) async throws -> JobCancellation {
         if let direct { return direct.cancellation }
-        let location: DatabaseLocation = try SystemData(directory: client.location.namedDirectory).database(of: service)
+        let system = try SystemData(directory: client.location.namedDirectory)
+        let location: DatabaseLocation = try system.database(of: service)
         var problem: String = "\(location) does not have today's table of receipts"
         do {
             if try hasMigrations(location) {
@@ -78,6 +79,9 @@ final class ServiceReceipts {
                 database.close()
             }
         } catch let error as DatabaseError {
+            if isRegistered, let advice = try? system.adviceOnContainer(toOpen: service, for: "jobs cancel …") {
+                throw CommandError.unavailable("No worker of \(service) can cancel jobs. \(advice)")
+            }
             problem = "\(location) cannot be opened (\(error))"
         }
         let remedy: String = "If its database is elsewhere, name it in \(SystemData.variable(of: service))."

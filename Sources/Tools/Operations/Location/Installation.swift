@@ -8,6 +8,26 @@ package enum Installation: Sendable {
     /// `orderctl up`, or programs that were started by hand.
     case other
 
+    /// The installation that has started this process.
+    package static var current: Installation {
+        if ProcessInfo.processInfo.isContainer { return .containers }
+        return ProcessInfo.processInfo.isDebianPackage ? .debianPackage : .other
+    }
+
+    /// What the operator types to run `orderctl`. For a text that is also printed as JSON, use ``adapted(_:)`` instead.
+    package var orderctl: String {
+        switch self {
+        case .containers: "docker compose exec operator orderctl"
+        case .debianPackage: "sudo order-events-ctl"
+        case .other: "orderctl"
+        }
+    }
+
+    /// The same for a command that opens the databases of the services.
+    var orderctlWithDatabases: String {
+        self == .containers ? #"docker compose run --rm --user "$(id -u)" backup orderctl"# : orderctl
+    }
+
     /// Rewrites a command line that begins with `orderctl` or another tool, and the commands in its comment.
     ///
     /// Call this once, and before you join the line with other text, which can contain the same words.
@@ -25,36 +45,20 @@ package enum Installation: Sendable {
     private func replacement(for command: String) -> String {
         switch (self, command) {
         case (.containers, "orderctl up "): "docker compose up --detach "
-        case (.containers, "orderctl "): "docker compose exec operator orderctl "
         case (.containers, "rabbitmqctl "), (.containers, "rabbitmq-queues "): "docker compose exec rabbitmq \(command)"
         case (.containers, "sudo systemctl start rabbitmq-server"): "docker compose --profile cluster up --detach"
         case (.debianPackage, "orderctl up "): "sudo systemctl start order-events.target "
-        case (.debianPackage, "orderctl "): "sudo order-events-ctl "
+        case (_, "orderctl "): "\(orderctl) "
         default: command
         }
     }
 
     /// The file from which the Debian package gives a program its variables.
     static func variablesFile(of program: String) -> String { "/etc/order-events/\(program).env" }
-
-    /// How to give this command an API key. On a machine with the package, `orderctl` itself has none.
-    static var adviceOnKey: String {
-        let process: ProcessInfo = .processInfo
-        if process.isDebianPackage {
-            return "set ORDER_SERVICE_KEY in \(variablesFile(of: "orderctl")), which order-events-ctl reads"
-        }
-        // Only root has /usr/sbin in its PATH.
-        let folders: [Substring] = ["/usr/sbin"] + (process.environment["PATH"] ?? "").split(separator: ":")
-        let hasPackage: Bool = folders.contains { FileManager.default.fileExists(atPath: "\($0)/order-events-ctl") }
-        return "set ORDER_SERVICE_KEY" + (hasPackage ? ", or run `sudo order-events-ctl` in place of `orderctl`" : "")
-    }
 }
 
 extension SystemLocation {
-    package var installation: Installation {
-        if ProcessInfo.processInfo.isContainer { return .containers }
-        return ProcessInfo.processInfo.isDebianPackage && !isUp ? .debianPackage : .other
-    }
+    package var installation: Installation { Installation.current == .debianPackage && isUp ? .other : .current }
 
     /// The command that adds a worker to the running ones.
     func commandToAddWorker(of service: String, running: Int) -> String {

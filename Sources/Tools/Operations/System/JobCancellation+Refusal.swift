@@ -4,7 +4,7 @@ package import ServiceKit
 extension JobCancellation {
     /// Why such jobs must not be canceled; nil if they may. Without a type, only the service is checked.
     package static func refusal(of type: String?, at service: String) -> String? {
-        let remedy: String = "To stop an order, use `orderctl cancel <order>`."
+        let remedy: String = "To stop an order, use `\(Installation.current.orderctl) cancel <order>`."
         if [StandardService.inventory.name, StandardService.analytics.name, OrderEvents.orderService].contains(service)
         {
             return

@@ -78,7 +78,8 @@ package struct KnownServices: Sendable {
         guard let name else { return names }
         guard warning != nil || names.contains(name) || queues.contains(name) else {
             throw .negativeResult(
-                "There is no service \(name); see `orderctl services`." + serviceSuggestion(for: name, among: names)
+                "There is no service \(name); see `\(Installation.current.orderctl) services`."
+                    + serviceSuggestion(for: name, among: names)
             )
         }
         return [name]

@@ -63,6 +63,20 @@ package struct SystemData: Sendable {
         }
     }
 
+    /// Names the container `backup` if this is another one, and its login may not use the service's database.
+    ///
+    /// The error of the database would advise a `GRANT`, which would also open the data to the dashboard.
+    func adviceOnContainer(toOpen service: String, for command: String) throws -> String? {
+        let variable = Self.variable(of: OrderEvents.orderService)
+        let hasServiceLogins = environment[variable] != nil || environment["\(variable)_FILE"] != nil
+        guard location.installation == .containers, !hasServiceLogins,
+            case .postgres(let url, let schema) = try database(of: service),
+            try PostgreSQLCatalog(url: url).deniesAccess(to: schema)
+        else { return nil }
+        return "This container has no login for the database of \(service). Use the container backup:\n"
+            + "  \(location.installation.orderctlWithDatabases) \(command)"
+    }
+
     /// The known services, and others that may have a database, because a backup must not depend on a running order service.
     func possibleServices(_ known: KnownServices) throws -> Set<String> {
         var names = Set(ProgramFolder.own.builtServices() + known.names)

@@ -32,7 +32,8 @@ struct BackupCommand: AsyncParsableCommand {
         if options.json {
             try Console.json(manifest)
         } else {
-            Console.line(([table.text] + manifest.notes + end).joined(separator: "\n"))
+            let notes: [String] = manifest.notes.map(Installation.current.adapted)
+            Console.line(([table.text] + notes + end).joined(separator: "\n"))
         }
         guard gaps.isEmpty else {
             throw CommandError.unavailable(

@@ -124,7 +124,9 @@ struct DeadLettersCommand: AsyncParsableCommand {
                 try await location
                 .withRepair { try await $0.replay(letter, of: service.name, withBody: body) }
             if letter.orderID == nil {
-                Console.error("The copy is a new event; its result: orderctl events show \(copy)")
+                Console.error(
+                    "The copy is a new event; its result: \(Installation.current.orderctl) events show \(copy)"
+                )
             }
             guard !options.location.json else { return try Console.json(["sent": 1]) }
             Console.line("Sent the edited message to \(service.name).")

@@ -41,7 +41,8 @@ struct EraseCommand: AsyncParsableCommand {
         }
         guard dryRun || report.waitingEvents == 0 else {
             let advice: [String] = report.neverStarted.map {
-                "\($0) has never run. Start \($0)-worker, or run `orderctl services retire \($0) --force`, which "
+                "\($0) has never run. Start \($0)-worker, "
+                    + "or run `\(Installation.current.orderctl) services retire \($0) --force`, which "
                     + "deletes its queues with the waiting events of all customers, so that \($0) never handles them."
             }
             let remedy: String =

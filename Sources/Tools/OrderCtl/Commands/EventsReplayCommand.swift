@@ -99,7 +99,8 @@ struct EventsReplayCommand: AsyncParsableCommand {
             Console.line("Left alone: \(counts.joined(separator: ", ")).")
             if report.skipped.edited > 0 {
                 Console.line(
-                    "An edited copy cannot be replayed. Only if `orderctl audit` reports one as missing, send its original with "
+                    "An edited copy cannot be replayed. "
+                        + "Only if `\(Installation.current.orderctl) audit` reports one as missing, send its original with "
                         + "--order, --type and --include-edited, and without --missing."
                 )
             }

@@ -36,7 +36,8 @@ struct JobsGroupsCommand: AsyncParsableCommand {
         for wait in await ServiceLoad.waitsForServers(of: try known.selecting(service), client) { Console.error(wait) }
         if !location.json {
             Console.error(
-                "Dead letters and most jobs that wait for a server are not counted, but purged retries are; see `orderctl doctor`."
+                "Dead letters and most jobs that wait for a server are not counted, but purged retries are; "
+                    + "see `\(Installation.current.orderctl) doctor`."
             )
         }
         for note in retries.notes { Console.error(note) }

@@ -1,5 +1,6 @@
 import ArgumentParser
 import BrokerNode
+import Operations
 import ServiceKit
 
 struct KeyCommand: ParsableCommand {
@@ -33,14 +34,7 @@ struct KeyCommand: ParsableCommand {
         } else {
             Console.line("For the client: Authorization: Bearer \(key)\nFor http.keys:   \(entry)")
             // Scripts read the two lines from standard output.
-            Console.error(
-                """
-
-                The key is not accepted yet. Add its entry to the variable HTTP_KEYS, or to http.keys in Config/order-service.yaml.
-                Then restart Config/run (`orderctl up`), or else the order service. Separate entries with commas. Every client
-                then needs a key, unless the list also has the entry open. For the dashboard, use DASHBOARD_KEYS instead.
-                """
-            )
+            Console.error("\n\(Installation.current.adviceOnNewKey)")
         }
     }
 }

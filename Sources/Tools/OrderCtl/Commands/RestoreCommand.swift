@@ -30,7 +30,8 @@ struct RestoreCommand: AsyncParsableCommand {
         if !table.rows.isEmpty { lines.append(table.text) }
         let start =
             system.hasBrokerSetting ? "Start the services" : "Run `orderctl up --directory \(system.directory)`"
-        lines += report.notes + ["\(start), and enter the deliveries after the backup again."]
+        lines += report.notes.map(Installation.current.adapted)
+        lines.append("\(start), and enter the deliveries after the backup again.")
         Console.line(lines.joined(separator: "\n"))
     }
 }

@@ -50,7 +50,7 @@ struct ShowCommand: AsyncParsableCommand {
         let lines: [String]? = await withTimeout(.seconds(3)) {
             (try? await MissingReports(of: order, client).lines) ?? unknown
         }
-        for line in lines ?? unknown { Console.line("\n\(line)") }
+        for line in lines ?? unknown { Console.line("\n\(Installation.current.adapted(line))") }
     }
 
     /// If several orders have the reference, lists them and throws.
@@ -58,7 +58,9 @@ struct ShowCommand: AsyncParsableCommand {
         let name = try await OrderName(text, client, verifiesID: true)
         let matches = name.orders
         guard let newest = matches.first else {
-            let hint: String = text.contains("@") ? " To search for an address, use `orderctl orders --email`." : ""
+            let hint: String =
+                text.contains("@")
+                ? " To search for an address, use `\(Installation.current.orderctl) orders --email`." : ""
             throw CommandError.negativeResult("Order \(text) does not exist.\(hint)")
         }
         guard matches.count > 1 || name.hasMore else { return newest }

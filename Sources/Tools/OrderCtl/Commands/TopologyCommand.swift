@@ -64,7 +64,9 @@ struct TopologyCommand: AsyncParsableCommand {
         private static func deleteUnusedQueue(_ name: String, of topology: Topology, _ reader: QueueReader) async throws
         {
             guard topology.queues.contains(where: { $0.name == name }) else {
-                throw CommandError.usage("--recreate requires a queue that `orderctl topology show` lists.")
+                throw CommandError.usage(
+                    "--recreate requires a queue that `\(Installation.current.orderctl) topology show` lists."
+                )
             }
             guard let status = try await reader.counts(of: name) else { return }
             // The number of messages does not include those that a consumer holds.

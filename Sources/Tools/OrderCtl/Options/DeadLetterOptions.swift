@@ -68,14 +68,18 @@ struct DeadLetterOptions: ParsableArguments {
         let list: String = "list" + (service.map { " \($0)" } ?? "")
         if let id = id.flatMap({ UUIDv7($0) })?.description, await isOrder(id, among: letters) {
             return Console.error(
-                "\(id) is an order, but --id takes the id of an event. Use --order: orderctl dead-letters \(list) --order \(id)"
+                "\(id) is an order, but --id takes the id of an event. "
+                    + "Use --order: \(Installation.current.orderctl) dead-letters \(list) --order \(id)"
             )
         }
         if let order {
-            Console.error("`orderctl show \(order.shellQuoted)` shows what each service did with the order.")
+            Console.error(
+                "`\(Installation.current.orderctl) show \(order.shellQuoted)` shows what each service did with the order."
+            )
         }
         Console.error(
-            "An event that is running or waits for a retry is not a dead letter; see `orderctl jobs \(list)`."
+            "An event that is running or waits for a retry is not a dead letter; "
+                + "see `\(Installation.current.orderctl) jobs \(list)`."
         )
     }
 
@@ -138,7 +142,7 @@ struct DeadLetterOptions: ParsableArguments {
             Console.line("\(letters.count) would be \(verb).")
         } else {
             Console.line("\(done) \(verb).")
-            if let note, done > 0 { Console.error(note) }
+            if let note, done > 0 { Console.error(Installation.current.adapted(note)) }
         }
         guard failed == 0 else {
             throw CommandError.negativeResult(

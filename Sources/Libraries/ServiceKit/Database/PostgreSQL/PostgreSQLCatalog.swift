@@ -27,6 +27,12 @@ package struct PostgreSQLCatalog {
         try !query("SELECT 1 FROM \(Self.tables) AND nspname = $1 AND relname <> 'schema_migrations'", schema).isEmpty
     }
 
+    /// Whether the schema exists, and the login may not use it.
+    package func deniesAccess(to schema: String) throws(DatabaseError) -> Bool {
+        try !query("SELECT 1 FROM pg_namespace WHERE nspname = $1 AND NOT has_schema_privilege(oid, 'USAGE')", schema)
+            .isEmpty
+    }
+
     /// Whether the login may create tables in the schema, or the schema if it does not exist.
     package func mayCreateTables(in schema: String) throws(DatabaseError) -> Bool {
         let sql = """
