@@ -49,7 +49,8 @@ func systemLibrary(_ name: String, pkgConfig: String, package: String) -> Target
 }
 
 /// A worker can use only the public API of the libraries, like a service in a package of its own. Notification has
-/// `packageAccess` to claim each message between the wait for its server and the call, and webhooks for a spelling hint.
+/// `packageAccess` to claim each message between the wait for its server and the call, inventory for its
+/// `DeliveryBarrier`, and webhooks for the parts of calls, timers and settings that are not public.
 func worker(_ name: String, _ dependencies: [Target.Dependency] = [], packageAccess: Bool = false) -> Target {
     .executableTarget(
         name: name,
@@ -169,7 +170,7 @@ let package = Package(
             ],
             packageAccess: true
         ),
-        worker("InventoryWorker", ["ProductCatalog", "RabbitMQ", hummingbird, logging, metrics]),
+        worker("InventoryWorker", ["ProductCatalog", "RabbitMQ", hummingbird, logging, metrics], packageAccess: true),
         worker("AnalyticsWorker", [hummingbird, logging, metrics]),
         worker("WebhooksWorker", ["Curl", "RabbitMQ"], packageAccess: true),
         worker("LoyaltyWorker"),

@@ -29,6 +29,8 @@ enum InventoryWorker {
         worker.expireOrders(in: "reservations", id: "order_id")
         worker.expireOrders(in: "shipments", id: "order_id")
         let inventory = Inventory(worker)
+        // In a backlog, an order could otherwise be rejected just before a cancellation returns its item.
+        worker.barrier = DeliveryBarrier(Order.Created.eventType, waitsFor: Order.Canceled.eventType)
         // The result sets the status of the order.
         worker.onBatchReportingDurably(Order.Created.self, inventory.reserve)
         worker.onBatch(Order.Canceled.self, inventory.cancel)

@@ -76,10 +76,13 @@ struct WorkerRig: Sendable {
         heartbeat: Duration = .seconds(10),
         filter: String? = nil,
         handlers: [EventHandler]? = nil,
+        barrier: DeliveryBarrier? = nil,
         logger: Logger = quiet
     ) throws -> Worker {
-        Worker(
-            WorkerDefinition(service: service, handlers: handlers ?? [handler.handler]),
+        var definition = WorkerDefinition(service: service, handlers: handlers ?? [handler.handler])
+        definition.barrier = barrier
+        return Worker(
+            definition,
             settings: WorkerSettings(
                 prefetch: prefetch,
                 concurrency: 4,

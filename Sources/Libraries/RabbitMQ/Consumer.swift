@@ -24,25 +24,21 @@ public final class Consumer: Service {
         topology: Topology,
         logger: Logger
     ) {
-        // An event that is published while a binding is missing never reaches this queue, so the check is frequent. It
-        // costs the broker less than a few messages.
-        self.init(
-            settings: settings,
-            queue: queue,
-            prefetch: prefetch,
-            topology: topology,
-            checkInterval: .seconds(10),
-            logger: logger
-        )
+        self.init(settings: settings, queue: queue, prefetch: prefetch, topology: topology, logger: logger) { _ in }
     }
 
+    /// - Parameters:
+    ///   - checkInterval: An event that is published while a binding is missing never reaches this queue, so the check is
+    ///     frequent. It costs the broker less than a few messages.
+    ///   - onArrival: Runs on the connection's thread, before ``next()`` can return the delivery. It must not block.
     package init(
         settings: BrokerSettings,
         queue: String,
         prefetch: Int,
         topology: Topology,
-        checkInterval: Duration,
-        logger: Logger
+        checkInterval: Duration = .seconds(10),
+        logger: Logger,
+        onArrival: @escaping @Sendable (Delivery) -> Void = { _ in }
     ) {
         connection = ConnectionHandle("consume", settings, topology, logger)
         let isDeclared = topology.queues.contains { $0.name == queue }
@@ -54,7 +50,8 @@ public final class Consumer: Service {
             checks: (isDeclared ? topology : topology + Topology(queues: [QueueDeclaration(queue)])).checks,
             foreignExchangeChecks: topology.foreignExchangeChecks,
             checkInterval: checkInterval,
-            logger: logger
+            logger: logger,
+            onArrival: onArrival
         )
     }
 

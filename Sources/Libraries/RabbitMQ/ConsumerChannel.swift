@@ -19,6 +19,7 @@ struct ConsumerChannel: BrokerChannel {
         let foreignExchangeChecks: [OutboundMethod]
         let checkInterval: Duration
         let logger: Logger
+        var onArrival: @Sendable (Delivery) -> Void = { _ in }
         let buffer = DeliveryBuffer()
         let epoch = ChannelEpoch()
         let statistics = Statistics()
@@ -131,7 +132,9 @@ struct ConsumerChannel: BrokerChannel {
         guard let tag = unsettled.add(number) else {
             throw RabbitMQError(.malformed, during: .consume, "delivery tag \(number) is out of order")
         }
-        arrived.append(Delivery(tag, isRedelivered: isRedelivered, message))
+        let delivery = Delivery(tag, isRedelivered: isRedelivered, message)
+        configuration.onArrival(delivery)
+        arrived.append(delivery)
         suspiciousChecks = 0
         checkDeadline = nil
     }

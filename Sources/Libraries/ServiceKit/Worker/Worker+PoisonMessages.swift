@@ -17,6 +17,7 @@ extension Worker {
             // Otherwise, a copy has replaced the message, or the broker delivers it again on a new connection.
             guard hasCrashed == true else { return }
         }
+        await definition.barrier?.wait(delivery.tag, type: event.type)
         await poisonMessages.runExclusively {
             await handleExclusively(delivery, event)
             await waitUntilSettled()

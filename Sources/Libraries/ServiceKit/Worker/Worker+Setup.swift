@@ -26,7 +26,8 @@ extension Worker {
             queue: service.queue,
             prefetch: max(settings.prefetch, settings.concurrency),
             topology: topology,
-            logger: logger
+            logger: logger,
+            onArrival: { [barrier = definition.barrier] in barrier?.note($0) }
         )
         publisher = Publisher(settings: broker, topology: topology, logger: logger)
         reporter = settings.outcomesExchange.map { [publisher] in

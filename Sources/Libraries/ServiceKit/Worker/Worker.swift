@@ -32,7 +32,10 @@ package struct Worker: Service {
 
     func process(_ delivery: Delivery) async {
         inProgress.begin(delivery)
-        defer { inProgress.end(delivery) }
+        defer {
+            definition.barrier?.release(delivery.tag)
+            inProgress.end(delivery)
+        }
         let event: EventEnvelope
         do throws(UndecodableEvent) {
             event = try EventEnvelope(delivery)
@@ -41,10 +44,12 @@ package struct Worker: Service {
         }
         switch await admit(delivery, event) {
         case .run:
+            await definition.barrier?.wait(delivery.tag, type: event.type)
             await poisonMessages.beginConcurrentRun()
             await settle(delivery, event, after: runHandler(delivery, event))
             poisonMessages.endConcurrentRun()
         case .runAlone:
+            await definition.barrier?.wait(delivery.tag, type: event.type)
             await poisonMessages.runExclusively { await settle(delivery, event, after: runHandler(delivery, event)) }
         case .runAsPossiblePoisonMessage: await processPossiblePoisonMessage(delivery, event)
         case .skip: await settle(delivery, event, after: .filtered)
@@ -75,6 +80,7 @@ package struct Worker: Service {
     }
 
     func runHandler(_ delivery: Delivery, _ event: EventEnvelope) async -> HandlerRun {
+        defer { definition.barrier?.release(delivery.tag) }
         guard !consumer.isStale(delivery.tag) else { return .stale }
         CrashPoint.reached(.deliveryReceived)
         guard let handler = definition.handlers[event.type] ?? definition.handlers[EventHandler.anyType] else {
@@ -201,6 +207,8 @@ package struct Worker: Service {
         dueIn delay: Duration? = nil,
         onSuccess: () async -> Void = {}
     ) async {
+        // Its handler may not have run, and a full queue can delay the copy.
+        definition.barrier?.release(delivery.tag)
         switch await copies.replace(delivery, with: copy, dueIn: delay) {
         case .replaced, .kept: await onSuccess()
         case .interrupted: metrics.count(.requeued)

@@ -14,6 +14,7 @@ package struct WorkerDefinition: Sendable {
     var repeatingTimers: [RepeatingTimer] = []
     var durableOutcomes: DurableOutcomes?
     var record: ServiceRecord?
+    var barrier: DeliveryBarrier?
     /// If the running workers have another one, this worker never consumes.
     var databaseID: SharedValue?
     /// Whether another worker has a handler for a type; nil if that is unknown.
@@ -38,6 +39,7 @@ extension WorkerDefinition {
         repeatingTimers = setup.repeatingTimers
         durableOutcomes = setup.durableOutcomes
         record = setup.record
+        barrier = setup.barrier
         databaseID = setup.databaseID
         isHandledElsewhere = { await leases.isHandled($0) }
     }

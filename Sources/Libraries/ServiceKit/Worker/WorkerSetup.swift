@@ -39,6 +39,7 @@ public final class WorkerSetup {
     /// Runs for each other worker before this one consumes. If it throws, the program does not start, so it must not throw if
     /// `orderctl up`, the package's units or Docker Compose supervise the system.
     package var checkLocalWorker: ((LocalWorker, _ isSupervised: Bool) throws -> Void)?
+    package var barrier: DeliveryBarrier?
     let conflictCheck = DatabaseConflictMiddleware()
 
     var service: String { transactional.service }
