@@ -582,7 +582,9 @@ components:
               event_id: { type: string, description: The id of the event. }
               event_type: { type: string, description: The type of the event. }
               subject: { type: string, description: 'The CloudEvents subject, such as the id of the order.' }
-              state: { enum: [done, rejected, retrying, dead-lettered, skipped] }
+              state:
+                enum: [done, rejected, retrying, dead-lettered, skipped, replayed]
+                description: Only the tools report `replayed`, with the time at which that dead letter failed.
               attempt: { type: integer, minimum: 1 }
               at: { type: integer, format: int64, description: Milliseconds since 1970. }
               next_at:

@@ -409,7 +409,7 @@ paths:
       summary: Shows the results of a posted event, without its data. Always requires a key with the scope `events:write`.
       description: >-
         It responds only for the types that clients may post. A worker that crashes can lose a result, so poll with a timeout.
-        After a dead letter is replayed, its state stays `dead-lettered`, and counts as finished, until the job reports again.
+        After `orderctl` or the dashboard has replayed a dead letter, its state is `pending` until the job reports again.
       parameters:
         - { name: id, in: path, required: true, schema: { type: string } }
         - name: service

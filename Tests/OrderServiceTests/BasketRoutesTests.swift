@@ -146,7 +146,8 @@ struct BasketRoutesTests {
         try await report(.done, first, rig)
         try await report(.deadLettered, first, rig)
         try await report(.done, second, rig, from: "analytics")
-        #expect(try await rig.journeys.prune(before: Timestamp(milliseconds: .max), limit: 10) == 3)
+        var position = ""
+        #expect(try await rig.journeys.prune(before: Timestamp(milliseconds: .max), limit: 10, from: &position) == 3)
         let cases = [
             "status=reserved": [first], "reference=A+1%2B": [first], "customer_id=123": [second, first],
             "user_id=123&status=accepted": [second], "customer_id=0123": [],

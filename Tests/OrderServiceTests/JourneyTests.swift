@@ -178,7 +178,7 @@ struct JourneyTests {
         #expect(response.body.contains(#""state":"done""#))
     }
 
-    @Test("entries of old orders are deleted in small batches")
+    @Test("old entries of old orders are deleted in small batches")
     func pruning() async throws {
         let rig = try await Rig()
         try await rig.report(
@@ -187,11 +187,48 @@ struct JourneyTests {
             Step(.done, 3, at: 3_000)
         )
         let journeys = rig.orders.journeys
-        #expect(try await journeys.prune(before: Timestamp(milliseconds: 0), limit: 2) == 0)
+        var position = ""
+        #expect(try await journeys.prune(before: Timestamp(milliseconds: 9_000), limit: 2, from: &position) == 0)
         // An hour more than needed, because ids that are created in bursts run ahead of the clock.
         let future = Timestamp(milliseconds: Timestamp.now.milliseconds + 3_600_000)
-        #expect(try await journeys.prune(before: future, limit: 2) == 2)
-        #expect(try await journeys.prune(before: future, limit: 2) == 1)
-        #expect(try await rig.journey.isEmpty)
+        let late = Step(.done, 1, at: future.milliseconds)
+        try await rig.report(late, event: "refund", service: "accounting")
+        for count in [2, 1, 0] { #expect(try await journeys.prune(before: future, limit: 2, from: &position) == count) }
+        #expect(try await rig.journey == [late])
+    }
+
+    @Test(
+        "a replay marks only its own failure, and a newer result wins in either order of arrival",
+        arguments: [JobState.done, .retrying, .deadLettered],
+        [false, true]
+    )
+    func replayed(result: JobState, isMarkLate: Bool) async throws {
+        let rig = try await Rig()
+        func last() async throws -> JourneyEntry {
+            try #require(await rig.orders.journeys.entries(of: rig.order.id).last)
+        }
+        let mark = Step(.replayed, 1, at: 1_000)
+        #expect(try await rig.report(mark) == 0)
+        try await rig.report(Step(.deadLettered, 1, at: 1_000, "broken"))
+        if !isMarkLate {
+            let before = try await last()
+            #expect(try await rig.report(mark, mark, Step(.deadLettered, 1, at: 1_000, "broken")) == 1)
+            let marked = try await last()
+            #expect(marked.isReplayed && marked.json == before.json && marked.number == before.number)
+        }
+        try await rig.report(Step(result, 1, at: 2_000))
+        #expect(try await rig.report(mark) == 0)
+        let newest = try await last()
+        #expect(newest.state == result && !newest.isReplayed)
+    }
+
+    @Test("the success of a later timer clears a failure, but not that of an earlier one")
+    func laterSuccess() async throws {
+        let rig = try await Rig()
+        try await rig.report(Step(.deadLettered, 1, at: 2_000), event: "failed")
+        for (time, isFailing) in [(Int64(1_000), true), (3_000, false)] {
+            try await rig.report(Step(.done, 1, at: time), event: "timer-\(time)")
+            #expect(try await rig.orders.send(.get, "/orders?status=failing").body.contains(rig.order.id) == isFailing)
+        }
     }
 }

@@ -10,8 +10,13 @@ struct EventStateRoute: Sendable {
 
     private struct Result: Sendable {
         let service: String
-        /// Nil while the service has reported nothing.
+        /// Nil while the service has reported nothing, or nothing since a replay.
         let last: JourneyEntry?
+
+        init(service: String, last: JourneyEntry?) {
+            self.service = service
+            self.last = last?.isReplayed == true ? nil : last
+        }
 
         var isFinished: Bool { last.map { $0.state != .retrying } ?? false }
     }
@@ -56,7 +61,7 @@ struct EventStateRoute: Sendable {
         for (service, text) in try ServiceRecords.all(in: tx) {
             guard let text else {
                 // A retired service reports nothing more.
-                if last[service]?.state == .retrying { services.remove(service) }
+                if !Result(service: service, last: last[service]).isFinished { services.remove(service) }
                 continue
             }
             let types: [String] = ServiceRecord(try? JSONValue(Array(text.utf8)))?.types ?? []

@@ -28,12 +28,13 @@ struct Retention: Service {
         )
         let prunedEntries: Counter = metrics.counter(
             "journey_entries_pruned_total",
-            help: "Journey entries deleted because of their age, or that of their order."
+            help: "Journey entries deleted because of their age."
         )
+        var position = ""
         while true {
             let events = try await events.prune(before: time, limit: Self.batchSize)
             prunedEvents.increment(by: events)
-            let entries = try await journeys.prune(before: time, limit: Self.batchSize)
+            let entries = try await journeys.prune(before: time, limit: Self.batchSize, from: &position)
             let jobs: Int = try await JobOutcomes.prune(before: time, limit: Self.batchSize, in: journeys.database)
             prunedEntries.increment(by: entries + jobs)
             guard max(events, entries, jobs) == Self.batchSize else { return }

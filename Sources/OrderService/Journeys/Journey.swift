@@ -6,13 +6,15 @@ struct Journey {
     private var entries: [JourneyEntry] = []
     private var lastNumber: Int64
     private let lastStoredNumber: Int64
+    /// Entries that are marked as replayed keep their numbers, because their JSON does not change.
+    private var markedNumbers: Set<Int64> = []
 
     init(lastNumber: Int64) {
         (self.lastNumber, lastStoredNumber) = (lastNumber, lastNumber)
     }
 
     /// The entries that are new or have changed.
-    var changes: [JourneyEntry] { entries.filter { $0.number > lastStoredNumber } }
+    var changes: [JourneyEntry] { entries.filter { $0.number > lastStoredNumber || markedNumbers.contains($0.number) } }
 
     /// Adds a stored entry.
     mutating func add(_ row: Row) throws {
@@ -23,6 +25,7 @@ struct Journey {
     mutating func record(_ outcome: Outcome, of service: String) -> Bool {
         let earlier = entries.filter { $0.service == service && $0.eventID == outcome.eventID }
             .sorted { ($0.at, $0.attempt) > ($1.at, $1.attempt) }
+        if outcome.state == .replayed { return markAsReplayed(earlier.first, failedAt: outcome.at) }
         var entry = JourneyEntry(
             number: 0,
             service: service,
@@ -42,6 +45,16 @@ struct Journey {
         lastNumber += 1
         entry.number = lastNumber
         entries.append(entry)
+        return true
+    }
+
+    /// Changes nothing if the result of the replay has arrived first.
+    private mutating func markAsReplayed(_ last: JourneyEntry?, failedAt time: Timestamp) -> Bool {
+        guard let last, last.state == .deadLettered, last.at <= time, !last.isReplayed,
+            let index = entries.firstIndex(of: last)
+        else { return false }
+        entries[index].nextAt = last.at
+        markedNumbers.insert(last.number)
         return true
     }
 

@@ -12,11 +12,14 @@ struct JourneyEntry: Hashable, Sendable {
     let state: JobState
     let attempt: Int64
     var at: Timestamp
-    /// The time of the next attempt, if the state is `retrying`.
+    /// The time of the next attempt, if the state is `retrying`. See also ``isReplayed``.
     var nextAt: Timestamp?
     var detail: String?
     /// Nil if the entry was read as part of an order.
     var subject: String?
+
+    /// Whether this dead letter is back in its queue. The table has no column for that, so the mark is in `nextAt`.
+    var isReplayed: Bool { state == .deadLettered && nextAt == at }
 
     var json: [UInt8] {
         JSONWriter.object { writer in
@@ -27,7 +30,7 @@ struct JourneyEntry: Hashable, Sendable {
             writer.member("detail", detail)
             writer.member("event_type", eventType)
             writer.member("event_id", eventID)
-            writer.member("next_at", nextAt)
+            writer.member("next_at", isReplayed ? nil : nextAt)
             writer.member("subject", subject)
         }
     }

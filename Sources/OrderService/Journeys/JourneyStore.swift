@@ -158,14 +158,29 @@ struct JourneyStore: Sendable {
         }
     }
 
-    /// Deletes entries of orders that were accepted before a time, oldest first; returns how many.
-    func prune(before time: Timestamp, limit: Int) async throws -> Int {
-        try await database.write { transaction in
+    /// Deletes entries if both they and their order are older than a time, oldest order first; returns how many.
+    ///
+    /// Old orders can have many newer entries. A read skips those, because new orders would wait for a write.
+    ///
+    /// - Parameter position: The id of the order at which the search begins. It advances for the next batch.
+    func prune(before time: Timestamp, limit: Int, from position: inout String) async throws -> Int {
+        let expired: SQLStatement = "at_ms < \(time) ORDER BY order_id LIMIT \(limit)"
+        let search: SQLStatement = """
+            SELECT order_id FROM journey
+            WHERE order_id >= \(position) AND order_id < \(UUIDv7(firstAt: time)) AND \(sql: expired)
+            """
+        let orders: [String] = try await database.read { try $0.query(sql: search, as: String.self) }
+        guard let last = orders.last else {
+            position = UUIDv7(firstAt: time).description
+            return 0
+        }
+        position = last
+        let key: SQLStatement = "order_id, service, event_id, attempt, state"
+        return try await database.write { transaction in
             try transaction.execute(
                 sql: """
-                    DELETE FROM journey WHERE (order_id, service, event_id, attempt, state) IN (
-                        SELECT order_id, service, event_id, attempt, state FROM journey
-                        WHERE order_id < \(UUIDv7(firstAt: time)) ORDER BY order_id LIMIT \(limit)
+                    DELETE FROM journey WHERE (\(sql: key)) IN (
+                        SELECT \(sql: key) FROM journey WHERE order_id \(in: orders) AND \(sql: expired)
                     )
                     """
             )
@@ -218,11 +233,21 @@ extension JourneyStore {
     }
 
     /// The ids of orders with an event that failed and has not been handled since.
+    ///
+    /// A later success with another id counts, because it can be an edited copy or a later timer, unless it belongs to another
+    /// posted event. The tools have the same rule, and explain it, in `Journey.results(of:type:)`.
     static let failingOrders: SQLStatement = """
         SELECT order_id FROM journey WHERE state IN ('retrying', 'dead-lettered') AND NOT EXISTS (
             SELECT 1 FROM journey AS handled WHERE handled.order_id = journey.order_id
                 AND handled.service = journey.service AND handled.event_type = journey.event_type
                 AND handled.state IN ('done', 'rejected')
+                AND (handled.event_id = journey.event_id OR handled.at_ms >= journey.at_ms AND NOT EXISTS (
+                    SELECT 1 FROM journey AS posted WHERE posted.order_id = journey.order_id
+                        AND posted.service = 'order-service' AND posted.event_type = journey.event_type
+                        AND SUBSTR(posted.event_id, 1, 13) = SUBSTR(handled.event_id, 1, 13)
+                        AND (posted.event_id = handled.event_id
+                            OR SUBSTR(posted.event_id, 1, 13) <> SUBSTR(journey.event_id, 1, 13))
+                ))
         )
         """
 }

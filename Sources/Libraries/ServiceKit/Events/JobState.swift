@@ -10,13 +10,15 @@ package enum JobState: String, Hashable, Sendable, Codable {
     case done
     case rejected
     case deadLettered = "dead-lettered"
+    /// An operator has returned the dead letter to its queue. The outcome has the time of the failure, and only marks its entry.
+    case replayed
     /// `worker.filter` does not select the event.
     case skipped
     /// The job may be in any queue, or not exist.
     case unknown
 
-    /// The states in which an attempt can end.
-    package static let outcomes: [JobState] = [.done, .rejected, .retrying, .deadLettered, .skipped]
+    /// The states that an outcome can have.
+    package static let outcomes: [JobState] = [.done, .rejected, .retrying, .deadLettered, .skipped, .replayed]
     /// The states for which there is a list of jobs.
     package static let listed: [JobState] = [.running, .retrying, .scheduled]
 

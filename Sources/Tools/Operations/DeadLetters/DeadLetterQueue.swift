@@ -10,6 +10,8 @@ package struct DeadLetterQueue: Sendable {
         package var lastFailure: String?
         /// Whether a message failed because of the broker's `max_message_size`, so that a retry fails again.
         var hasOversized: Bool = false
+        /// The dead letters whose copies the broker has confirmed.
+        package var replayed: [DeadLetter] = []
     }
 
     /// Whether the check for a delivery limit was not possible.
@@ -168,6 +170,7 @@ package struct DeadLetterQueue: Sendable {
                     if outcome.exceedsSizeLimit { result.hasOversized = true }
                 }
             }
+            result.replayed += confirmed
             await acknowledge(confirmed, &result)
             progress(result.done)
             if confirmed.isEmpty, !outcomes.allSatisfy(\.exceedsSizeLimit) {

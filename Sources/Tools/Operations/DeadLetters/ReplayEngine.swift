@@ -145,6 +145,8 @@ package struct ReplayEngine: Sendable {
                     deadline += .seconds(1) * part.count / replay.rate
                     try await Task.sleep(until: deadline)
                 }
+                await JobOutcomeReporter(service: replay.service, location: location)
+                    .reportAsReplayed(found.prefix(done.count).map(\.letter))
                 return done
             }
         }

@@ -183,7 +183,7 @@ package struct JobActions: Sendable {
                 try await $0.replace(id, delay: lookup.retry?.retryDelay, through: $1, with: copy)
             }
             guard !found.isEmpty else { throw refusal("has left its retry queue, so it is queued or running") }
-        case .unknown:
+        case .replayed, .unknown:
             let error: CommandError = lookup.reasonForUnknownState(of: "Job \(id) of \(service)")
             guard !isDryRun else { throw error.adding(rule) }
             // A mistyped id must not cause all retries to be read. So search only if outcomes are missing, or cannot be counted.

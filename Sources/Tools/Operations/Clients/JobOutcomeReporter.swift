@@ -3,11 +3,16 @@ import RabbitMQ
 import ServiceKit
 
 /// Reports what an operator has done to jobs as outcomes of their service, so that the lists and journeys show it.
-struct JobOutcomeReporter {
+package struct JobOutcomeReporter {
     private static let batchSize: Int = 256
 
     let service: String
     let location: SystemLocation
+
+    package init(service: String, location: SystemLocation) {
+        self.service = service
+        self.location = location
+    }
 
     /// Without this, the jobs would be listed as retrying until a worker gets to them.
     ///
@@ -17,14 +22,14 @@ struct JobOutcomeReporter {
     }
 
     /// Returns whether the broker has confirmed the outcomes.
-    func report(_ outcomes: [Outcome]) async -> Bool {
+    func report(_ outcomes: [Outcome], within timeout: Duration = .seconds(30)) async -> Bool {
         guard !outcomes.isEmpty else { return true }
         let messages: [OutgoingMessage] = outcomes.batches(of: Self.batchSize)
             .map { OutcomeBatch(service: service, outcomes: $0) }
             .map { $0.message(exchange: OrderEvents.outcomesExchange) }
         do {
             return try await BrokerSession.withPublisher(location.broker) {
-                await $0.publish(contentsOf: messages, within: .seconds(30)).allSatisfy(\.isConfirmed)
+                await $0.publish(contentsOf: messages, within: timeout).allSatisfy(\.isConfirmed)
             }
         } catch {
             return false
