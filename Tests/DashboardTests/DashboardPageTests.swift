@@ -49,6 +49,22 @@ struct DashboardPageTests {
         }
     }
 
+    @Test("a posted event is waiting by its own age, and an expired result is not")
+    func posted() throws {
+        let arrival = """
+            {"service":"order-service","state":"done","attempt":1,"at":"\((Self.accepted + .seconds(9_000)).text)",
+            "event_type":"export.requested","event_id":"1"}
+            """
+        let busy = SystemMonitor.Service(name: "export", types: ["export.requested"], workers: 1, oldest: .seconds(100))
+        for (journey, age, word) in [
+            ([arrival], 9_050, "waiting"), ([arrival], 9_500, "no report"), ([], 50, "no report"),
+        ] {
+            #expect(try summary(order("reserved", journey: journey), age: age, busy).results.map(\.word) == [word])
+        }
+        let stopped = SystemMonitor.State(services: [.init(name: "inventory", waiting: 5)])
+        #expect(try OrderSummary(order("reserved"), stopped, log: [], root: "./").results.map(\.word) == ["no report"])
+    }
+
     @Test("an open order is stuck after a dead letter, or after a minute of retries or without a decision")
     func stuck() throws {
         let (dead, retrying) = (entry("notification", "dead-lettered"), entry("notification", "retrying"))

@@ -43,11 +43,12 @@ struct DashboardPages: Sendable {
     func summary(
         of order: ListedOrder,
         _ state: SystemMonitor.State,
+        log: [LoggedEvent]? = nil,
         root: String,
         mayChange: Bool = false
     ) async -> OrderSummary {
         let repairs: RepairHistory? = await discards.history(for: order.journey.entries, in: store)
-        return OrderSummary(order, state, repairs: repairs, root: root, mayChange: mayChange)
+        return OrderSummary(order, state, repairs: repairs, log: log, root: root, mayChange: mayChange)
     }
 
     func render(_ address: PageAddress) async throws -> String {

@@ -1,4 +1,5 @@
-// For LD_PRELOAD: while the file CLOCK_AHEAD_WHILE exists, the process sees a wall clock that is two years ahead.
+// For LD_PRELOAD: while the file CLOCK_AHEAD_WHILE exists, the process sees a wall clock that is two years ahead,
+// or CLOCK_AHEAD_DAYS, which can be negative.
 // libfaketime also changes timers and waits, and a program then often hangs at its start.
 #define _GNU_SOURCE
 #include <errno.h>
@@ -12,7 +13,8 @@ int clock_gettime(clockid_t clock, struct timespec *time) {
     if (result != 0 || clock != CLOCK_REALTIME) return result;
     int earlier_error = errno;
     const char *file = getenv("CLOCK_AHEAD_WHILE");
-    if (file != NULL && access(file, F_OK) == 0) time->tv_sec += 2 * 365 * 86400;
+    const char *days = getenv("CLOCK_AHEAD_DAYS");
+    if (file != NULL && access(file, F_OK) == 0) time->tv_sec += (days != NULL ? atol(days) : 2 * 365) * 86400;
     errno = earlier_error;
     return 0;
 }

@@ -9,12 +9,10 @@ extension DashboardPages {
         guard let order = try await order(address.path[1]) else {
             throw HTTPProblem(.notFound, "There is no order with this id.")
         }
-        let summary = await summary(of: order, state, root: address.root, mayChange: address.mayChange)
-        let timeline = await OrderTimeline(
-            of: summary.id,
-            root: address.root,
-            ServiceClient(try await location(), http: monitor.http)
-        )
+        let client = ServiceClient(try await location(), http: monitor.http)
+        let log = try? await client.events(EventQuery(subject: order.order.id), after: nil, limit: 100).events
+        let summary = await summary(of: order, state, log: log, root: address.root, mayChange: address.mayChange)
+        let timeline = await OrderTimeline(of: summary.id, log: log ?? [], root: address.root, client)
         let resend = ResendForms(
             order,
             root: address.root,

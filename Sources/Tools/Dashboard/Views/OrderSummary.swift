@@ -69,11 +69,12 @@ struct OrderSummary {
         _ listed: ListedOrder,
         _ state: SystemMonitor.State,
         repairs: RepairHistory? = nil,
+        log: [LoggedEvent]? = nil,
         root: String,
         mayChange: Bool = false,
         now: Timestamp = .now
     ) {
-        let (order, json) = (listed.order, listed.json)
+        let order = listed.order
         self.root = root
         id = order.id
         shortID = id.shortID
@@ -100,7 +101,7 @@ struct OrderSummary {
         let isPublished = listed.isPublished
         self.isPublished = isPublished
         eventID = listed.eventID ?? ""
-        let entries = Journey(json).entries
+        let entries = listed.journey.entries
         let accepted = Timestamp(at)?.milliseconds ?? 0
         let age = Duration.milliseconds(now.milliseconds - accepted)
         let running: [Job] = state.services.flatMap(\.running.jobs).filter { $0.waitsFor == nil }
@@ -114,7 +115,7 @@ struct OrderSummary {
                 && !running.contains { ($0.service, $0.id) == (entry.service, entry.eventId) }
         }
         let isAbandoned: Bool = listed.status == .accepted && discarded.contains { $0.service == "inventory" }
-        let failure: Journey.Entry? = Self.failure(in: open, age: age)
+        let failure: Journey.Entry? = Self.failure(in: Journey(entries: open), age: age)
         linkToProblem = failure.flatMap { Self.link(from: $0, order: order.id) }
         let waitsForInventory: Bool = listed.status == .accepted && !isAbandoned
         let obstacle: String? =
@@ -135,10 +136,14 @@ struct OrderSummary {
                         delay: nil
                     )
                 }
-                let last = Self.result(in: entries.filter { $0.service == service.name })
-                let hasHandler: Bool = !listed.eventTypes(among: service.types).isEmpty
-                let isUnreported: Bool =
-                    last == nil && (!hasHandler || isPublished && !Self.mayBeQueued(at: service, age: age, state))
+                let queued = listed.unreportedEvents(at: service.name, handling: service.types, log: log)
+                    .filter { event in
+                        let age = Duration.milliseconds(now.milliseconds - event.time.milliseconds)
+                        return !event.isExpired && (!isPublished || Self.mayBeQueued(at: service, age: age, state))
+                    }
+                var last = Self.result(of: service.name, in: listed.journey)
+                if last?.isFailure == false, queued.contains(where: \.isPosted) { last = nil }
+                let isUnreported: Bool = last == nil && queued.isEmpty
                 let (symbol, word) = isUnreported ? ("·", "no report") : Self.description(of: last, repairs)
                 let delay = last.map { Duration.milliseconds($0.at.milliseconds - accepted) }
                 return Result(
@@ -174,9 +179,9 @@ struct OrderSummary {
     /// A bare number would read like a factor.
     private static func label(ofSKU sku: String) -> String { sku.allSatisfy(\.isNumber) ? "product \(sku)" : sku }
 
-    private static func failure(in entries: [Journey.Entry], age: Duration) -> Journey.Entry? {
-        Set(entries.map(\.service)).sorted()
-            .compactMap { service in result(in: entries.filter { $0.service == service }) }
+    private static func failure(in journey: Journey, age: Duration) -> Journey.Entry? {
+        Set(journey.entries.map(\.service)).sorted()
+            .compactMap { result(of: $0, in: journey) }
             .first { $0.state == .deadLettered || age > normalDelay && $0.state == .retrying }
     }
 
@@ -191,7 +196,7 @@ struct OrderSummary {
         return age > normalDelay || hasNoWorker ? "inventory has neither reserved nor rejected it" : nil
     }
 
-    /// Whether a service may still have the event of an order of this age. If not, it reports no outcomes, ignores the
+    /// Whether a service may still have an event of this age. If not, it reports no outcomes, ignores the
     /// event, or was added later.
     private static func mayBeQueued(
         at service: SystemMonitor.Service,
@@ -215,10 +220,13 @@ struct OrderSummary {
     private static func namingSKUs(in reason: String) -> String { InventoryMessage(reason)?.labeledText ?? reason }
 
     /// A service's last entry for `order.created` or, if it has none, for any event, unless it fails to handle one.
-    private static func result(in entries: [Journey.Entry]) -> Journey.Entry? {
-        let results = entries.compactMap { entry in entries.last { $0.eventType == entry.eventType } }
-        return results.first(where: \.isFailure) ?? results.first { $0.eventType == Order.Created.eventType }
-            ?? entries.last
+    private static func result(of service: String, in journey: Journey) -> Journey.Entry? {
+        let entries: [Journey.Entry] = journey.entries.filter { $0.service == service }
+        let failure: Journey.Entry? = entries.first { entry in
+            entry.isFailure && entry.isLast(in: entries)
+                && journey.results(of: entry.eventId, type: entry.eventType).last { $0.service == service } == entry
+        }
+        return failure ?? entries.last { $0.eventType == Order.Created.eventType } ?? entries.last
     }
 
     /// A symbol and a word for each state of a journey.

@@ -27,10 +27,9 @@ struct OrderTimeline {
     let hasTimers: Bool
 
     /// Leaves out what a service does not return, so that the rest of the page still appears.
-    init(of order: String, root: String, _ client: ServiceClient) async {
+    init(of order: String, log: [LoggedEvent], root: String, _ client: ServiceClient) async {
         self.root = root
-        let page = try? await client.events(EventQuery(subject: order), after: nil, limit: 100)
-        events = (page?.events ?? []).sorted { $0.time < $1.time }
+        events = log.sorted { $0.time < $1.time }
             .map {
                 Event(
                     time: $0.time.readableTime,

@@ -2,7 +2,7 @@ package import OrderEvents
 package import ServiceKit
 
 /// What each service did with the events of an order.
-package struct Journey {
+package struct Journey: Sendable {
     package struct Entry: Codable, Equatable, Sendable {
         package var service: String
         package var state: JobState
@@ -30,6 +30,23 @@ package struct Journey {
     /// Reads the journey in the response to `GET /orders/<id>` or `GET /events/<id>`.
     package init(_ order: JSONValue) {
         for entry in order.object?["journey"]?.array ?? [] { _ = add(entry.bytes) }
+    }
+
+    /// One entry for each event that a client has posted or a worker has published.
+    var arrivals: [Entry] { entries.filter { $0.service == OrderEvents.orderService } }
+
+    /// The entries of all services that count as results of an event.
+    ///
+    /// These are the entries of its type, because an edited copy or a later timer has another id. But an order can have several
+    /// posted events of one type, such as refunds, so the results of the others and of their copies are left out. The id of a
+    /// copy begins with the same time as that of its original.
+    package func results(of event: String?, type: String?) -> [Entry] {
+        func time(in id: String?) -> Substring? { id?.prefix(13) }
+        let others = Set(arrivals.filter { $0.eventType == type }.map(\.eventId)).subtracting([event])
+        let otherTimes = Set(others.map(time)).subtracting([time(in: event)])
+        return entries.filter {
+            $0.eventType == type && !others.contains($0.eventId) && !otherTimes.contains(time(in: $0.eventId))
+        }
     }
 
     /// Adds an entry in JSON. An entry for the same attempt is replaced.

@@ -7,6 +7,16 @@ package struct ListedOrder: Sendable {
         package let next: String?
     }
 
+    /// An event for which the journey has no result of some service.
+    package struct UnreportedEvent: Sendable {
+        package let type: String
+        /// That of the order, if the event's own time is unknown.
+        package let time: Timestamp
+        package var isPosted: Bool = false
+        /// Whether `event.retention` may have deleted the result.
+        package var isExpired: Bool = false
+    }
+
     package let order: Order
     package let status: OrderStatus
     package let statusReason: String?
@@ -14,8 +24,8 @@ package struct ListedOrder: Sendable {
     package let payment: OrderPayment?
     /// All members, including the event and the journey.
     package let json: JSONValue
+    package let journey: Journey
 
-    package var journey: Journey { Journey(json) }
     /// The id of its `order.created`, and whether the broker has confirmed that event.
     package var eventID: String? { json.object?["event"]?.object?["id"]?.string }
     package var isPublished: Bool { json.object?["event"]?.object?["state"]?.string == "published" }
@@ -31,12 +41,38 @@ package struct ListedOrder: Sendable {
         status = fields["status"]?.string.flatMap { OrderStatus(rawValue: $0) } ?? .unknown
         statusReason = fields["status_reason"]?.string
         self.json = json
+        journey = Journey(json)
+    }
+
+    /// The events that a service handles, and for which the journey has no result of it.
+    ///
+    /// - Parameters:
+    ///   - types: Those of the service; nil if they are unknown.
+    ///   - log: The order's events that have not expired; nil if they are unknown.
+    package func unreportedEvents(
+        at service: String,
+        handling types: [String]?,
+        log: [LoggedEvent]?
+    ) -> [UnreportedEvent] {
+        let reports: [Journey.Entry] = journey.entries.filter { $0.service == service }
+        let isOld: Bool = log?.contains { $0.type == Order.Created.eventType } == false
+        var events: [UnreportedEvent] = []
+        for type in eventTypes(among: types) where !reports.contains(where: { $0.eventType == type }) {
+            let logged: LoggedEvent? = log?.first { $0.type == type }
+            let time: Timestamp = Timestamp(logged?.time ?? order.createdAt) ?? .now
+            events.append(UnreportedEvent(type: type, time: time, isExpired: isOld && logged == nil))
+        }
+        let reported = Set(reports.map(\.eventId))
+        for arrival in journey.arrivals where !reported.contains(arrival.eventId) {
+            guard let type = arrival.eventType, let types, types.contains(type) || types.contains(HandledTypes.wildcard)
+            else { continue }
+            events.append(UnreportedEvent(type: type, time: arrival.at, isPosted: true))
+        }
+        return events
     }
 
     /// Of `order.created` and the event of its status, the types that a service handles.
-    ///
-    /// - Parameter types: Those of the service; nil if they are unknown.
-    package func eventTypes(among types: [String]?) -> [String] {
+    private func eventTypes(among types: [String]?) -> [String] {
         guard let types else { return [Order.Created.eventType] }
         let latest: String = status == .rejected ? Order.Rejected.eventType : "order.\(status.rawValue)"
         let own: [String] = [Order.Created.eventType] + ([.accepted, .unknown].contains(status) ? [] : [latest])

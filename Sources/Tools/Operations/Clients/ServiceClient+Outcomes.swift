@@ -52,9 +52,9 @@ extension ServiceClient {
         guard let id = UUIDv7(event.subject), let order = try await order(id) else {
             return try await eventWithJourney(copy ?? event.id)?.journey.entries.filter { $0.service == service } ?? []
         }
-        var entries: [Journey.Entry] = order.journey.entries
-            .filter { $0.service == service && $0.eventType == event.type }
-        // An order can have several events of one type, for example payments.
+        var entries: [Journey.Entry] = order.journey.results(of: event.id, type: event.type)
+            .filter { $0.service == service }
+        // The journey may lack the arrival of another event of this type.
         for other in Set(entries.compactMap(\.eventId)) where other != event.id {
             if try await self.event(other) != nil { entries.removeAll { $0.eventId == other } }
         }

@@ -58,10 +58,9 @@ struct WaitingEvents {
             let events = try await client.events(EventQuery(subject: order), after: nil, limit: LoggedEvent.pageSize)
                 .events.filter { !$0.isPending }
             guard !events.isEmpty, let stored = try await client.order(order) else { continue }
-            let journey = stored.journey.entries
+            let journey: Journey = stored.journey
             for event in events {
-                // By type, because an edited copy has another id.
-                let reports = journey.filter { $0.eventType == event.type }
+                let reports = journey.results(of: event.id, type: event.type)
                 let last = Dictionary(reports.map { ($0.service, $0.state) }) { $1 }
                 let retrying = last.filter { $0.value == .retrying }.map(\.key)
                 // Other services may ignore an event or report no outcomes, so only their retries count.

@@ -9,23 +9,27 @@ package struct MissingReports: Sendable {
     private var idle: [String] = []
     /// Those whose first start was after the order.
     private var newer: [String] = []
+    private var expired: [String] = []
 
     package init(of order: ListedOrder, _ client: ServiceClient) async throws {
         let known = await KnownServices(client)
         if let error = known.errors.records { throw error }
-        let entries: [Journey.Entry] = order.journey.entries
-        // Outcomes arrive a little after a job has ended.
-        let isNew: Bool = Timestamp(order.order.createdAt).map { .now < $0 + .seconds(10) } ?? false
+        let log: [LoggedEvent]? = try await Self.log(of: order.order.id, client)
         for service in known.names {
             let record: ServiceRecord? = known.records[service]
-            let reported: [String?] = entries.filter { $0.service == service }.map(\.eventType)
+            let hasReported: Bool = order.journey.entries.contains { $0.service == service }
+            guard record != nil || !hasReported else { continue }
             // The order service publishes `order.reserved` only on request.
-            let types: [String] = order.eventTypes(among: record?.types)
-                .filter {
-                    !reported.contains($0) && ($0 != Order.Reserved.eventType || record?.awaited.contains($0) == true)
-                }
-            guard !types.isEmpty, record != nil || reported.isEmpty else { continue }
-            let text: String = reported.isEmpty ? service : "\(service) (\(types.joined(separator: ", ")))"
+            let unreported = order.unreportedEvents(at: service, handling: record?.types, log: log)
+                .filter { $0.type != Order.Reserved.eventType || record?.awaited.contains($0.type) == true }
+            if unreported.contains(where: \.isExpired) { expired.append(service) }
+            let events = unreported.filter { !$0.isExpired }
+            guard !events.isEmpty else { continue }
+            let types: [String] = events.map(\.type).reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
+            let lacksAll: Bool = !hasReported && events.count == unreported.count
+            let text: String = lacksAll ? service : "\(service) (\(types.joined(separator: ", ")))"
+            // Outcomes arrive a little after a job has ended.
+            let isNew: Bool = events.contains { .now < $0.time + .seconds(10) }
             if types == [Order.Created.eventType], await Self.isNewer(service, than: order, client) {
                 newer.append(text)
             } else if order.isPublished, !isNew, await Self.isIdle(service, known, client) {
@@ -34,6 +38,15 @@ package struct MissingReports: Sendable {
                 waiting.append(text)
             }
         }
+    }
+
+    /// Reading the log always needs a key. Without one, any event of an old order may have expired.
+    private static func log(of order: String, _ client: ServiceClient) async throws -> [LoggedEvent]? {
+        if let page = try? await client.events(EventQuery(subject: order), after: nil, limit: 100) {
+            return page.events
+        }
+        let horizon = RetentionHorizon(try await client.retention(of: OrderEvents.orderService)?.deletedBefore)
+        return horizon.covers(order) ? [] : nil
     }
 
     private static func isNewer(_ service: String, than order: ListedOrder, _ client: ServiceClient) async -> Bool {
@@ -61,12 +74,17 @@ package struct MissingReports: Sendable {
         if !idle.isEmpty {
             lines.append(
                 "No report, and no job is known to wait: \(idle.joined(separator: ", ")). A service may be newer than the event, or report no "
-                    + "results, and old results expire. `orderctl audit` finds lost events if the service keeps receipts."
+                    + "results. `orderctl audit` finds lost events if the service keeps receipts."
             )
         }
         if !newer.isEmpty {
             lines.append(
                 "Newer than this order: \(newer.joined(separator: ", ")). Such a service reports only if the event was queued for it, or is replayed."
+            )
+        }
+        if !expired.isEmpty {
+            lines.append(
+                "This order is older than event.retention, so results may have expired: \(expired.joined(separator: ", "))."
             )
         }
         return lines
