@@ -14,7 +14,13 @@ extension Router where Context == ServiceRequestContext {
         health: HealthRegistry,
         metrics: PrometheusRegistry
     ) -> Router {
-        let router = Router(keys: keys, rate: rate, access: RouteAccess.orderService, metrics: metrics)
+        let router = Router(
+            keys: keys,
+            rate: rate,
+            access: RouteAccess.orderService,
+            metrics: metrics,
+            onProblem: OrderProblems(metrics: metrics).record
+        )
         orders.add(to: router, keys: keys)
         OrderStateRoute(database: database, countsPayments: orders.eventTypes.countsPayments).add(to: router)
         let external = ExternalEvents(database, outbox: outbox, journeys: orders.journeys)

@@ -5,7 +5,7 @@ public import OrderEvents
 public struct HTTPProblem: Error, HTTPResponseError {
     /// An invalid field, header or parameter of a request.
     package struct InvalidField: Hashable, Sendable {
-        let name: String
+        package let name: String
         let message: String
 
         /// - Parameter message: The rule, as a phrase that can follow the name.
@@ -20,7 +20,7 @@ public struct HTTPProblem: Error, HTTPResponseError {
     /// The explanation for the client.
     public let detail: String
     private(set) var headers: HTTPFields
-    private var invalidFields: [InvalidField] = []
+    package private(set) var invalidFields: [InvalidField] = []
     /// Further members of the document, for clients that must tell problems with the same status apart.
     package var extensions: [(name: String, value: String)] = []
 

@@ -36,6 +36,8 @@ extension Request {
         return try await respond(bytes)
     }
 
+    package var isLabeledAsJSON: Bool { headers[.contentType].map(Self.isJSON) ?? false }
+
     private func requireJSON() throws(HTTPProblem) {
         guard ["", "identity"].contains(headers[.contentEncoding]?.lowercased() ?? "") else {
             throw HTTPProblem(
@@ -44,7 +46,7 @@ extension Request {
                 headers: [.acceptEncoding: "identity"]
             )
         }
-        guard headers[.contentType].map(Self.isJSON) ?? false else {
+        guard isLabeledAsJSON else {
             throw HTTPProblem(
                 .unsupportedMediaType,
                 "The Content-Type must be application/json, in UTF-8.",

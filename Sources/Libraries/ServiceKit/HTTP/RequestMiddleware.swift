@@ -7,18 +7,31 @@ import NIOHTTP1
 import Synchronization
 import Tracing
 
+package typealias ProblemObserver = @Sendable (HTTPProblem, Request, ServiceRequestContext) -> Void
+
 extension Router where Context == ServiceRequestContext {
     /// Creates a router whose routes require the keys.
     ///
-    /// - Parameter rate: The maximum number of requests per second for each client; nil for no limit.
+    /// - Parameters:
+    ///   - rate: The maximum number of requests per second for each client; nil for no limit.
+    ///   - onProblem: Receives each error response, also if the request was refused before it reached its route.
     package convenience init(
         keys: APIKeys,
         rate: Double? = nil,
         access: @escaping RouteAccess.Rule = RouteAccess.standard,
-        metrics: PrometheusRegistry
+        metrics: PrometheusRegistry,
+        onProblem: ProblemObserver? = nil
     ) {
         self.init(context: ServiceRequestContext.self)
-        add(middleware: RequestMiddleware(keys: keys, rate: rate, access: access, metrics: metrics))
+        add(
+            middleware: RequestMiddleware(
+                keys: keys,
+                rate: rate,
+                access: access,
+                metrics: metrics,
+                onProblem: onProblem
+            )
+        )
     }
 }
 
@@ -31,10 +44,18 @@ private struct RequestMiddleware: RouterMiddleware {
     private let responses: [Counter]
     private let unauthorized: Counter
     private let limited: Counter
+    private let onProblem: ProblemObserver?
 
-    init(keys: APIKeys, rate: Double?, access: @escaping RouteAccess.Rule, metrics: PrometheusRegistry) {
+    init(
+        keys: APIKeys,
+        rate: Double?,
+        access: @escaping RouteAccess.Rule,
+        metrics: PrometheusRegistry,
+        onProblem: ProblemObserver?
+    ) {
         self.keys = keys
         self.access = access
+        self.onProblem = onProblem
         limiter = rate.map { SharedRateLimiter(rate: $0) }
         duration = metrics.timer("http_request_seconds", help: "Time from the head of a request to its response.")
         func counter(reason: String) -> Counter {
@@ -79,6 +100,7 @@ private struct RequestMiddleware: RouterMiddleware {
                 )
             }
             record(problem.status, route, start)
+            onProblem?(problem, request, context)
             throw problem
         }
     }
