@@ -412,7 +412,7 @@ services:
     command:
       - --config.file=/etc/prometheus/prometheus.yml
       - --storage.tsdb.path=/prometheus
-      # With the default, a restart would make alerts pending again, which sends a false "Resolved".
+      # With the default, a restart would make alerts pending again, which sends "No longer firing".
       - --rules.alert.for-grace-period=1m
     ports:
       - "127.0.0.1:9090:9090"
@@ -468,6 +468,7 @@ services:
       # Otherwise, admin/admin would log in.
       GF_AUTH_DISABLE_LOGIN_FORM: "true"
       GF_AUTH_BASIC_ENABLED: "false"
+      GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /etc/grafana/dashboards/order-events.json
     volumes:
       - ./Config/grafana/provisioning.yml:/etc/grafana/provisioning/datasources/order-events.yml:ro,z
       - ./Config/grafana/provisioning.yml:/etc/grafana/provisioning/dashboards/order-events.yml:ro,z

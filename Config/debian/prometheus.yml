@@ -5,6 +5,7 @@ global:
   evaluation_interval: 15s
 rule_files:
   - alerts.yml
+  # - heartbeat.yml
 alerting:
   alertmanagers:
     - static_configs:

@@ -12,7 +12,7 @@
 
 route:
   receiver: operator
-  # In a shared group, a new warning about one service would repeat the "Resolved" of another.
+  # In a shared group, a new warning about one service would repeat the "No longer firing" of another.
   group_by: [alertname, queue, service, transport]
   group_wait: 30s
   group_interval: 1m
@@ -20,19 +20,26 @@ route:
   routes:
     # These alerts end after a fixed time, even without a repair. With a short interval, an alert that ends and fires again
     # sends a new message.
-    - matchers: ['alertname =~ "NewDeadLetters|PoisonMessage"']
+    - matchers: ['alertname =~ "NewDeadLetters|PoisonMessage|BackupFailed"']
       receiver: operator-without-resolved
       group_interval: 10s
     # NoConsumers replaces NoWorker when events arrive, which must not look like a repair.
     - matchers: ['alertname =~ "NoWorker|NoConsumers"']
       group_by: [vhost, queue]
+    - matchers: ['alertname = "Heartbeat"']
+      receiver: heartbeat
+      group_interval: 10s
+      repeat_interval: 1m
 
-# If the program that measures them is down, these alerts end without a repair.
 inhibit_rules:
+  # If the program that measures them is down, these alerts end without a repair.
   - source_matchers: ['alertname = "DashboardDown"']
     target_matchers: ['alertname =~ "EventsMissing|TimersLost|PaidOrderNotShipped"']
   - source_matchers: ['alertname = "OrderServiceDown"']
-    target_matchers: ['alertname =~ "OrdersFailing|RefundDue"']
+    target_matchers: ['alertname =~ "OrdersFailing|OrdersRefused|RefundDue"']
+  # Without metrics, every program seems to be down.
+  - source_matchers: ['alertname = "PrometheusStoresNothing"']
+    target_matchers: ['alertname =~ "OrderServiceDown|BrokerNodeDown|DashboardDown"']
 
 receivers:
   # No route uses this receiver. It defines the message for those below.
@@ -44,9 +51,11 @@ receivers:
         username: Order Events
         title: &title >-
           {{ with .Alerts.Firing }}{{ with index . 0 }}{{ or .Labels.severity "alert" | title }}: {{ .Annotations.summary }}{{ end }}
-          {{- else }}Resolved: {{ (index .Alerts 0).Annotations.summary }}{{ end }}
+          {{- else }}No longer firing: {{ (index .Alerts 0).Annotations.summary }}{{ end }}
           {{- if gt (len .Alerts.Firing) 1 }} (and more){{ end }}
         fallback: *title
+        # Gray, because the default, green, would claim a repair.
+        color: '{{ if .Alerts.Firing }}danger{{ else }}#808080{{ end }}'
         # The default leads to Alertmanager, which only its own machine can reach.
         title_link: ''
         # The Debian package and compose.yaml replace the value of $orderctl with their form of the command.
@@ -55,15 +64,18 @@ receivers:
           {{- range .Alerts.Firing }}{{ .Annotations.summary }} ({{ .Labels.alertname }})
           {{ .Annotations.action | reReplaceAll "orderctl" $orderctl }}
           {{ end }}
+          {{- $hasEnded := false }}
           {{- range $ended := .Alerts.Resolved }}
             {{- $isReplaced := false }}
             {{- range $.Alerts.Firing }}
               {{- if and .Labels.queue (eq .Labels.queue $ended.Labels.queue) }}{{ $isReplaced = true }}{{ end }}
             {{- end }}
-            {{- if not $isReplaced }}Resolved: {{ .Annotations.summary }} ({{ .Labels.alertname }})
+            {{- if not $isReplaced }}{{ $hasEnded = true }}No longer firing: {{ .Annotations.summary }} ({{ .Labels.alertname }})
           {{ end }}
           {{- end }}
-          {{- if not .Alerts.Firing }}To confirm the repair, run `{{ $orderctl }} doctor`.{{ end }}
+          {{- if $hasEnded }}Missing data also ends an alert. To confirm the repair, run `{{ $orderctl }} doctor`
+            {{- if match "^Orders(Failing|Refused)$" .CommonLabels.alertname }}, and place an order through your checkout{{ end }}.
+          {{- end }}
 
   - name: operator
     slack_configs: [{ <<: *webhook, send_resolved: true }]
@@ -72,3 +84,8 @@ receivers:
   - name: operator-without-resolved
     slack_configs: [{ <<: *webhook, send_resolved: false }]
 ##    email_configs: [{ to: *to, headers: { Subject: *title }, text: *text, html: '', send_resolved: false }]
+
+  # For a heartbeat, uncomment the last line, and enter the URL of a service that reports when the requests stop. Also
+  # uncomment heartbeat.yml in Prometheus's `rule_files`. Then restart both programs.
+  - name: heartbeat
+    # webhook_configs: [{ url: 'https://heartbeat.example.com/your-id', send_resolved: false }]

@@ -1,8 +1,8 @@
 # Each alert has a runbook in Sources/Manual/Reference/Alerts.md. Its `summary` says what has happened, and its `action`
 # what to do first.
 #
-# An alert ends when its series disappear, which would send a false "Resolved". Rules that read `ALERTS` use it to keep
-# firing while the facts are unknown. The order matters, because a rule sees the results of those above it.
+# An alert also ends when its series disappear. Rules that read `ALERTS` use it to keep firing while the facts are unknown.
+# The order matters, because a rule sees the results of those above it.
 groups:
   - name: order-events
     rules:
@@ -20,15 +20,32 @@ groups:
           or queue:messages and on (vhost, queue) last_over_time(rabbitmq_detailed_queue_messages[2m])
           or queue:messages unless on () broker:responding
 
-      # The failed requests since the last accepted order. It compares each instance's counters with their values at the
-      # previous evaluation, which the next two rules record, so a restart or a missed scrape changes nothing.
+      # The next three rules compare each instance's counters with their values at the previous evaluation, so their
+      # results outlast a restart. This one is 1 if any instance has accepted an order since then.
+      - record: orders:just_accepted
+        expr: |
+          group(orders_accepted_total{job="order-service"} > 0 unless orders_accepted_total == last_over_time(orders:accepted[1h]))
+          or vector(0)
+      # The failed orders since the last accepted one.
       - record: orders:failed_in_a_row
         expr: |
-          orders:failed_in_a_row + (sum(http_responses_total{job="order-service",class="5xx"} - orders:errors > 0) or vector(0))
-            unless on () (orders_accepted_total{job="order-service"} > 0) != last_over_time(orders:accepted[1h])
+          orders:failed_in_a_row + (sum(orders_failed_total - last_over_time(orders:errors[1h]) > 0) or vector(0))
+            unless orders:just_accepted == 1
           or vector(0)
+      # The minutes with a refused order since the last accepted one: a refusal adds 1, unless another has within a minute.
+      - record: orders:refused_minutes
+        expr: |
+          orders:refused_minutes + (
+            group(orders_refused_total > last_over_time(orders:refused[1h]))
+              unless (orders:refused_minutes > 0) != orders:refused_minutes offset 1m
+            or vector(0)
+          ) unless orders:just_accepted == 1
+          or vector(0)
+      # The values for the next evaluation.
       - record: orders:errors
-        expr: http_responses_total{job="order-service",class="5xx"}
+        expr: orders_failed_total{job="order-service"}
+      - record: orders:refused
+        expr: orders_refused_total{job="order-service"}
       - record: orders:accepted
         expr: orders_accepted_total{job="order-service"}
 
@@ -36,8 +53,8 @@ groups:
         # `increase` extrapolates, so "more than 2.5" means three errors. The cases are:
         # 1. With a 99.9% SLO, this error rate uses 2% of the monthly error budget in one hour.
         # 2. All orders fail, but other requests, such as those of the dashboard, succeed.
-        # 3. Three orders in a row fail, however far apart they are.
-        # 4. Only an accepted order shows that the fault has ended.
+        # 3. Three orders in a row fail, however far apart they are, and the last one within 30 minutes.
+        # 4. The alert lasts until an order is accepted, or no request has failed for 30 minutes.
         expr: |
           sum(rate(http_responses_total{job="order-service",class="5xx"}[5m]))
             / sum(rate(http_responses_total{job="order-service"}[5m])) > 0.0144
@@ -49,14 +66,27 @@ groups:
           and sum(increase(orders_accepted_total{job="order-service"}[15m])) == 0
           or
           orders:failed_in_a_row >= 3
-          and sum(orders_accepted_total{job="order-service"})
+          and sum(increase(orders_failed_total{job="order-service"}[30m])) > 0
           or
           count(ALERTS{alertname="OrdersFailing"})
           and sum(increase(orders_accepted_total{job="order-service"}[5m])) == 0
+          and sum(increase(http_responses_total{job="order-service",class="5xx"}[30m])) > 0
         labels: { severity: critical }
         annotations:
           summary: 'More than 1.44% of the requests to the order service fail, or all orders'
           action: 'Run `orderctl doctor`. The usual causes are a full disk, the database, and a full outbox.'
+      - alert: OrdersRefused
+        # A shop without an order in the past week is probably still being set up.
+        expr: |
+          orders:refused_minutes >= 5
+          and sum(increase(orders_refused_total{job="order-service"}[30m])) > 0
+          and sum(increase(orders_accepted_total{job="order-service"}[7d])) > 0
+        labels: { severity: critical }
+        annotations:
+          summary: 'All recent orders were refused'
+          action: >-
+            Look for "Order refused" in the log of the order service. For the status 401 or 403, check the API key of the
+            checkout. For 422, correct the fields that the log names.
       - alert: OrderServiceDown
         expr: sum(up{job="order-service"}) == 0 or absent(up{job="order-service"})
         for: 2m
@@ -154,16 +184,19 @@ groups:
           summary: '{{ $labels.service }}: the oldest event is {{ $value | humanizeDuration }} old'
           action: 'Run `orderctl doctor`, and look for an unavailable server or for retries. If the queue grows, add workers.'
       - alert: NoConsumers
-        # After a purge, the worker is still missing, so the alert lasts for a queue that has a `.dead` queue beside it.
+        # 1. Events wait without a worker. If the queue has moved to another address, its existing alert is enough.
+        # 2. After a purge, the worker is still missing, so the alert lasts for a queue that has a `.dead` queue beside it.
         expr: |
+          rabbitmq_detailed_queue_messages_ready{queue!~".+[.](dead|retry[.].+)"} > 0
+            and on (instance, vhost, queue) rabbitmq_detailed_queue_consumers == 0
+            unless on (vhost, queue)
+              (ALERTS{alertname="NoConsumers",alertstate="firing"} unless on (instance, vhost, queue) rabbitmq_detailed_queue_consumers)
+          or on (instance, vhost, queue)
           max without (alertname, alertstate, severity) (ALERTS{alertname="NoConsumers",alertstate="firing"})
             * on (vhost, queue) group_left () queue:messages
             and on (vhost, queue)
               (queue:messages > 0 or label_replace(queue:messages{queue=~".+[.]dead"}, "queue", "$1", "queue", "(.+)[.]dead"))
             unless on (vhost, queue) rabbitmq_detailed_queue_consumers > 0
-          or on (vhost, queue)
-          rabbitmq_detailed_queue_messages_ready{queue!~".+[.](dead|retry[.].+)"} > 0
-            and on (vhost, queue) rabbitmq_detailed_queue_consumers == 0
         for: 5m
         labels: { severity: critical }
         annotations:
@@ -247,10 +280,13 @@ groups:
           summary: 'RabbitMQ has a memory or disk alarm and accepts no messages'
           action: 'Run `orderctl doctor`, which names the alarm and its repair. Until then, events wait in the outbox.'
       - alert: BrokerNodeDown
-        # With DNS discovery, a node that is down also disappears from the targets.
+        # 1. A scrape fails. After a restart, Prometheus still returns the last scrape of a former address, so it must be recent.
+        # 2. With DNS discovery, a node that is down disappears from the targets. Its address can change, but not its name.
         expr: |
-          count(up{job="rabbitmq"} == 0) > 0
-          or max_over_time(count(up{job="rabbitmq"})[1d:1m]) - (count(up{job="rabbitmq"}) or vector(0)) > 0
+          count(up{job="rabbitmq"} == 0 and timestamp(up) >= scalar(max(timestamp(up{job="rabbitmq"}))) - 60)
+          or
+          max_over_time(count(group by (rabbitmq_node) (rabbitmq_identity_info{job="rabbitmq"}))[1d:1m])
+            - (count(group by (rabbitmq_node) (rabbitmq_identity_info{job="rabbitmq"})) or vector(0)) > 0
         for: 2m
         labels: { severity: critical }
         annotations:
@@ -267,3 +303,12 @@ groups:
         annotations:
           summary: 'RabbitMQ will reach its free disk space limit within a day'
           action: 'Find what fills its disk. `orderctl services` shows the length of each queue.'
+
+      - alert: PrometheusStoresNothing
+        # The durations permit a scrape interval of two minutes. With the offset, it ends after the alerts that it inhibits.
+        expr: absent_over_time(up[2m] offset 15s)
+        for: 150s
+        labels: { severity: critical }
+        annotations:
+          summary: 'Prometheus stores nothing; check its disk'
+          action: 'The other alerts do not work without metrics. If the databases share that disk, orders fail, too; run `orderctl doctor`.'

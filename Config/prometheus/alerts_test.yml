@@ -1,5 +1,5 @@
 # Each alert fires and resolves: promtool test rules Config/prometheus/alerts_test.yml
-rule_files: [alerts.yml]
+rule_files: [alerts.yml, heartbeat.yml]
 evaluation_interval: 1m
 tests:
   - interval: 1m
@@ -197,6 +197,8 @@ tests:
       # One node fails from minute 10 to 19, and another one is not a target from minute 30 to 49.
       - { series: 'up{job="rabbitmq",instance="a"}', values: '1x9 0x9 1x50' }
       - { series: 'up{job="rabbitmq",instance="b"}', values: '1x29 stale _x19 1x20' }
+      - { series: 'rabbitmq_identity_info{job="rabbitmq",instance="a",rabbitmq_node="rabbit@one"}', values: '1x9 stale _x9 1x50' }
+      - { series: 'rabbitmq_identity_info{job="rabbitmq",instance="b",rabbitmq_node="rabbit@two"}', values: '1x29 stale _x19 1x20' }
     alert_rule_test:
       - { eval_time: 5m, alertname: BrokerNodeDown, exp_alerts: [] }
       - eval_time: 15m
@@ -245,6 +247,7 @@ tests:
       - { series: 'http_responses_total{job="order-service",class="2xx"}', values: '0+3x19 57x110 58x20' }
       - { series: 'orders_accepted_total{job="order-service"}', values: '0+3x19 57x110 58x20' }
       - { series: 'http_responses_total{job="order-service",class="5xx"}', values: '0x19 1x79 2x3 3x3 4x42' }
+      - { series: 'orders_failed_total{job="order-service"}', values: '0x19 1x79 2x3 3x3 4x42' }
     alert_rule_test:
       - { eval_time: 21m, alertname: OrdersFailing, exp_alerts: [] }
       - { eval_time: 103m, alertname: OrdersFailing, exp_alerts: [] }
@@ -347,6 +350,8 @@ tests:
       # Letters arrive in minutes 5, 7 and 25. The broker is down from minute 40 to 59, and reports its queues from minute 61.
       - { series: 'up{job="rabbitmq",instance="a"}', values: '1x39 stale' }
       - { series: 'up{job="rabbitmq",instance="b"}', values: '_x60 1x40' }
+      - { series: 'rabbitmq_identity_info{job="rabbitmq",instance="a",rabbitmq_node="rabbit@one"}', values: '1x39 stale' }
+      - { series: 'rabbitmq_identity_info{job="rabbitmq",instance="b",rabbitmq_node="rabbit@one"}', values: '_x60 1x40' }
       - { series: 'rabbitmq_detailed_queue_messages{vhost="/",queue="inventory.dead",instance="a"}', values: '0x4 1x1 2x17 3x14 stale' }
       - { series: 'rabbitmq_detailed_queue_messages{vhost="/",queue="inventory.dead",instance="b"}', values: '_x61 3x28 0x10' }
     alert_rule_test:
@@ -472,16 +477,156 @@ tests:
       - { series: 'http_responses_total{job="order-service",class="2xx"}', values: &until-noon '0+1x129 129x120' }
       - { series: 'orders_accepted_total{job="order-service"}', values: *until-noon }
       - { series: 'http_responses_total{job="order-service",class="5xx"}', values: '0x9 1x89 2x99 3x50' }
+      - { series: 'orders_failed_total{job="order-service"}', values: '0x9 1x89 2x99 3x50' }
     promql_expr_test:
       - { eval_time: 250m, expr: 'count_over_time(ALERTS{alertname="OrdersFailing"}[5h])', exp_samples: [] }
   - name: the old errors of an instance that appears do not count, but errors before and after a restart do
     interval: 1m
     input_series:
       # Instance a fails in minutes 20, 55 and 90, and restarts in minute 60. Instance b appears in minute 10.
-      - { series: 'http_responses_total{job="order-service",class="5xx",instance="a"}', values: '0x19 1x34 2x4 0x29 1x5' }
+      - { series: 'orders_failed_total{job="order-service",instance="a"}', values: '0x19 1x34 2x4 0x29 1x5' }
       - { series: 'orders_accepted_total{job="order-service",instance="a"}', values: '7x59 0x35' }
-      - { series: 'http_responses_total{job="order-service",class="5xx",instance="b"}', values: '_x10 5x85' }
+      - { series: 'orders_failed_total{job="order-service",instance="b"}', values: '_x10 5x85' }
       - { series: 'orders_accepted_total{job="order-service",instance="b"}', values: '_x10 0x85' }
     promql_expr_test:
       - { eval_time: 89m, expr: 'count_over_time(ALERTS{alertname="OrdersFailing"}[2h])', exp_samples: [] }
       - { eval_time: 91m, expr: 'count(ALERTS{alertname="OrdersFailing"})', exp_samples: [{ labels: '{}', value: 1 }] }
+  - name: three failed events, hours apart, are not failed orders
+    interval: 1m
+    input_series:
+      - { series: 'http_responses_total{job="order-service",class="5xx"}', values: '0x9 1x119 2x119 3x20' }
+      - { series: 'orders_failed_total{job="order-service"}', values: '0x270' }
+      - { series: 'orders_accepted_total{job="order-service"}', values: '7x270' }
+    promql_expr_test:
+      - { eval_time: 270m, expr: 'count_over_time(ALERTS{alertname="OrdersFailing"}[5h])', exp_samples: [] }
+  - name: OrdersFailing ends 30 minutes after ten failed orders, and returns with the next failed order, but not event
+    interval: 1m
+    input_series:
+      - { series: 'http_responses_total{job="order-service",class="5xx"}', values: '0x9 10x89 11x99 12x5' }
+      - { series: 'orders_failed_total{job="order-service"}', values: '0x9 10x189 11x5' }
+      - { series: 'orders_accepted_total{job="order-service"}', values: '7x205' }
+    alert_rule_test:
+      - { eval_time: 38m, alertname: OrdersFailing, exp_alerts: *orders-failing }
+      - { eval_time: 41m, alertname: OrdersFailing, exp_alerts: [] }
+      - { eval_time: 101m, alertname: OrdersFailing, exp_alerts: [] }
+      - { eval_time: 201m, alertname: OrdersFailing, exp_alerts: *orders-failing }
+  - name: OrdersFailing also begins and ends for version 1.9.0, which does not count failed or refused orders
+    interval: 1m
+    input_series:
+      - { series: 'http_responses_total{job="order-service",class="5xx"}', values: '0x9 10x40' }
+      - { series: 'orders_accepted_total{job="order-service"}', values: '6 7x49' }
+    alert_rule_test:
+      - { eval_time: 38m, alertname: OrdersFailing, exp_alerts: *orders-failing }
+      - { eval_time: 38m, alertname: OrdersRefused, exp_alerts: [] }
+      - { eval_time: 41m, alertname: OrdersFailing, exp_alerts: [] }
+  - name: refusals in five minutes add up over two instances and a restart, until any instance accepts an order
+    interval: 1m
+    input_series:
+      # Instance a refuses in minutes 10, 20 and 50, and restarts in minute 35. Instance b refuses in minutes 30, 40 and 90.
+      - { series: 'orders_refused_total{job="order-service",instance="a"}', values: '0x9 1x9 2x14 stale 0x13 1x50' }
+      - { series: 'orders_accepted_total{job="order-service",instance="a"}', values: '0 1x33 stale 0x64' }
+      - { series: 'orders_refused_total{job="order-service",instance="b"}', values: '0x29 1x9 2x49 3x10' }
+      - { series: 'orders_accepted_total{job="order-service",instance="b"}', values: '0x100' }
+      # An instance of version 1.9.0 accepts an order before its first scrape.
+      - { series: 'orders_accepted_total{job="order-service",instance="c"}', values: '_x95 1x5' }
+    alert_rule_test:
+      - { eval_time: 49m, alertname: OrdersRefused, exp_alerts: [] }
+      - eval_time: 50m
+        alertname: OrdersRefused
+        exp_alerts: &orders-refused
+          - exp_labels: { severity: critical }
+            exp_annotations:
+              summary: 'All recent orders were refused'
+              action: >-
+                Look for "Order refused" in the log of the order service. For the status 401 or 403, check the API key of the
+                checkout. For 422, correct the fields that the log names.
+      - { eval_time: 78m, alertname: OrdersRefused, exp_alerts: *orders-refused }
+      - { eval_time: 81m, alertname: OrdersRefused, exp_alerts: [] }
+      - { eval_time: 94m, alertname: OrdersRefused, exp_alerts: *orders-refused }
+      - { eval_time: 95m, alertname: OrdersRefused, exp_alerts: [] }
+  - name: repeated clicks that reach two instances for four minutes raise no alert
+    interval: 1m
+    input_series:
+      - { series: 'orders_refused_total{job="order-service",instance="a"}', values: &clicks '0x9 9+9x3 36x20' }
+      - { series: 'orders_refused_total{job="order-service",instance="b"}', values: *clicks }
+      - { series: 'orders_accepted_total{job="order-service",instance="a"}', values: '0 1x30' }
+    promql_expr_test: &never-refused
+      - { eval_time: 30m, expr: 'count_over_time(ALERTS{alertname="OrdersRefused"}[1h])', exp_samples: [] }
+  - name: refusals raise no alert while another instance accepts orders
+    interval: 1m
+    input_series:
+      - { series: 'orders_refused_total{job="order-service",instance="a"}', values: '0+1x30' }
+      - { series: 'orders_accepted_total{job="order-service",instance="b"}', values: '0x3 1x3 2x3 3x3 4x3 5x3 6x3 7x3' }
+    promql_expr_test: *never-refused
+  - name: refusals raise no alert in a shop without a recent order
+    interval: 1m
+    input_series:
+      - { series: 'orders_refused_total{job="order-service"}', values: '0+1x30' }
+      - { series: 'orders_accepted_total{job="order-service"}', values: '7x30' }
+    promql_expr_test: *never-refused
+  - name: a restart that gives the broker a new address raises no alert, but a later outage does
+    interval: 1m
+    input_series:
+      # Prometheus restarts, too, so the series of the old address are not marked as stale. Its last scrape has failed.
+      - { series: 'up{job="rabbitmq",instance="a"}', values: '1x8 0' }
+      - { series: 'rabbitmq_identity_info{job="rabbitmq",instance="a",rabbitmq_node="rabbit@one"}', values: '1x8' }
+      - { series: 'up{job="rabbitmq",instance="b"}', values: &new-address '_x10 1x29 stale' }
+      - { series: 'rabbitmq_identity_info{job="rabbitmq",instance="b",rabbitmq_node="rabbit@one"}', values: *new-address }
+    promql_expr_test:
+      - { eval_time: 39m, expr: 'count_over_time(ALERTS{alertname="BrokerNodeDown",alertstate="firing"}[1h])', exp_samples: [] }
+    alert_rule_test:
+      - { eval_time: 42m, alertname: BrokerNodeDown, exp_alerts: *one-node }
+  - name: on a full disk, PrometheusStoresNothing begins before OrderServiceDown and ends after it, and the heartbeat stops
+    interval: 1m
+    input_series:
+      - { series: 'up{job="order-service"}', values: '1x9 _x20 1x5' }
+    alert_rule_test:
+      - eval_time: 9m
+        alertname: Heartbeat
+        exp_alerts: [{ exp_annotations: { summary: 'Prometheus is running and stores metrics' } }]
+      - { eval_time: 11m, alertname: Heartbeat, exp_alerts: [] }
+      - { eval_time: 15m, alertname: OrderServiceDown, exp_alerts: [] }
+      - eval_time: 15m
+        alertname: PrometheusStoresNothing
+        exp_alerts: &stores-nothing
+          - exp_labels: { severity: critical }
+            exp_annotations:
+              summary: 'Prometheus stores nothing; check its disk'
+              action: 'The other alerts do not work without metrics. If the databases share that disk, orders fail, too; run `orderctl doctor`.'
+      - { eval_time: 30m, alertname: OrderServiceDown, exp_alerts: [] }
+      - { eval_time: 30m, alertname: PrometheusStoresNothing, exp_alerts: *stores-nothing }
+      - { eval_time: 31m, alertname: PrometheusStoresNothing, exp_alerts: [] }
+  - name: a start, a missed scrape and a scrape interval of two minutes do not look like a full disk
+    interval: 2m
+    input_series:
+      - { series: 'up{job="order-service"}', values: '_ 1x5 _ 1x10' }
+    promql_expr_test:
+      - eval_time: 30m
+        expr: 'count_over_time(ALERTS{alertname="PrometheusStoresNothing",alertstate="firing"}[1h])'
+        exp_samples: []
+  - name: NoConsumers fires and ends for each of two brokers
+    interval: 1m
+    input_series:
+      - { series: 'rabbitmq_detailed_queue_consumers{vhost="/",queue="inventory",instance="staging"}', values: '0x40' }
+      - { series: 'rabbitmq_detailed_queue_messages_ready{vhost="/",queue="inventory",instance="staging"}', values: '5x40' }
+      - { series: 'rabbitmq_detailed_queue_messages{vhost="/",queue="inventory",instance="staging"}', values: '5x40' }
+      - { series: 'rabbitmq_detailed_queue_consumers{vhost="/",queue="inventory",instance="shop"}', values: '1x9 0x19 1x10' }
+      - { series: 'rabbitmq_detailed_queue_messages_ready{vhost="/",queue="inventory",instance="shop"}', values: '0x14 2x25' }
+      - { series: 'rabbitmq_detailed_queue_messages{vhost="/",queue="inventory",instance="shop"}', values: '0x14 2x25' }
+    promql_expr_test:
+      - eval_time: 20m
+        expr: &without-consumers 'count by (instance) (ALERTS{alertname="NoConsumers",alertstate="firing"})'
+        exp_samples: [{ labels: '{instance="staging"}', value: 1 }, { labels: '{instance="shop"}', value: 1 }]
+      - { eval_time: 40m, expr: *without-consumers, exp_samples: [{ labels: '{instance="staging"}', value: 1 }] }
+  - name: NoConsumers stays one alert when the broker gets a new address
+    interval: 1m
+    input_series:
+      - { series: 'rabbitmq_detailed_queue_consumers{vhost="/",queue="inventory",instance="a"}', values: '0x9' }
+      - { series: 'rabbitmq_detailed_queue_messages_ready{vhost="/",queue="inventory",instance="a"}', values: '5x9' }
+      - { series: 'rabbitmq_detailed_queue_messages{vhost="/",queue="inventory",instance="a"}', values: '5x9' }
+      - { series: 'rabbitmq_detailed_queue_consumers{vhost="/",queue="inventory",instance="b"}', values: '_x10 0x19 1' }
+      - { series: 'rabbitmq_detailed_queue_messages_ready{vhost="/",queue="inventory",instance="b"}', values: '_x10 5x20' }
+      - { series: 'rabbitmq_detailed_queue_messages{vhost="/",queue="inventory",instance="b"}', values: '_x10 5x20' }
+    promql_expr_test:
+      - { eval_time: 29m, expr: *without-consumers, exp_samples: [{ labels: '{instance="a"}', value: 1 }] }
+      - { eval_time: 30m, expr: *without-consumers, exp_samples: [] }

@@ -6,6 +6,7 @@ global:
   evaluation_interval: 15s
 rule_files:
   - alerts.yml
+  # - heartbeat.yml
 alerting:
   alertmanagers:
     - static_configs:

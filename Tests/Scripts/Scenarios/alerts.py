@@ -2,7 +2,7 @@
 
 usage: python3 Tests/Scripts/Scenarios/alerts.py [SPEED]
 
-SPEED divides the durations in Config/prometheus; the default is 5. With 1, the run takes about 25 minutes, and prints the
+SPEED divides the durations in Config/prometheus; the default is 5. With 1, the run takes about 35 minutes, and prints the
 delays that an operator sees. Independent faults overlap, which saves time.
 """
 
@@ -20,6 +20,7 @@ from harness.monitoring import Monitoring, mail_server
 from harness.system import PROGRAMS, System
 
 CUSTOMER = "grace@customers.example"
+ENDED = "No longer firing: "
 
 
 class Carrier(BaseHTTPRequestHandler):
@@ -111,12 +112,12 @@ class Shop(System):
         message = eventually(f"{alert}: {summary}", find, timeout=120 + 1_200 / self.speed)[0]
         print(f"After {message.time - since:.0f} s: {message.title}\n{message.text}\n", flush=True)
         assert action in message.text, message
-        assert ("Resolved" in message.title + message.text) == summary.startswith("Resolved"), message
+        assert (ENDED in message.title + message.text) == summary.startswith(ENDED), message
         eventually(f"{message} is also an email", lambda: (message.title, message.text) in self.monitoring.emails())
         self.expected.append((alert, message))
 
     def expect_end(self, alert, since):
-        self.expect(alert, "Resolved: ", since)
+        self.expect(alert, ENDED, since, "Missing data also ends an alert. To confirm the repair, run `orderctl doctor`")
 
     def await_silence(self, alert):
         eventually(f"{alert} ends", lambda: not self.monitoring.query(f'ALERTS{{alertname="{alert}"}}'), timeout=900)
@@ -129,16 +130,30 @@ def database_fails(shop):
     shop.expect_end("OrderDatabaseFailing", time.time())
 
 
+def orders_are_refused(shop):
+    began = time.time()
+
+    def refuse_until_firing():
+        assert shop.request("POST", "/orders", {"email": CUSTOMER, "lines": []}).status == 422
+        return shop.monitoring.query('ALERTS{alertname="OrdersRefused"}')
+
+    eventually("OrdersRefused fires", refuse_until_firing, timeout=60 + 600 / shop.speed, pause=1)
+    assert time.time() - began > 220 / shop.speed, "Many refusals within a minute must count once."
+    shop.expect("OrdersRefused", "All recent orders were refused", began, "Order refused")
+
+
 def programs_stop(shop):
-    """No order arrives until the first messages have been sent."""
+    """No order is accepted until the first messages have been sent."""
     shop.orderctl("scale", "analytics=0")
     stopped = time.time()
     with shop.down("dashboard"):
         database_fails(shop)
+        orders_are_refused(shop)
         shop.expect("NoWorker", "analytics: no worker is running", stopped, "start it")
         shop.expect("DashboardDown", "The dashboard does not respond", stopped, "start it")
     restarted = time.time()
     shop.place()
+    shop.expect_end("OrdersRefused", restarted)
     shop.expect_end("DashboardDown", restarted)
     shop.expect("NoConsumers", "analytics: no worker is running; events waiting: ", restarted)
     restarted = time.time()
@@ -206,7 +221,8 @@ def check_all_messages(shop):
     further = [message for message in messages if message not in expected]
     assert not further, further
     for message in messages:
-        assert message.title.startswith(("Critical: ", "Warning: ", "Resolved: ")), message
+        assert message.title.startswith(("Critical: ", "Warning: ", ENDED)), message
+        assert message.color == ("#808080" if message.title.startswith(ENDED) else "danger"), message
         assert not any(secret in message.title + message.text for secret in [CUSTOMER, "WEB-", *shop.orders]), message
     eventually("there are no further emails", lambda: len(shop.monitoring.emails()), len(messages))
 
@@ -215,12 +231,24 @@ def check_all_messages(shop):
     assert {series["metric"]["alertname"] for series in shop.monitoring.query(query)} == set(alerts)
 
 
+def heartbeat_stops_with_prometheus(shop):
+    def is_beating():
+        return time.time() - shop.monitoring.heartbeats[-1] < 180 / shop.speed
+
+    assert is_beating(), shop.monitoring.heartbeats
+    shop.monitoring.stop_prometheus()
+    stopped = time.time()
+    eventually("the heartbeat stops", lambda: not is_beating(), timeout=600 / shop.speed)
+    print(f"The last heartbeat came {shop.monitoring.heartbeats[-1] - stopped:.0f} s after Prometheus had stopped.")
+
+
 def main():
     with Shop(int(sys.argv[1]) if len(sys.argv) > 1 else 5) as shop:
         shop.start()
         try:
             run(shop)
             check_all_messages(shop)
+            heartbeat_stops_with_prometheus(shop)
         except AssertionError as error:
             error.add_note("\n".join(["All messages:", *map(str, shop.monitoring.messages)]))
             raise

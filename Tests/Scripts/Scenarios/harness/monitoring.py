@@ -21,6 +21,7 @@ SECONDS = {"s": 1, "m": 60, "h": 3_600, "d": 86_400}
 class Message:
     title: str
     text: str
+    color: str
     time: float
 
     def lines(self, alert):
@@ -29,8 +30,13 @@ class Message:
 
 class Webhook(BaseHTTPRequestHandler):
     def do_POST(self):
-        (attachment,) = json.loads(self.rfile.read(int(self.headers["Content-Length"])))["attachments"]
-        self.server.messages.append(Message(attachment["title"], attachment["text"].strip(), time.time()))
+        body = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+        if self.path == "/heartbeat":
+            self.server.heartbeats.append(time.time())
+        else:
+            (attachment,) = body["attachments"]
+            message = Message(attachment["title"], attachment["text"].strip(), attachment["color"], time.time())
+            self.server.messages.append(message)
         self.send_response(200)
         self.end_headers()
         self.wfile.write(b"ok")
@@ -53,19 +59,32 @@ class Monitoring(contextlib.ExitStack):
         super().__init__()
         self.directory, self.speed = directory, speed
         self.messages = []
+        self.heartbeats = []
         self.prometheus, self.alertmanager = (f"127.0.0.1:{ports.reserve()}" for _ in range(2))
 
     def start(self):
         self._start_alertmanager()
         self._copy("alerts.yml", {})
-        config = self._copy("local.yml", {"../../.run": str(self.directory), "127.0.0.1:9093": self.alertmanager})
-        storage = f"--storage.tsdb.path={self.directory}/prometheus"
-        command = ["prometheus", f"--config.file={config}", f"--web.listen-address={self.prometheus}", storage]
-        self.enter_context(process(command, "ready to receive", {}))
+        self._copy("heartbeat.yml", {})
+        changes = {"../../.run": str(self.directory), "127.0.0.1:9093": self.alertmanager, "# - heartbeat": "- heartbeat"}
+        command = [
+            "prometheus",
+            f"--config.file={self._copy('local.yml', changes)}",
+            f"--web.listen-address={self.prometheus}",
+            f"--storage.tsdb.path={self.directory}/prometheus",
+            # Alertmanager ends an alert that Prometheus has not repeated for four times this delay.
+            f"--rules.alert.resend-delay={60_000 // self.speed}ms",
+        ]
+        self._prometheus_process = self.enter_context(contextlib.ExitStack())
+        self._prometheus_process.enter_context(process(command, "ready to receive", {}))
+
+    def stop_prometheus(self):
+        self._prometheus_process.close()
 
     def _start_alertmanager(self):
         webhook = self.enter_context(ThreadingHTTPServer(("127.0.0.1", 0), Webhook))
         webhook.messages = self.messages
+        webhook.heartbeats = self.heartbeats
         threading.Thread(target=webhook.serve_forever, daemon=True).start()
         self.callback(webhook.shutdown)
         (self.directory / "alert-webhook-url").write_text(f"http://127.0.0.1:{webhook.server_port}/secret\n")
@@ -73,6 +92,8 @@ class Monitoring(contextlib.ExitStack):
         port = self.enter_context(mail_server(self.directory / "operator-mail"))[1]
         changes = {
             "\n##": "\n",
+            "# webhook_configs": "webhook_configs",
+            "https://heartbeat.example.com/your-id": f"http://127.0.0.1:{webhook.server_port}/heartbeat",
             "mail.example.com:587": f"127.0.0.1:{port}\n  smtp_require_tls: false",
             # Alertmanager does not understand the prompts of aiosmtpd's AUTH LOGIN.
             "  smtp_auth_username: alerts@example.com\n": "",
