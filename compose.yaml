@@ -258,13 +258,17 @@ services:
   # certificate and its key; it must begin with / or ./. Set HTTP_KEYS before you publish the port to other machines.
   proxy:
     image: caddy:2
-    # Unfinished uploads stay in the proxy's memory, and must not take that of the broker. At this limit, it restarts.
-    mem_limit: ${PROXY_MEMORY:-512m}
+    # With a default other than 0, Compose would refuse an override that has `deploy.resources.limits`.
+    mem_limit: ${PROXY_MEMORY:-0}
     logging: *logging
     command:
       - sh
       - -c
       - |
+        # Unfinished uploads stay in the proxy's memory, and must not take that of the broker. Unless the container has a
+        # limit, the proxy restarts at 1 GiB. Without a limit, these files contain "max" or 19 digits.
+        limit=$$(cat /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes 2>/dev/null | grep -Ex '[0-9]{1,18}')
+        [ -n "${PROXY_MEMORY:-}" ] || [ -n "$$limit" ] || ulimit -d 1048576
         [ -c /run/proxy.pem ] || export TLS_DIRECTIVE='tls /run/proxy.pem /run/proxy.pem'
         exec caddy run --config /etc/caddy/Caddyfile --adapter caddyfile
     restart: unless-stopped

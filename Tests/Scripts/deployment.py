@@ -21,14 +21,42 @@ def run(*command, **variables):
 class Containers(unittest.TestCase):
     services = yaml.safe_load((ROOT / "compose.yaml").read_text(encoding="utf-8"))["services"]
 
-    def test_the_proxy_has_a_memory_limit_that_a_variable_changes(self):
+    def proxy(self, override, memory=""):
+        """The service as Compose resolves it with this override and PROXY_MEMORY."""
+        file = Path(self.enterContext(tempfile.TemporaryDirectory())) / "override.yaml"
+        file.write_text(yaml.dump({"services": {"proxy": override}}), encoding="utf-8")
         compose = ["docker-compose"] if shutil.which("docker-compose") else ["docker", "compose"]
-        for value, text, size in [("", "512m", 512 << 20), ("1g", "1g", 1 << 30)]:
-            finished = run(*compose, "--file", ROOT / "compose.yaml", "config", PROXY_MEMORY=value)
-            self.assertEqual(finished.returncode, 0, finished.stderr)
-            limit = yaml.safe_load(finished.stdout)["services"]["proxy"].get("mem_limit")
+        finished = run(*compose, "--file", ROOT / "compose.yaml", "--file", file, "config", PROXY_MEMORY=memory)
+        self.assertEqual(finished.returncode, 0, finished.stderr)
+        return yaml.safe_load(finished.stdout)["services"]["proxy"]
+
+    def test_a_variable_or_an_override_sets_the_memory_of_the_proxy(self):
+        for proxy in [self.proxy({}, memory="1g"), self.proxy({"mem_limit": "1g"})]:
             # Compose 2 converts the size to bytes.
-            self.assertIn(str(limit), [text, str(size)])
+            self.assertIn(str(proxy["mem_limit"]), ["1g", str(1 << 30)])
+
+    def test_an_override_can_limit_the_proxy_with_deploy(self):
+        for limits in [{"cpus": "0.5"}, {"memory": "2g"}]:
+            proxy = self.proxy({"deploy": {"resources": {"limits": limits}}})
+            # Compose 1 accepts both kinds of limits together, but later versions do not.
+            self.assertEqual(str(proxy.get("mem_limit", 0)), "0")
+
+    def test_the_proxy_limits_its_own_memory_unless_the_operator_has_chosen_a_limit(self):
+        for file, content, memory, expected in [
+            ("memory.max", "max", "", "1048576"),
+            ("memory/memory.limit_in_bytes", "9223372036854771712", "", "1048576"),
+            ("memory.max", "2147483648", "", "unlimited"),
+            ("memory/memory.limit_in_bytes", "2147483648", "", "unlimited"),
+            ("memory.max", "max", "0", "unlimited"),
+        ]:
+            folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+            (folder / "memory").mkdir()
+            (folder / file).write_text(f"{content}\n", encoding="utf-8")
+            (folder / "caddy").write_text("#!/bin/sh\nulimit -d\n", encoding="utf-8")
+            (folder / "caddy").chmod(0o755)
+            script = self.proxy({}, memory)["command"][-1].replace("$$", "$").replace("/sys/fs/cgroup", str(folder))
+            finished = run("sh", "-c", script, PATH=f"{folder}:{os.environ['PATH']}")
+            self.assertEqual(finished.stdout.strip(), expected, (file, content, memory, finished.stderr))
 
     def test_postgresql_stays_on_one_debian_release(self):
         images = {service["image"] for service in self.services.values() if service["image"].startswith("postgres:")}
