@@ -10,13 +10,23 @@ import ServiceKit
 /// The progress is in the database, so a replay continues after a crash. A message that was published before the crash
 /// but was still in the dead-letter queue is published again, and its service applies the event once.
 package struct ReplayEngine: Sendable {
+    /// It begins again whenever the workers are seen making progress, up to `stepTimeout`.
     private static let resultTimeout = Duration.seconds(20)
+    private static let stepTimeout: Duration = .seconds(1_200)
+    private static let activityInterval: Duration = .seconds(3)
 
     private let store: RepairStore
     private let locate: @Sendable () async throws -> SystemLocation
+    private let onWait: @Sendable (_ note: String) -> Void
 
-    package init(store: RepairStore, locate: @escaping @Sendable () async throws -> SystemLocation) {
-        (self.store, self.locate) = (store, locate)
+    package init(
+        store: RepairStore,
+        locate: @escaping @Sendable () async throws -> SystemLocation,
+        onWait: @escaping @Sendable (_ note: String) -> Void = { _ in }
+    ) {
+        self.store = store
+        self.locate = locate
+        self.onWait = onWait
     }
 
     /// Performs all replays of the dashboard, and waits for new ones, until the task is cancelled.
@@ -72,7 +82,7 @@ package struct ReplayEngine: Sendable {
                 // After a crash, it is unknown whether the last messages were replayed.
                 let done = messages[previous.messages].filter(\.isDone)
                 let results = done.isEmpty ? Array(messages[previous.messages]) : done
-                if let problem = try await problem(in: results, of: replay.service, location, needsResults: true) {
+                if let problem = try await problem(in: results, of: replay, location, needsResults: true) {
                     let note = "stopped after step \(previous.number): \(problem)"
                     return try await store.end(replay.id, .stopped, note: note)
                 }
@@ -89,7 +99,7 @@ package struct ReplayEngine: Sendable {
             if next < step.messages.upperBound { try await Task.sleep(for: .milliseconds(500)) }
         }
         let done = messages.filter(\.isDone)
-        let problem = try await problem(in: done.suffix(10), of: replay.service, location, needsResults: false)
+        let problem = try await problem(in: done.suffix(10), of: replay, location, needsResults: false)
         var note = "\(done.count) of \(messages.count) replayed"
         if done.count < messages.count { note += "; the others were no longer in the queue" }
         if let problem { note += "; final check: \(problem)" }
@@ -157,12 +167,16 @@ package struct ReplayEngine: Sendable {
     /// - Parameter needsResults: Whether a missing result is a problem, too.
     private func problem(
         in messages: [RepairStore.ReplayMessage],
-        of service: String,
+        of replay: RepairStore.Replay,
         _ location: SystemLocation,
         needsResults: Bool
     ) async throws -> String? {
         let client = ServiceClient(location)
-        let deadline = ContinuousClock.now + Self.resultTimeout
+        let service = replay.service
+        let start = ContinuousClock.now
+        var deadline = start + Self.resultTimeout
+        var nextCheck = start + Self.activityInterval
+        var activity = ReplayActivity.unknown
         var waiting = messages
         var failures: [String] = []
         var retrying: Int = 0
@@ -185,6 +199,15 @@ package struct ReplayEngine: Sendable {
                 if result.state == .retrying { retrying += 1 }
             }
             try await Task.sleep(for: .milliseconds(200))
+            guard !waiting.isEmpty, .now >= nextCheck else { continue }
+            guard try await store.isRunning(replay) else { return "an operator has stopped the replay" }
+            let previous = activity
+            activity = await ReplayActivity.read(ids: waiting.map(\.key), at: service, client)
+            nextCheck = .now + Self.activityInterval
+            // No step depends on the final check, so it does not wait for a backlog.
+            guard activity == .running || activity == .behindOthers && needsResults else { continue }
+            deadline = min(.now + Self.resultTimeout, start + Self.stepTimeout)
+            if activity != previous { try await reportWait(of: replay, for: activity) }
         }
         // The order service adds no outcome for an event that it has recorded already.
         let isSilent: Bool = hasReadOrder && (!reportsOutcomes || service == OrderEvents.orderService)
@@ -201,7 +224,7 @@ package struct ReplayEngine: Sendable {
                     unreported.contains { $0.key == letter.key && $0.failedAt < letter.lastFailedAt ?? "" }
                 }
                 .map { $0.error ?? "no reason" }
-            if isIdle { waiting.removeAll(where: unreported.contains) }
+            if isIdle, activity != .running { waiting.removeAll(where: unreported.contains) }
         }
         if failures.count * 5 > messages.count, let reason = failures.last {
             let places: [(count: Int, name: String)] = [
@@ -212,7 +235,14 @@ package struct ReplayEngine: Sendable {
             return "\(failures.count) of \(messages.count) failed again (\(reason)): \(list)"
         }
         guard needsResults, !waiting.isEmpty else { return nil }
-        return "no result from \(service) within \(Self.resultTimeout.text); check that a worker is running"
+        let waited = Duration.seconds((deadline - start).components.seconds)
+        return "no result from \(service) within \(waited.text); \(activity.text)"
+    }
+
+    private func reportWait(of replay: RepairStore.Replay, for activity: ReplayActivity) async throws {
+        let note = "waiting up to \(Self.stepTimeout.text) for results from \(replay.service): \(activity.text)"
+        try await store.recordProgress(of: replay, note: note)
+        onWait(note)
     }
 
     /// What the service has reported about the message's order, or else about its event.

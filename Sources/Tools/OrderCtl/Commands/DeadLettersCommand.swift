@@ -195,8 +195,12 @@ extension DeadLettersCommand.Replay {
         let letters = try await options.read(from: service.name, toChange: true)
         let location = try await options.location.locate()
         let result = try await location.withRepair { repair in
-            try await ReplayEngine(store: repair.store, locate: { location })
-                .replay(letters, of: service.name, rate: rate, by: repair.user)
+            try await ReplayEngine(
+                store: repair.store,
+                locate: { location },
+                onWait: { Console.error("The replay is \($0).") }
+            )
+            .replay(letters, of: service.name, rate: rate, by: repair.user)
         }
         if options.location.json {
             try Console.json(["state": result.state.rawValue, "note": result.note])
