@@ -3,6 +3,7 @@
 # Durations are written as 250ms, 5s, 2m or 1h.
 
 endpoint:               # the service runs only if it has a URL
+  # mode: webhooks      # jobs: the endpoint is your own handler. That changes defaults; see Settings in the manual
   # If the URL contains a token, set ENDPOINT_URL instead.
   # url: none           # https://shop.example.com/hooks/orders
   # Set ENDPOINT_SECRET instead. To create one: echo whsec_$(openssl rand -base64 32)
@@ -15,6 +16,7 @@ endpoint:               # the service runs only if it has a URL
   # personal: false     # true also sends names, addresses, metadata and reasons
   # keep: none          # members that are not personal, such as warehouse.city
   # timeout: 15s        # for one request, at most 1m
+  # rate: unlimited     # calls per second of all workers together, in the mode jobs
 
 log:
   # format: json        # pretty on a terminal, otherwise json

@@ -32,6 +32,14 @@ enum ServiceRecords {
         )
     }
 
+    /// Whether this is the type of the timers of a service whose `endpoint.mode` is `jobs`.
+    static func isTimerType(_ type: String, in tx: Transaction) throws -> Bool {
+        guard type.hasSuffix(EndpointMode.timerSuffix),
+            let json = try all(in: tx).first(where: { EndpointMode.timerType(of: $0.0) == type })?.1
+        else { return false }
+        return try ServiceRecord(JSONValue(Array(json.utf8)))?.isJobsMode == true
+    }
+
     static func addRoutes(to router: Router<ServiceRequestContext>, database: Database) {
         router.get("/services") { _, _ in
             let rows: [(String, String?)] = try await database.read(timeout: .seconds(10)) { try all(in: $0) }

@@ -572,6 +572,7 @@ components:
             awaited: { type: array, items: { type: string }, description: Those that event.types must list. }
             has_timers: { type: boolean }
             has_erasure: { type: boolean }
+            is_jobs_mode: { type: boolean, description: Present if its endpoint.mode is jobs. }
             announced_at: { type: string, format: date-time }
         outcomes:
           type: array

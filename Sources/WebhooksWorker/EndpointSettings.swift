@@ -10,6 +10,7 @@ struct EndpointSettings: Sendable {
         "content-length", "content-type", "expect", "host", "transfer-encoding", "user-agent", "x-subject",
     ]
 
+    let mode: EndpointMode
     let url: String
     /// The login in the URL.
     let login: URLLogin?
@@ -28,8 +29,11 @@ struct EndpointSettings: Sendable {
     /// The paths of members that are sent although their names are those of personal data.
     let keptMembers: [String]
     let timeout: Duration
+    /// Calls per second; nil if they are not limited.
+    let rate: Double?
 
     init(reading reader: inout SettingsReader) {
+        mode = EndpointMode(reading: &reader)
         let url = reader.url("endpoint.url", "URL that receives the events")
         let keys = reader.optional(
             "endpoint.secret",
@@ -55,7 +59,11 @@ struct EndpointSettings: Sendable {
         if let authorities, let problem = TransportSecurity(authorities: authorities).problems().first {
             reader.refuse("endpoint.ca", because: problem.rule)
         }
-        quotesErrors = reader.flag("endpoint.errors", "whether errors quote the response, which may have personal data")
+        quotesErrors = reader.flag(
+            "endpoint.errors",
+            default: mode == .jobs,
+            "whether errors quote the response, which may have personal data"
+        )
         events = reader.optional("endpoint.events", shownAs: "all", "types to send, separated by commas") {
             text throws(InvalidValue) in
             let types: [String] = Set(Self.words(text)).sorted()
@@ -64,12 +72,19 @@ struct EndpointSettings: Sendable {
             }
             return types
         }
+        if mode == .jobs, events == nil {
+            reader.refuseMissing("endpoint.events", because: "must list the types of the jobs, such as order.created")
+        }
         // Only `orderctl` can compare other names with `event.types`.
         for type in events ?? [] {
             guard let intended = intendedEventType(for: type) else { continue }
             reader.warn("endpoint.events", because: "has \(type), which is not built in; did you mean \(intended)?")
         }
-        sendsPersonalData = reader.flag("endpoint.personal", "whether names, addresses and metadata are sent")
+        sendsPersonalData = reader.flag(
+            "endpoint.personal",
+            default: mode == .jobs,
+            "whether names, addresses and metadata are sent"
+        )
         personalData = PersonalData(reading: &reader)
         let kept: String? = reader.optional(
             "endpoint.keep",
@@ -77,12 +92,9 @@ struct EndpointSettings: Sendable {
             parse: SettingsReader.line
         )
         keptMembers = Self.words(kept ?? "")
-        timeout = reader.duration(
-            "endpoint.timeout",
-            in: .milliseconds(100) ... .seconds(60),
-            default: .seconds(15),
-            "timeout for one request"
-        )
+        timeout = mode.timeout(reading: &reader)
+        rate = reader.rate("endpoint.rate", upTo: 10_000, "calls per second of all workers together, in the mode jobs")
+        if mode != .jobs, rate != nil { reader.warn("endpoint.rate", because: "is ignored: endpoint.mode is not jobs") }
     }
 
     private static func keys(_ text: String) throws(InvalidValue) -> [[UInt8]] {

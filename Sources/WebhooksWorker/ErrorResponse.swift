@@ -16,10 +16,20 @@ enum ErrorResponse {
         _ settings: EndpointSettings
     ) -> String {
         let contentType: String = response.header("Content-Type")?.lowercased() ?? ""
-        var text = String(explanation(in: response.body, contentType: contentType).unicodeScalars.prefix(2_000))
+        var text = explanation(in: response.body, contentType: contentType)
+        if settings.mode == .jobs, let json = try? JSONValue(response.body) {
+            text = [text, frameworkErrors(in: json).joined(separator: "; ")].filter { !$0.isEmpty }
+                .joined(separator: ": ")
+        }
+        return masked(text, hiding: request.secrets, settings)
+    }
+
+    /// The beginning of a handler's text, without email addresses and the secrets of the request and the settings.
+    static func masked(_ text: String, hiding requestSecrets: [String], _ settings: EndpointSettings) -> String {
+        var text = String(text.unicodeScalars.prefix(2_000))
         let own: [String] = secrets(in: settings)
         // The longest first, because a short secret can be a part of another one.
-        for secret in (own + request.secrets).sorted(by: { $0.count > $1.count }) where !secret.isEmpty {
+        for secret in (own + requestSecrets).sorted(by: { $0.count > $1.count }) where !secret.isEmpty {
             text = masking(secret, in: text)
         }
         return text.quotation(hidingWordsWith: own.flatMap(fragments) + escapedAtSigns)
@@ -78,6 +88,25 @@ enum ErrorResponse {
             texts.append(text)
         }
         return texts.joined(separator: ": ")
+    }
+
+    /// The errors that a framework reports itself, mostly about invalid input.
+    private static func frameworkErrors(in json: JSONValue) -> [String] {
+        guard let object = json.object else { return (json.array ?? []).compactMap(listedError) }
+        if let message = object["Message"]?.string { return [message] }
+        let lists: [[JSONValue]] = ["detail", "error", "errors", "message"].compactMap { object[$0]?.array }
+        if let list = lists.first { return list.compactMap(listedError) }
+        guard explanation(in: json).isEmpty else { return [] }
+        // Only the names, because Django's texts about a field can repeat its value.
+        let fields = (object["errors"]?.object ?? object).members.filter { $0.value.array?.first?.string != nil }
+        return fields.isEmpty ? [] : ["invalid fields: " + fields.map(\.name).joined(separator: ", ")]
+    }
+
+    /// A string, or FastAPI's `loc` and `msg`. Its other members repeat the input.
+    private static func listedError(_ json: JSONValue) -> String? {
+        guard let message = json.object?["msg"]?.string else { return json.string }
+        let path: [String] = (json.object?["loc"]?.array ?? []).compactMap { $0.string ?? $0.integer?.description }
+        return path.isEmpty ? message : "\(path.joined(separator: ".")): \(message)"
     }
 
     private static func secrets(in settings: EndpointSettings) -> [String] {

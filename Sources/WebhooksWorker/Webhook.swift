@@ -9,25 +9,39 @@ struct Webhook: Sendable {
     let body: [UInt8]
 
     /// Returns nil if the body of the event is not JSON.
+    init?(_ event: EventEnvelope, _ settings: EndpointSettings, timerKey: String? = nil) {
+        self.init(
+            event,
+            withPersonalData: settings.sendsPersonalData,
+            settings.personalData,
+            keeping: settings.keptMembers,
+            timerKey: timerKey
+        )
+    }
+
     init?(
         _ event: EventEnvelope,
         withPersonalData: Bool,
         _ personalData: PersonalData = PersonalData(),
-        keeping kept: [String] = []
+        keeping kept: [String] = [],
+        timerKey: String? = nil
     ) {
         guard let data = try? JSONValue(event.body) else { return nil }
         let time: Timestamp = event.time.flatMap { Timestamp($0) } ?? UUIDv7(event.id)?.timestamp ?? .now
         id = Self.percentEncoded(event.id)
         let plainSubject: String? = event.subject.flatMap { withPersonalData || !$0.contains("@") ? $0 : nil }
         subject = plainSubject.map(Self.percentEncoded)
+        // The data of a timer has come from the endpoint itself.
+        let sendsAll = withPersonalData || timerKey != nil
         body = JSONWriter.object { json in
             json.member("type", event.type)
             json.member("timestamp", time)
             json.member("subject", plainSubject)
             json.member("version", event.version)
+            json.member("key", timerKey)
             json.member(
                 "data",
-                withPersonalData ? data : personalData.removed(from: Self.withoutAddressAsID(data), keeping: kept)
+                sendsAll ? data : personalData.removed(from: Self.withoutAddressAsID(data), keeping: kept)
             )
         }
     }

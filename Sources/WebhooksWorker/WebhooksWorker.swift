@@ -14,7 +14,7 @@ enum WebhooksWorker {
     }
 
     static func program(service: String) -> WorkerProgram<EndpointSettings> {
-        WorkerProgram(
+        var program = WorkerProgram<EndpointSettings>(
             service: service,
             summary: "posts events to an HTTP endpoint",
             settings: EndpointSettings.init(reading:)
@@ -23,25 +23,26 @@ enum WebhooksWorker {
             worker.compareWithOtherWorkers("endpoint.url", settings.url, isSecret: true)
             worker.compareWithOtherWorkers("endpoint.events", settings.events?.joined(separator: ","), isSecret: true)
             worker.compareWithOtherWorkers("endpoint.personal", "\(settings.sendsPersonalData)")
-            let policy = BreakerPolicy(pause: .seconds(1), maxPause: .seconds(30))
-            let breaker = worker.circuitBreaker("endpoint", policy: policy)
-            let endpoint = Endpoint(settings)
-            breaker.limitConnections(to: Endpoint.connections)
-            worker.onAnyExternal(types: settings.events, timeout: settings.timeout + .seconds(5), breaker: breaker) {
-                context in
-                guard
-                    let webhook = Webhook(
-                        context.envelope,
-                        withPersonalData: settings.sendsPersonalData,
-                        settings.personalData,
-                        keeping: settings.keptMembers
-                    )
-                else {
-                    return .deadLetter("the body is not JSON")
-                }
-                try await endpoint.post(webhook)
-                return .done("Accepted by the endpoint")
+            worker.compareWithOtherWorkers("endpoint.mode", settings.mode.rawValue)
+            switch settings.mode {
+            case .webhooks: registerWebhooks(settings, in: worker)
+            case .jobs: JobHandler.register(settings, of: service, in: worker)
             }
+        }
+        program.hasEndpointMode = true
+        return program
+    }
+
+    private static func registerWebhooks(_ settings: EndpointSettings, in worker: WorkerSetup) {
+        let policy = BreakerPolicy(pause: .seconds(1), maxPause: .seconds(30))
+        let breaker = worker.circuitBreaker("endpoint", policy: policy)
+        let endpoint = Endpoint(settings)
+        breaker.limitConnections(to: Endpoint.connections)
+        worker.onAnyExternal(types: settings.events, timeout: settings.timeout + .seconds(5), breaker: breaker) {
+            context in
+            guard let webhook = Webhook(context.envelope, settings) else { return .deadLetter("the body is not JSON") }
+            try await endpoint.post(webhook)
+            return .done("Accepted by the endpoint")
         }
     }
 }

@@ -16,6 +16,7 @@ struct ServiceLoadTests {
         var overdue = 0
         var limit = "smtp"
         var refused = 0
+        var timeout: Int64?
 
         var load: ServiceLoad {
             var job = Job(service: "mail", state: .running, id: "1", type: "a", attempt: 1)
@@ -25,6 +26,7 @@ struct ServiceLoadTests {
             var worker = RunningJobs.Worker(worker: "w", jobs: [job, job, job, job], prefetched: ["2", "3"])
             worker.youngestAgeMs = youngest.map { $0 * 1_000 }
             worker.refusedDeadLetters = refused
+            worker.jobTimeoutMs = timeout.map { $0 * 1_000 }
             worker.stalledJobs = stalled
             let jobs = RunningJobs(workers: [worker])
             let breaker = unavailable.map { "circuit_breaker_open{transport=\"\($0)\"} 1" } ?? ""
@@ -33,6 +35,13 @@ struct ServiceLoadTests {
             )
             return ServiceLoad(of: "mail", ready: ready, running: jobs, metrics: metrics)
         }
+    }
+
+    @Test("a job is long after a minute, or after the timeout of its service")
+    func longJob() {
+        #expect(Facts(running: 61).load.hasLongJob)
+        #expect(!Facts(running: 299, timeout: 300).load.hasLongJob)
+        #expect(Facts(running: 301, timeout: 300).load.hasLongJob)
     }
 
     private static let backlogs: [(Facts, String?)] = [

@@ -58,6 +58,28 @@ struct ErrorResponseTests {
     }
 
     @Test(
+        "the errors of frameworks, only in the mode jobs",
+        arguments: [
+            (
+                #"{"detail":[{"loc":["body",0,"sku"],"msg":"Field required","input":"Ann"}]}"#,
+                "body.0.sku: Field required"
+            ),
+            (#"["no sku","ann@x.example is gone"]"#, "no sku; … is gone"), (#"{"errors":["no sku"]}"#, "no sku"),
+            (#"{"sku":["Ann is not a choice"],"tax":["is required"]}"#, "invalid fields: sku, tax"),
+            (#"{"errors":{"sku":["is required"]}}"#, "invalid fields: sku"), (#"{"Message":"closed"}"#, "closed"),
+            (#"{"name":"Ann"}"#, ""),
+        ]
+    )
+    func frameworks(body: String, expected: String) throws {
+        let response = HTTPClient.Response(status: 422, headers: [], body: Array(body.utf8))
+        for (mode, text) in [("jobs", expected), ("webhooks", "")] {
+            let settings = try settings("--endpoint-url=http://host/", "--endpoint-events=a", "--endpoint-mode=\(mode)")
+            let request = HTTPClient.Request("POST", settings.url)
+            #expect(ErrorResponse.quotation(of: response, to: request, settings) == text)
+        }
+    }
+
+    @Test(
         "an invalid setting is refused without its value",
         arguments: [
             "headers=Authorization: Bearer private", "headers=Webhook-ID=private", "headers=content-type=private",

@@ -13,6 +13,22 @@ extension HTTPClient {
             case truncate(at: Int)
         }
 
+        /// The rules for a request that can take minutes, and whose failure counts against its job once it is sent.
+        ///
+        /// Canceling its task closes the connection within a second. A response whose head is cut off is an error.
+        package struct JobRules: Sendable {
+            static let connectTimeout: Duration = .seconds(5)
+            /// If a server closes a connection just as it is reused, that looks like a crash. gunicorn does so after 2 s,
+            /// and uvicorn right after a `500`, so only a connection with a recent `2xx` response is reused.
+            static let maxIdleTime: Duration = .seconds(1)
+
+            let onConnection: @Sendable () -> Void
+
+            package init(onConnection: @escaping @Sendable () -> Void) {
+                self.onConnection = onConnection
+            }
+        }
+
         /// For example `POST`.
         public var method: String
         /// An `http` or `https` URL.
@@ -31,6 +47,7 @@ extension HTTPClient {
         public var responseLimit: ResponseLimit
         /// If false, a response counts once its status has arrived, even if the rest is cut off or times out.
         public var needsBody: Bool = true
+        package var jobRules: JobRules?
 
         /// Describes a request; nothing is sent yet.
         public init(

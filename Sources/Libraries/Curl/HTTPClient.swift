@@ -118,7 +118,9 @@ private final class Cancellation: Sendable {
 /// One connection, with the thread that blocks on it.
 private actor HTTPConnection {
     private let executor: ThreadExecutor
-    private let handle = CurlHandle()
+    private var handle = CurlHandle()
+    /// Until when a job may use the open connection.
+    private var reusableUntil: ContinuousClock.Instant = .now
 
     nonisolated var unownedExecutor: UnownedSerialExecutor { unsafe executor.asUnownedSerialExecutor() }
 
@@ -136,8 +138,12 @@ private actor HTTPConnection {
             throw HTTPClientError(.notSentInTime, request, "no free connection within \(request.timeout)")
         }
         guard !Task.isCancelled else { throw HTTPClientError(.notSentInTime, request, "cancelled before it was sent") }
+        let isJob = request.jobRules != nil
+        if isJob, .now >= reusableUntil { handle = CurlHandle() }
+        reusableUntil = .now
         handle.reset()
         handle.set(CURLOPT_TIMEOUT_MS, timeout)
+        if isJob { handle.set(CURLOPT_CONNECTTIMEOUT_MS, HTTPRequest.JobRules.connectTimeout) }
         handle.trust(authorities)
         let (limit, isTruncated) =
             switch request.responseLimit {
@@ -145,7 +151,7 @@ private actor HTTPConnection {
             case .truncate(let limit): (limit, true)
             }
         let exchange = try HTTPExchange(request)
-        let code = exchange.perform(on: handle) { bytes in
+        let code = exchange.perform(on: handle, isCancelled: { isJob && Task.isCancelled }) { bytes in
             let free = limit - exchange.response.body.count
             exchange.response.body += bytes.prefix(free)
             exchange.isTooLarge = bytes.count > free
@@ -155,6 +161,8 @@ private actor HTTPConnection {
         let isEnough: Bool = exchange.isTooLarge && isTruncated || !request.needsBody
         let isComplete = code == CURLE_OK || isEnough && exchange.hasFinalStatus
         guard isComplete else { throw exchange.error(code) }
+        if isJob, !exchange.hasWholeHead { throw exchange.error(CURLE_PARTIAL_FILE) }
+        if (200..<300).contains(exchange.response.status) { reusableUntil = .now + HTTPRequest.JobRules.maxIdleTime }
         exchange.response.retryAfter = handle.retryAfter
         return exchange.response
     }
@@ -200,6 +208,7 @@ private final class HTTPExchange {
     private let request: HTTPRequest
     var response = HTTPResponse()
     var isTooLarge = false
+    private(set) var hasWholeHead: Bool = false
     /// The number of times that libcurl was about to send the request.
     private var sendCount = 0
     private var headerBytes = 0
@@ -241,6 +250,7 @@ private final class HTTPExchange {
                     // libcurl sends every request again if an open connection is closed before the response begins
                     // (Curl_retry_request in lib/transfer.c). Only this callback can prevent it.
                     sendCount += 1
+                    request.jobRules?.onConnection()
                     // An earlier status is the reply of a proxy to CONNECT.
                     response.status = 0
                     return sendCount == 1 || !["POST", "PATCH"].contains(request.method)
@@ -261,7 +271,10 @@ private final class HTTPExchange {
         if line.hasPrefix("HTTP/") {
             // After an interim response, a second status line begins the final response.
             response.headers = []
+            hasWholeHead = false
             response.status = line.split(separator: " ").dropFirst().first.flatMap { Int($0.prefix(3)) } ?? 0
+        } else if line.allSatisfy(\.isNewline) {
+            hasWholeHead = true
         } else if let colon = line.firstIndex(of: ":") {
             var value = line[line.index(after: colon)...]
             while value.first?.isWhitespace == true { value.removeFirst() }

@@ -51,6 +51,7 @@ struct ExternalEventRoutes: Sendable {
             return response
         case .keyTaken: throw HTTPProblem.invalid(posted.keyName, "was already used for a different event")
         case .unresolved(let reason): throw HTTPProblem.invalid("reference", reason)
+        case .timerType: throw HTTPProblem.invalid("type", "is reserved for the timers of a service")
         case .outboxFull: throw HTTPProblem.outboxFull("The event was not accepted.")
         }
     }

@@ -14,6 +14,8 @@ struct ExternalEvents: Sendable {
         case keyTaken
         /// The reference does not identify one order, for this reason. Nothing was stored.
         case unresolved(String)
+        /// Only a service's timers have this type. Nothing was stored.
+        case timerType
         /// The outbox is full. Nothing was stored.
         case outboxFull
     }
@@ -62,6 +64,7 @@ struct ExternalEvents: Sendable {
             if let (earlier, isErased) = keyed[request.key] {
                 return try request.isRepeat(of: earlier, isErased: isErased, in: tx) ? .replayed(earlier) : .keyTaken
             }
+            if try ServiceRecords.isTimerType(request.type, in: tx) { return .timerType }
             var subject: String = request.subject
             if let reference = request.reference {
                 let ids: [String] = try orders(with: reference, in: tx)

@@ -6,6 +6,7 @@ extension Duration {
     /// connections.
     static func stopTimeout(of service: String, environment: [String: String]) -> Duration {
         var reader: SettingsReader = SettingsReader(of: "\(service)-worker", environment: environment)
-        return max(WorkerSettings.drain(reading: &reader), .seconds(25)) + .seconds(10)
+        let jobTimeout = EndpointMode.jobTimeout(in: reader)
+        return max(WorkerSettings.drain(reading: &reader, jobTimeout: jobTimeout), .seconds(25)) + .seconds(10)
     }
 }

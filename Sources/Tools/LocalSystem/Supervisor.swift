@@ -225,7 +225,13 @@ package actor Supervisor {
         var types: Set<String> = []
         // The queue of a stopped service still collects its events.
         for service in Set(plan.services).subtracting(missing).subtracting(StandardService.names) {
-            types.formUnion(await AwaitedTypes.ofStoppedService(service, inDirectory: plan.directory.string))
+            types.formUnion(
+                await AwaitedTypes.ofStoppedService(
+                    service,
+                    inDirectory: plan.directory.string,
+                    environment: plan.environment(of: service)
+                )
+            )
         }
         func canStart(_ service: String) -> Bool {
             plan.programs.contains { $0.service == service && failures.all[$0.name] == nil }

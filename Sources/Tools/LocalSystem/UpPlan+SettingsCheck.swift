@@ -9,7 +9,8 @@ extension UpPlan {
     /// - Throws: `SettingsError` with each invalid setting once.
     func checkSettings(environment: [String: String]) async throws {
         // The programs run in another directory, so a relative path would refer to another file.
-        let own = environment.filter { !$0.value.isEmpty && $0.key != "CONFIG_DIRECTORY" }
+        // Not every program receives the mode.
+        let own = environment.filter { !$0.value.isEmpty && !["CONFIG_DIRECTORY", "ENDPOINT_MODE"].contains($0.key) }
         let programs = Dictionary(
             self.programs.filter(\.arguments.isEmpty).map { ($0.executable, $0.environment) }
         ) { first, _ in first }

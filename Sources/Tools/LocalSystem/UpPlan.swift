@@ -339,9 +339,12 @@ package struct UpPlan: Sendable {
     }
 
     /// The environment of `up`, with the variables that it sets for the service.
-    private func environment(of service: String) -> [String: String] {
+    func environment(of service: String) -> [String: String] {
         var variables = inherited
         variables["CONFIG_DIRECTORY"] = configuration.string
+        // A linked service has a mode of its own. Other values can be meant for a user's program.
+        let mode = inherited["ENDPOINT_MODE"].flatMap { EndpointMode(rawValue: $0.lowercased()) }
+        if mode != nil, service != ProgramFolder.webhooks { variables["ENDPOINT_MODE"] = nil }
         // One name for all programs would make traces useless.
         variables["OTEL_SERVICE_NAME"] = nil
         variables["RABBITMQ_URL"] = node?.url(of: service) ?? rabbitmq

@@ -14,13 +14,15 @@ package struct Subscriptions: Sendable {
     /// Those that the order service's setting `event.types` must list.
     package let awaited: [String]
 
-    /// The types that begin with the service's name are its own, such as those of its timers.
-    package init(service: String, handled: [String], optional: Set<String>) {
+    /// The types that begin with the service's name are its own, such as those of its timers. In the mode `jobs`,
+    /// only one type is.
+    package init(service: String, handled: [String], optional: Set<String>, isJobsMode: Bool = false) {
         self.service = service
         self.handled = handled.sorted()
         awaited = self.handled.filter { type in
-            !OrderEvents.builtInTypes.contains(type) && type != EventHandler.anyType && !optional.contains(type)
-                && (!type.hasPrefix("\(service).") || type == Order.Reserved.eventType)
+            let isOwn = isJobsMode ? type == EndpointMode.timerType(of: service) : type.hasPrefix("\(service).")
+            return !OrderEvents.builtInTypes.contains(type) && type != EventHandler.anyType && !optional.contains(type)
+                && (!isOwn || type == Order.Reserved.eventType)
         }
     }
 

@@ -148,6 +148,15 @@ public final class CircuitBreaker: Sendable {
         return try await run(history, of: event, limits: limits) { _, hasWaited in try await call(hasWaited) }
     }
 
+    /// Ends an outage as an accepted call would, without waiting for the end of the probe.
+    package func close() {
+        update { state, now in
+            guard state.scheduler.isOpen else { return }
+            let ticket = state.scheduler.enter(CallHistory(), at: now)
+            state.scheduler.accepted(ticket)
+        }
+    }
+
     // MARK: - The path of a call
 
     private func run<Value>(

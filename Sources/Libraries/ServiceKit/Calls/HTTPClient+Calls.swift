@@ -79,7 +79,7 @@ extension HTTPClient {
 
 extension CallFailure {
     /// The reason does not contain the URL, which may have a token.
-    fileprivate init(_ error: HTTPClientError, from server: String, authoritiesSetting: String?) {
+    package init(_ error: HTTPClientError, from server: String, authoritiesSetting: String?) {
         let kind: Kind =
             switch error.kind {
             case .unreachable, .notSentInTime: .busy
@@ -106,7 +106,7 @@ extension CallFailure {
 
 extension HTTPClient.Response {
     /// Names only the new host, because the rest of a URL may contain a token.
-    fileprivate var changeOfURL: String? {
+    package var changeOfURL: String? {
         guard [301, 302, 303, 307, 308].contains(status) else { return status == 410 ? "it is gone" : nil }
         let host = header("Location")?.wholeMatch(of: /(https?:\/\/[A-Za-z0-9.:\[\]\-]{1,260})(?:[\/?#][^@]*)?/)?.1
         return "it has moved\(host.map { " to \($0)" } ?? "")"

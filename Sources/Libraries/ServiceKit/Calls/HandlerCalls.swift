@@ -22,6 +22,10 @@ final class HandlerCalls: Sendable {
 
     var latest: Call? { call.withLock { $0 } }
 
+    func recordAcceptance() {
+        call.withLock { $0 = .accepted }
+    }
+
     static func report<Value>(
         ifInterrupted kind: CallFailure.Kind,
         _ call: () async throws(CallFailure) -> Value

@@ -35,6 +35,7 @@ public struct EventEnvelope: Hashable, Sendable {
     public var isReplayed: Bool { properties.headers[EventHeaders.replayed] == .bool(true) }
     /// Whether the service has sent the event to itself.
     let isTimer: Bool
+    package var timerKey: String? { properties.headers[EventHeaders.timerKey]?.text }
     private let shared: SharedProperties
 
     /// Reads a message.
@@ -121,6 +122,8 @@ package enum EventHeaders {
     /// Set by `events replay --again`. It is not a retry header, so retries and replayed dead letters keep it.
     package static let again: String = "replayed-again"
     package static let timer: String = "timer"
+    /// Only on timers of the type `<service>.timer`, whose body is the data of an HTTP handler.
+    package static let timerKey: String = "timer-key"
     /// On an `order.created` that is sent to inventory again: the stored status of the order, which inventory follows.
     package static let decision = "order-status"
 }

@@ -120,6 +120,11 @@ public final class ExternalContext: Sendable {
     /// A property of the ``EventContext``, such as `eventID` or `attempt`.
     public subscript<Value>(dynamicMember property: KeyPath<EventContext, Value>) -> Value { event[keyPath: property] }
 
+    /// Records that the server works, whatever the handler returns. The breakers of the other workers then close, too.
+    package func reportResponse() {
+        HandlerCalls.current?.recordAcceptance()
+    }
+
     /// Publishes an event to all services, once, if the handler returns `done` or `rejected`.
     public func publish(_ event: some EventPayload) {
         state.withLock { $0.writes.append { try $0.publish(event) } }

@@ -11,6 +11,8 @@ package struct ServiceRecord: Hashable, Sendable, JSONWritable {
     package var awaited: [String]
     package var hasTimers: Bool
     package var hasErasure: Bool
+    /// Whether its `endpoint.mode` is `jobs`.
+    package var isJobsMode: Bool = false
     package var announcedAt: Timestamp = .now
 
     package func writeJSON(to writer: inout JSONWriter) {
@@ -20,6 +22,7 @@ package struct ServiceRecord: Hashable, Sendable, JSONWritable {
             json.member("awaited", JSONValue.array(awaited.map { .string($0) }))
             json.member("has_timers", hasTimers)
             json.member("has_erasure", hasErasure)
+            if isJobsMode { json.member("is_jobs_mode", true) }
             json.member("announced_at", announcedAt)
         }
     }
@@ -39,6 +42,7 @@ extension ServiceRecord {
             awaited: list("awaited"),
             hasTimers: fields["has_timers"] == .bool(true),
             hasErasure: fields["has_erasure"] == .bool(true),
+            isJobsMode: fields["is_jobs_mode"] == .bool(true),
             announcedAt: time
         )
     }

@@ -144,7 +144,11 @@ public struct SettingsReader {
 
     /// Reads `true` or `false`, which is the default.
     public mutating func flag(_ key: String, _ help: String) -> Bool {
-        value(key, default: false, shownAs: "false", help) { text throws(InvalidValue) in
+        flag(key, default: false, help)
+    }
+
+    package mutating func flag(_ key: String, default defaultValue: Bool, _ help: String) -> Bool {
+        value(key, default: defaultValue, shownAs: "\(defaultValue)", help) { text throws(InvalidValue) in
             guard let value = Bool(text.lowercased()) else { throw InvalidValue("must be true or false") }
             return value
         }

@@ -10,7 +10,7 @@ internal import RabbitMQ
 ///
 /// Timers do not wait in the outbox, because that counts its rows every second, which would be too slow with a million
 /// timers.
-enum Timers {
+package enum Timers {
     static let migrations: [Migration] = [
         Migration(
             "timers-1",
@@ -37,10 +37,10 @@ enum Timers {
         ),
     ]
 
-    static let maxBodySize: Int = 256 << 10
-    static let maxDelay: Duration = .seconds(3_650 * 86_400)
+    package static let maxBodySize: Int = 256 << 10
+    package static let maxDelay: Duration = .seconds(3_650 * 86_400)
     /// The columns that ``message(_:service:)`` reads.
-    static let columns: String = "id, type, version, subject, traceparent, body, due_ms"
+    static let columns: String = "id, type, key, version, subject, traceparent, body, due_ms"
 
     private static let canceledDetail: String = "The timer was canceled"
     /// The receipt of a timer that was canceled after it was sent.
@@ -53,6 +53,10 @@ enum Timers {
             SELECT (SELECT MIN(type) FROM event_timers WHERE type > name) FROM types WHERE name IS NOT NULL
         )
         """
+
+    package static func isValidKey(_ key: String) -> Bool { EventEnvelope.checked(key) != nil }
+
+    package static func isReservedKey(_ key: String) -> Bool { key.hasPrefix(RepeatingTimer.keyPrefix) }
 
     static func message(_ row: Row, service: String) throws(DatabaseError) -> OutgoingMessage {
         let event = StoredEvent(
@@ -67,6 +71,9 @@ enum Timers {
         )
         var message = event.message(exchange: ServiceTopology(service).failures, routingKey: ServiceTopology.retryKey)
         message.properties.headers[EventHeaders.timer] = .bool(true)
+        if event.type == EndpointMode.timerType(of: service) {
+            message.properties.headers[EventHeaders.timerKey] = .string(try row.text("key"))
+        }
         return message
     }
 
@@ -125,7 +132,7 @@ extension Transaction {
     /// - Throws: `DatabaseError` if the timer cannot be stored, if a limit is exceeded, or if its JSON is over 256 KiB.
     public func schedule<Event: EventPayload>(_ event: Event, at time: Timestamp, key: String) throws {
         let (now, body) = (Timestamp.now, try event.json())
-        let (due, subject) = (max(time, now), event.subject.isEmpty ? key : event.subject)
+        let subject = event.subject.isEmpty ? key : event.subject
         func refusal(_ reason: String) -> DatabaseError {
             DatabaseError(.misuse, during: .statement, "cannot schedule \(Event.eventType): \(reason)")
         }
@@ -133,14 +140,28 @@ extension Transaction {
             throw refusal("its key, subject and type must each be one line of 1 to 255 bytes")
         }
         guard body.count <= Timers.maxBodySize else { throw refusal("its JSON is over 256 KiB") }
-        guard due <= now + Timers.maxDelay else { throw refusal("it is more than 3,650 days ahead") }
-        try cancelScheduled(Event.self, key: key)
+        guard time <= now + Timers.maxDelay else { throw refusal("it is more than 3,650 days ahead") }
+        let version = event.encodedEventVersion
+        try schedule(type: Event.eventType, version: version, subject: subject, body: body, at: time, key: key)
+    }
+
+    /// Stores a timer whose limits the caller has checked.
+    package func schedule(
+        type: String,
+        version: Int = 1,
+        subject: String,
+        body: [UInt8],
+        at time: Timestamp,
+        key: String
+    ) throws {
+        let due = max(time, .now)
+        try cancelScheduled(type: type, key: key)
         // `data.retention` judges an event by the time in its id. A conflict is possible only on PostgreSQL, with a
         // handler that has another key.
         try enqueue(
             sql: """
                 INSERT INTO event_timers (id, type, key, version, subject, traceparent, body, due_ms, send_ms)
-                VALUES (\(UUIDv7(at: due)), \(Event.eventType), \(key), \(event.encodedEventVersion), \(subject),
+                VALUES (\(UUIDv7(at: due)), \(type), \(key), \(version), \(subject),
                     \(publishing?.cause.traceparent), \(String(decoding: body, as: UTF8.self)), \(due), \(due))
                 ON CONFLICT (type, key) DO UPDATE SET id = excluded.id, version = excluded.version,
                     subject = excluded.subject, traceparent = excluded.traceparent, body = excluded.body,
@@ -156,9 +177,13 @@ extension Transaction {
     /// - Returns: False if there is no such timer, if it was handled, or if it is a dead letter.
     @discardableResult
     public func cancelScheduled<Event: EventPayload>(_ type: Event.Type, key: String) throws -> Bool {
+        try cancelScheduled(type: type.eventType, key: key)
+    }
+
+    @discardableResult
+    package func cancelScheduled(type: String, key: String) throws -> Bool {
         let rows = try query(
-            sql:
-                "DELETE FROM event_timers WHERE type = \(type.eventType) AND key = \(key) RETURNING id, due_ms, send_ms"
+            sql: "DELETE FROM event_timers WHERE type = \(type) AND key = \(key) RETURNING id, due_ms, send_ms"
         )
         guard let row = rows.first else { return false }
         if try row.integerIfPresent("send_ms") != row.integer("due_ms") {

@@ -32,7 +32,7 @@ package struct RetrySchedule: Hashable, Sendable {
     /// The delay after the given number of failed attempts, or nil if no retry is left.
     ///
     /// A requested delay, such as that of a `Retry-After` header, is rounded up to that of a retry queue.
-    func delay(afterAttempts attempts: Int, requested: Duration? = nil) -> Duration? {
+    package func delay(afterAttempts attempts: Int, requested: Duration? = nil) -> Duration? {
         guard attempts >= 1, attempts <= delays.count else { return nil }
         return requested.flatMap { delay(roundingUp: $0) } ?? delays[attempts - 1]
     }

@@ -70,6 +70,7 @@ struct LiveJobRoutes: Sendable {
             json.member("stalled_jobs", stalls.map(\.events).reduce(0, +))
             json.member("since_last_failure_ms", stalls.compactMap(\.sinceLastFailure).min()?.milliseconds)
             json.member("refused_dead_letters", refused.count)
+            json.member("job_timeout_ms", worker.settings.jobTimeout?.milliseconds)
             json.member("is_connected", worker.consumer.status.isOpen)
             json.member("prefetched", prefetched.map { JSONValue.array($0.map { .string($0) }) })
             json.member("subject", subject)

@@ -40,10 +40,12 @@ extension Worker {
             )
         }
         poisonMessages = PoisonMessages(database, logger: logger)
+        let servers = definition.handlers.compactMapValues { $0.server?.isDeclared == true ? $0.server?.breaker : nil }
         let relay = TimerRelay(
             service: definition.service,
             repeating: definition.repeatingTimers,
-            servers: definition.handlers.compactMapValues { $0.server?.isDeclared == true ? $0.server?.breaker : nil },
+            // In the mode `jobs`, a backlog occupies all handlers, so timers that wait for room would never be sent.
+            servers: settings.isJobsMode ? [:] : servers,
             database: database,
             publisher: publisher,
             metrics: registry,

@@ -22,6 +22,8 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
     private let migrations: [Migration]
     private let readSettings: @Sendable (inout SettingsReader) -> Settings
     private let setUp: @Sendable (Settings, WorkerSetup) async throws -> Void
+    /// Whether the service reads ``EndpointMode``. Other services may use its keys for something else.
+    package var hasEndpointMode: Bool = false
 
     /// Describes a worker with settings of its own. Nothing runs yet.
     ///
@@ -82,6 +84,7 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
         /// Adapts the defaults of prefetch and concurrency to the handlers.
         func worker(for setup: WorkerSetup) -> WorkerSettings {
             var worker: WorkerSettings = worker
+            if worker.isJobsMode { return worker }
             // Each round trip then serves more events, and no other server gets more requests at a time; see
             // `Config/bench scale`.
             if hasDefaultConcurrency, setup.handlers.count == setup.batchHandlerCount {
@@ -124,7 +127,7 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
             database: database,
             outbox: outbox,
             keys: keys,
-            deadline: settings.worker.deadline,
+            settings: settings.worker,
             context: context
         )
         setup.isOffline = isOffline
@@ -147,13 +150,15 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
     }
 
     private func allSettings(reading reader: inout SettingsReader) -> AllSettings {
-        AllSettings(
-            system: reader.useRunningSystem(as: service),
+        let system = reader.useRunningSystem(as: service)
+        let jobTimeout = hasEndpointMode ? EndpointMode.jobTimeout(in: reader) : nil
+        return AllSettings(
+            system: system,
             broker: BrokerSettings(reading: &reader, connectionName: name).namedAfterInstance(),
             database: DatabaseLocation(reading: &reader, service: service),
             connections: reader.databaseConnections(),
             retention: reader.dataRetention(),
-            worker: WorkerSettings(reading: &reader),
+            worker: WorkerSettings(reading: &reader, jobTimeout: jobTimeout),
             hasDefaultConcurrency: !reader.isSet("worker.concurrency"),
             hasDefaultPrefetch: !reader.isSet("worker.prefetch"),
             admin: AdminSettings(reading: &reader),

@@ -16,6 +16,10 @@ package struct WorkerSettings: Hashable, Sendable {
     package var outcomesExchange: String?
     /// The events to handle; nil for all. The worker acks the others.
     package var filter: EventFilter?
+    /// The longest time of a job; nil unless `endpoint.mode` is `jobs`.
+    var jobTimeout: Duration?
+
+    var isJobsMode: Bool { jobTimeout != nil }
 
     /// With the defaults, many events share one commit.
     /// Higher values gain little, and a crash returns everything that was prefetched.
@@ -41,8 +45,8 @@ package struct WorkerSettings: Hashable, Sendable {
 extension WorkerSettings {
     /// Reads `worker.prefetch`, `worker.concurrency`, `worker.drain`, `worker.deadline`, `worker.filter`
     /// and `retry.delays`.
-    package init(reading reader: inout SettingsReader) {
-        let defaults = WorkerSettings()
+    package init(reading reader: inout SettingsReader, jobTimeout: Duration? = nil) {
+        let defaults = jobTimeout == nil ? WorkerSettings() : WorkerSettings(prefetch: 1, concurrency: 1)
         let prefetch = reader.integer(
             "worker.prefetch",
             in: 1...2_000,
@@ -51,14 +55,15 @@ extension WorkerSettings {
         )
         let concurrency = reader.integer(
             "worker.concurrency",
-            in: 1...1_000,
+            // Each request blocks one of Dispatch's 255 threads, which the database needs, too.
+            in: 1...(jobTimeout == nil ? 1_000 : 200),
             default: defaults.concurrency,
             "events handled at the same time"
         )
         self.init(
             prefetch: max(prefetch, concurrency),
             concurrency: concurrency,
-            drain: Self.drain(reading: &reader),
+            drain: Self.drain(reading: &reader, jobTimeout: jobTimeout),
             retry: RetrySchedule(reading: &reader),
             filter: EventFilter(reading: &reader)
         )
@@ -71,16 +76,23 @@ extension WorkerSettings {
             }
             return duration
         }
-        if prefetch < concurrency, reader.isSet("worker.prefetch") {
+        self.jobTimeout = jobTimeout
+        if isJobsMode {
+            // A job that waits behind slow ones could exceed the broker's time for an ack.
+            self.prefetch = concurrency
+            if prefetch != concurrency, reader.isSet("worker.prefetch") {
+                reader.warn("worker.prefetch", because: "is ignored: in the mode jobs, it equals worker.concurrency")
+            }
+        } else if prefetch < concurrency, reader.isSet("worker.prefetch") {
             reader.refuse("worker.prefetch", because: "must be at least worker.concurrency, \(concurrency)")
         }
     }
 
-    package static func drain(reading reader: inout SettingsReader) -> Duration {
+    package static func drain(reading reader: inout SettingsReader, jobTimeout: Duration?) -> Duration {
         reader.duration(
             "worker.drain",
             in: .zero ... .seconds(3_600),
-            default: WorkerSettings().drain,
+            default: max(WorkerSettings().drain, (jobTimeout ?? .zero) + .seconds(10)),
             "time to finish the events in progress when the worker stops"
         )
     }

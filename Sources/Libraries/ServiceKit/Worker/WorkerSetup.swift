@@ -8,6 +8,8 @@ internal import ServiceLifecycle
 /// Registers the handlers of a worker, and provides what they need.
 public final class WorkerSetup {
     private var transactional: TransactionalHandlers
+    /// Before their defaults are adapted to the handlers.
+    package let workerSettings: WorkerSettings
     let attempts: RunningAttempts
     private(set) var handlers: [EventHandler] = []
     private(set) var batchHandlerCount: Int = 0
@@ -47,7 +49,12 @@ public final class WorkerSetup {
     var permitsRepeats: Bool { transactional.permitsRepeats }
 
     var subscriptions: Subscriptions {
-        Subscriptions(service: transactional.service, handled: handlers.map(\.eventType), optional: optionalTypes)
+        Subscriptions(
+            service: transactional.service,
+            handled: handlers.map(\.eventType),
+            optional: optionalTypes,
+            isJobsMode: workerSettings.isJobsMode
+        )
     }
 
     var record: ServiceRecord {
@@ -56,7 +63,8 @@ public final class WorkerSetup {
             types: subscriptions.handled,
             awaited: subscriptions.awaited,
             hasTimers: handlers.contains { $0.eventType.hasPrefix("\(transactional.service).") },
-            hasErasure: !erasers.isEmpty || !customerErasers.isEmpty
+            hasErasure: !erasers.isEmpty || !customerErasers.isEmpty,
+            isJobsMode: workerSettings.isJobsMode
         )
     }
 
@@ -79,10 +87,11 @@ public final class WorkerSetup {
         database: Database,
         outbox: Outbox,
         keys: APIKeys,
-        deadline: Duration?,
+        settings: WorkerSettings,
         context: ProgramContext
     ) {
-        attempts = RunningAttempts(deadline: deadline)
+        workerSettings = settings
+        attempts = RunningAttempts(deadline: settings.deadline)
         routes = Router(keys: keys, metrics: context.metrics)
         routes.add(middleware: conflictCheck)
         self.database = database

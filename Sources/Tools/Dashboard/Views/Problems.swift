@@ -116,7 +116,7 @@ struct Problems {
                 let text: String = "\(service.name): \(service.retrying) jobs wait for a retry"
                 problems.append(Problem(text, isError: false, jobsOf: jobsOf))
             }
-            if load.longestRun > .seconds(60) {
+            if load.hasLongJob {
                 let text: String = "\(service.name): a job has been running for \(load.longestRun.shortText)"
                 problems.append(Problem(text, isError: false, jobsOf: jobsOf))
             }

@@ -2,7 +2,11 @@ import ServiceKit
 
 extension AwaitedTypes {
     /// The types that a service without workers had at its last start. Empty if it has no database that can be read.
-    package static func ofStoppedService(_ service: String, inDirectory directory: String) async -> [String] {
+    package static func ofStoppedService(
+        _ service: String,
+        inDirectory directory: String,
+        environment: [String: String]
+    ) async -> [String] {
         guard let snapshot = try? SystemData(directory: directory).snapshot(of: service),
             (try? snapshot.hasData()) == true, let database = try? Database.open(snapshot.location, migrations: [])
         else { return [] }
@@ -10,6 +14,9 @@ extension AwaitedTypes {
         let handled = try? await database.read(timeout: .seconds(10)) {
             try $0.query(sql: "SELECT type FROM event_subscriptions", as: String.self)
         }
-        return Subscriptions(service: service, handled: handled ?? [], optional: []).awaited.filter(isListable)
+        var reader = SettingsReader(of: "\(service)-worker", environment: environment)
+        let isJobsMode = EndpointMode(reading: &reader) == .jobs
+        return Subscriptions(service: service, handled: handled ?? [], optional: [], isJobsMode: isJobsMode).awaited
+            .filter(isListable)
     }
 }

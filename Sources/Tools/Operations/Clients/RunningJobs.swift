@@ -18,6 +18,8 @@ package struct RunningJobs: Sendable {
         /// The jobs whose server is unavailable, and the time since a call to it failed.
         var stalledJobs: Int?
         var sinceLastFailureMs: Int64?
+        /// Nil unless its `endpoint.mode` is `jobs`.
+        var jobTimeoutMs: Int64?
     }
 
     var workers: [Worker] = []

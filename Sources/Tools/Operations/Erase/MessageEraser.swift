@@ -28,7 +28,9 @@ struct MessageEraser: Sendable {
         }
         var copy = original
         let subject = letter.orderID ?? original.properties.subject ?? ""
-        let isOwn = eraseBody(of: &copy, isOwn: orders.contains(subject) || erasure.redacted(subject) != subject)
+        let timerKey = original.properties.headers[EventHeaders.timerKey]?.text ?? ""
+        let namesPerson = [subject, timerKey].contains { orders.contains($0) || erasure.redacted($0) != $0 }
+        let isOwn = eraseBody(of: &copy, isOwn: namesPerson)
         copy.properties.headers = redacted(original.properties.headers, isOwn: isOwn)
         copy.properties.correlationID = original.properties.correlationID.map { erasure.redacted($0, isOwn: isOwn) }
         copy.properties.replyTo = original.properties.replyTo.map { erasure.redacted($0, isOwn: isOwn) }

@@ -29,6 +29,11 @@ package struct ServiceLoad: Sendable {
         .milliseconds(running.jobs.filter { $0.waitsFor == nil }.compactMap(\.runningMs).max() ?? 0)
     }
 
+    /// Whether a job has run for over a minute, and for longer than its service expects.
+    package var hasLongJob: Bool {
+        longestRun > max(.seconds(60), .milliseconds(running.workers.compactMap(\.jobTimeoutMs).max() ?? 0))
+    }
+
     /// Nil if the service keeps up.
     package var backlog: String? {
         (lateEvents ?? lateTimers).map { $0 + (obstacle.map { ", because \($0)" } ?? "") }

@@ -1,0 +1,115 @@
+import Curl
+import OrderEvents
+import ServiceKit
+
+/// Runs a job by posting it to the endpoint, for `endpoint.mode: jobs`.
+///
+/// Only the job's own response decides, and every request that was sent counts as an attempt.
+struct JobHandler: Sendable {
+    private let settings: EndpointSettings
+    private let timerType: String
+    private let retry: RetrySchedule
+    private let breaker: CircuitBreaker
+    private let client: HTTPClient
+
+    static func register(_ settings: EndpointSettings, of service: String, in worker: WorkerSetup) {
+        // A job cannot be the cause of a failed connection, so one failure shows an outage.
+        let policy = BreakerPolicy(failures: 1, pause: .seconds(1), maxPause: .seconds(30))
+        let handler = JobHandler(
+            settings: settings,
+            timerType: EndpointMode.timerType(of: service),
+            retry: worker.workerSettings.retry,
+            breaker: worker.circuitBreaker("endpoint", policy: policy),
+            client: HTTPClient(connections: worker.workerSettings.concurrency, authorities: settings.authorities)
+        )
+        worker.onAnyExternal(
+            types: (settings.events ?? []) + [handler.timerType],
+            timeout: settings.timeout + .seconds(5),
+            breaker: handler.breaker,
+            limit: settings.rate.map { worker.rateLimit("endpoint.rate", perSecond: $0) }
+        ) { try await handler.run($0) }
+    }
+
+    private func run(_ context: ExternalContext) async throws -> HandlerResult {
+        let isTimer = context.eventType == timerType
+        let key = isTimer ? context.envelope.timerKey : nil
+        if isTimer, key == nil { return .deadLetter("\(timerType) is reserved for the timers that the handler sets") }
+        guard let job = Webhook(context.envelope, settings, timerKey: key) else {
+            return .deadLetter("the body is not JSON")
+        }
+        let request = request(for: job, attempt: context.attempt)
+        let response: HTTPClient.Response
+        do {
+            response = try await client.send(request)
+        } catch {
+            return try result(withoutResponse: error)
+        }
+        context.reportResponse()
+        switch response.status {
+        case 200..<300: return finish(context, with: response, to: request)
+        case 422: return .deadLetter(reason(for: response, to: request))
+        default:
+            let scheduled = retry.delay(afterAttempts: context.attempt) ?? .zero
+            return .retry(reason(for: response, to: request), after: max(scheduled, response.retryAfter ?? .zero))
+        }
+    }
+
+    private func request(for job: Webhook, attempt: Int) -> HTTPClient.Request {
+        var request = job.signedRequest(settings)
+        request.headers.append(("webhook-attempt", "\(attempt)"))
+        if !settings.headers.keys.contains(where: { $0.lowercased() == "accept" }) {
+            // Laravel otherwise responds to invalid input with a redirect.
+            request.headers.append(("Accept", "application/json"))
+        }
+        // The additional byte shows that a body is too large.
+        request.responseLimit = .truncate(at: JobResult.maxBodySize + 1)
+        // After an outage, the first job can take minutes. The others need not wait for its response.
+        request.jobRules = HTTPClient.Request.JobRules { breaker.close() }
+        return request
+    }
+
+    private func result(withoutResponse error: HTTPClientError) throws(ServerUnavailable) -> HandlerResult {
+        let reason = CallFailure(error, from: "the endpoint", authoritiesSetting: "endpoint.ca").reason
+        switch error.kind {
+        case .outcomeUnknown, .tooLarge: return .retry(reason)
+        case .unreachable, .badRequest: throw ServerUnavailable(reason, usesAttempt: false)
+        case .notSentInTime: throw ServerUnavailable("connecting to the endpoint timed out", usesAttempt: false)
+        }
+    }
+
+    private func reason(for response: HTTPClient.Response, to request: HTTPClient.Request) -> String {
+        let summary = "the endpoint returned \(response.status)"
+        if response.status < 400, let change = response.changeOfURL {
+            return "\(summary): \(change); correct endpoint.url"
+        }
+        let quotation = settings.quotesErrors ? ErrorResponse.quotation(of: response, to: request, settings) : ""
+        return quotation.isEmpty ? summary : "\(summary): \(quotation)"
+    }
+
+    private func finish(
+        _ context: ExternalContext,
+        with response: HTTPClient.Response,
+        to request: HTTPClient.Request
+    ) -> HandlerResult {
+        let result: JobResult
+        do {
+            result = try JobResult(response, at: .now)
+        } catch {
+            return .deadLetter("the job has run, but its response is invalid, so no timer was changed: \(error.rule)")
+        }
+        let subject = context.subject ?? ""
+        // A write locks the whole database, whereas a receipt alone does not.
+        if !result.timers.isEmpty || !result.canceledKeys.isEmpty {
+            context.store { tx in
+                for key in result.canceledKeys { try tx.cancelScheduled(type: timerType, key: key) }
+                for timer in result.timers {
+                    try tx.schedule(type: timerType, subject: subject, body: timer.data, at: timer.due, key: timer.key)
+                }
+            }
+        }
+        let detail = result.detail.map { text in
+            ErrorResponse.masked(text, hiding: request.secrets.filter { $0 != subject }, settings)
+        }
+        return .done(detail: detail == "" ? nil : detail)
+    }
+}

@@ -1,0 +1,94 @@
+import Curl
+import OrderEvents
+import ServiceKit
+
+/// The body of a `2xx` response to a job. A member that is null counts as missing, and errors contain no values.
+struct JobResult: Sendable {
+    struct Timer: Sendable {
+        let key: String
+        let due: Timestamp
+        /// JSON.
+        let data: [UInt8]
+    }
+
+    static let maxBodySize: Int = 1 << 20
+    /// Each element takes a round trip to the database, during which no other job can store its receipt.
+    private static let maxListLength: Int = 1_000
+
+    private(set) var detail: String?
+    private(set) var timers: [Timer] = []
+    private(set) var canceledKeys: [String] = []
+
+    init(_ response: HTTPClient.Response, at now: Timestamp) throws(InvalidValue) {
+        guard let body = try Self.json(in: response)?.object else { return }
+        detail = body["detail"]?.string
+        for (index, value) in try Self.list("timers", in: body).enumerated() {
+            timers.append(try Timer(value, path: "timers[\(index)]", at: now))
+        }
+        for (index, value) in try Self.list("cancel_timers", in: body).enumerated() {
+            guard let key = value.string else { throw InvalidValue("cancel_timers[\(index)] must be a string") }
+            // Any other key is unknown, and PostgreSQL would refuse one with a NUL.
+            if Timers.isValidKey(key) { canceledKeys.append(key) }
+        }
+    }
+
+    /// Nil if the body is blank, or is not labeled as JSON.
+    private static func json(in response: HTTPClient.Response) throws(InvalidValue) -> JSONValue? {
+        let type = (response.header("Content-Type") ?? "").lowercased().prefix { $0 != ";" && !$0.isWhitespace }
+        guard type == "application/json" || type.hasSuffix("+json") else { return nil }
+        guard response.body.count <= maxBodySize else { throw InvalidValue("the body is over 1 MiB") }
+        if response.body.allSatisfy({ " \t\r\n".utf8.contains($0) }) { return nil }
+        do {
+            return try JSONValue(response.body)
+        } catch {
+            throw InvalidValue(error.reason)
+        }
+    }
+
+    private static func list(_ name: String, in body: JSONObject) throws(InvalidValue) -> [JSONValue] {
+        guard let value = body.nonNull(name) else { return [] }
+        guard let elements = value.array, elements.count <= maxListLength else {
+            throw InvalidValue("\(name) must be an array of at most 1,000 elements")
+        }
+        return elements
+    }
+}
+
+extension JobResult.Timer {
+    fileprivate init(_ value: JSONValue, path: String, at now: Timestamp) throws(InvalidValue) {
+        guard let timer = value.object else { throw InvalidValue("\(path) must be an object") }
+        for (name, _) in timer.members where !["key", "after", "at", "data"].contains(name) {
+            throw InvalidValue("\(path).\(name.quotation()) is unknown; a timer has key, after or at, and data")
+        }
+        guard let key = timer["key"]?.string, Timers.isValidKey(key) else {
+            throw InvalidValue("\(path).key must be a string with one line of 1 to 255 bytes")
+        }
+        guard !Timers.isReservedKey(key) else { throw InvalidValue("\(path).key is reserved for repeating timers") }
+        self.key = key
+        due = try Self.time(of: timer, path: path, at: now)
+        data = (timer.nonNull("data") ?? .object(JSONObject())).bytes
+        guard data.count <= Timers.maxBodySize else { throw InvalidValue("\(path).data is over 256 KiB") }
+    }
+
+    private static func time(of timer: JSONObject, path: String, at now: Timestamp) throws(InvalidValue) -> Timestamp {
+        switch (timer.nonNull("after"), timer.nonNull("at")) {
+        case (let after?, nil):
+            guard let delay = Duration(text: after.string ?? "") else {
+                throw InvalidValue("\(path).after \(Duration.textRule)")
+            }
+            guard delay <= Timers.maxDelay else { throw InvalidValue("\(path).after is more than 3,650 days") }
+            return now + delay
+        case (nil, let at?):
+            guard let time = Timestamp(at.string ?? "") else {
+                throw InvalidValue("\(path).at must be an RFC 3339 time with an offset, such as 2030-01-31T09:00:00Z")
+            }
+            guard time <= now + Timers.maxDelay else { throw InvalidValue("\(path).at is more than 3,650 days ahead") }
+            return time
+        default: throw InvalidValue("\(path) must have either after or at")
+        }
+    }
+}
+
+extension JSONObject {
+    fileprivate func nonNull(_ name: String) -> JSONValue? { self[name] == .null ? nil : self[name] }
+}

@@ -1,0 +1,24 @@
+import TestSupport
+import Testing
+
+@Suite("endpoint.mode jobs, with handlers under gunicorn and uvicorn", .serialized, .broker, .tags(.postgreSQL))
+struct JobsModeTests {
+    private func run(_ testCase: String) async throws {
+        try await Scenario.run("jobs_mode", testCase, python: Scenario.pythonWithPackages)
+    }
+
+    @Test("only its own response decides about a job")
+    func responses() async throws { try await run("Responses") }
+
+    @Test("a slow job runs once, also across a restart and in a stepped replay")
+    func slowJobs() async throws { try await run("SlowJobs") }
+
+    @Test("a response sets timers, which the tools treat like any others")
+    func timers() async throws { try await run("Timers") }
+
+    @Test("outages and crashes neither lose nor repeat an effect")
+    func faults() async throws { try await run("Faults") }
+
+    @Test("the mode belongs to one service, and changes its settings")
+    func settings() async throws { try await run("Settings") }
+}

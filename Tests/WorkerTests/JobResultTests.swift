@@ -1,0 +1,56 @@
+import OrderEvents
+import ServiceKit
+import TestSupport
+import Testing
+
+@testable import Curl
+@testable import WebhooksWorker
+
+@Suite("The body of a job's successful response", .withoutDatabase)
+struct JobResultTests {
+    private func read(_ body: String, as type: String = "Application/JSON; charset=utf-8") throws -> JobResult {
+        let response = HTTPClient.Response(status: 200, headers: [("content-type", type)], body: Array(body.utf8))
+        return try JobResult(response, at: Timestamp(milliseconds: 0))
+    }
+
+    @Test("it has a detail, timers and cancellations")
+    func members() throws {
+        let body = #"""
+            {"detail": "Invoice 7", "cancel_timers": ["old", "\u0000"], "timers": [
+                {"key": "a", "after": "3d", "at": null, "data": [1.10]}, {"key": "b", "at": "1970-01-01T01:00:01+01:00"}]}
+            """#
+        let result = try read(body, as: "application/vnd.api+json")
+        let data = result.timers.map { String(decoding: $0.data, as: UTF8.self) }
+        #expect(result.detail == "Invoice 7")
+        #expect(result.canceledKeys == ["old"])
+        #expect(result.timers.map(\.due.milliseconds) == [259_200_000, 1_000])
+        #expect(data == ["[1.10]", "{}"])
+        #expect(try read(body, as: "text/html").timers.isEmpty)
+    }
+
+    @Test("anything else means done", arguments: ["", "\n", "null", "[]", #"{"detail":7,"timers":null,"id":1}"#])
+    func done(body: String) throws {
+        let result = try read(body)
+        #expect(result.detail == nil && result.timers.isEmpty)
+    }
+
+    @Test(
+        "an error names the member",
+        arguments: [
+            (#"{"timers":{}}"#, "timers must"), (#"{"timers":[7]}"#, "timers[0] must"),
+            (#"{"cancel_timers":["a",7]}"#, "cancel_timers[1]"), (#"{"timers":[{"key":"a"}]}"#, "either after or at"),
+            (#"{"timers":[{"key":"a","after":"1s","at":"1971-01-01T00:00:00Z"}]}"#, "either after or at"),
+            (#"{"timers":[{"key":"","after":"1s"}]}"#, "timers[0].key"),
+            (#"{"timers":[{"key":"repeating timer at 1","after":"1s"}]}"#, "timers[0].key"),
+            (#"{"timers":[{"key":"a","after":3}]}"#, "timers[0].after"),
+            (#"{"timers":[{"key":"a","after":"3651d"}]}"#, "timers[0].after"),
+            (#"{"timers":[{"key":"a","at":"1971-01-01T00:00:00"}]}"#, "timers[0].at"),
+            (#"{"timers":[{"key":"a","at":"1981-01-01T00:00:00Z"}]}"#, "timers[0].at"),
+            (#"{"timers":[{"key":"a","after":"1s","every":"1d"}]}"#, "timers[0].every"), ("OK", "not JSON"),
+        ]
+    )
+    func invalid(body: String, expected: String) {
+        let error = #expect(throws: InvalidValue.self) { try read(body) }
+        #expect(error?.rule.contains(expected) == true)
+    }
+}
