@@ -76,8 +76,16 @@ struct OldOrderTests {
                         ) == 1
                     }
                     events.append(try await post("payment.completed", for: order))
-                    try await system.waitForOutcome("dead-lettered", of: order, at: "fulfillment")
+                    try await system.waitForOutcome("retrying", of: order, at: "fulfillment")
                 }
+                try await waitForPruning(of: old, system)
+                try await expectBoth("jobs list fulfillment --state retrying --json") { $0 }
+                let retries =
+                    "SELECT event_id AS x FROM journey WHERE state = 'retrying' AND event_type LIKE '%booking'"
+                for id in try await system.rows(retries, of: "order-service") {
+                    try await system.paste("orderctl jobs fail fulfillment --id \(id)")
+                }
+                for order in orders { try await system.waitForOutcome("dead-lettered", of: order, at: "fulfillment") }
                 try await system.paste("orderctl dead-letters discard fulfillment --all")
                 try await waitForPruning(of: old, system)
                 try await expectBoth("orders --status failing") { $0 }
