@@ -447,7 +447,7 @@ services:
         exec alertmanager --config.file=alertmanager.yml --storage.path=/alertmanager --cluster.listen-address=
       - alertmanager
     environment:
-      # A Slack-compatible webhook. If it is empty, nothing is posted.
+      # A webhook of Slack, Mattermost, or Discord with /slack at its end. If it is empty, nothing is posted.
       ALERT_WEBHOOK_URL: ${ALERT_WEBHOOK_URL:-}
     ports:
       # Alertmanager has no login. Docker chooses a free port, because the host or an override may already use 9093.

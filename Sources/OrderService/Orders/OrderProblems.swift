@@ -46,6 +46,6 @@ final class OrderProblems: Sendable {
 
     /// The client chooses the name of an unknown member, so it could be a value, such as an email address.
     private static func loggedName(_ name: String) -> String {
-        name.wholeMatch(of: /(items\[[0-9]+\]\.?)?[A-Za-z_\-]{0,40}[0-9]?/) == nil ? "(unknown)" : name
+        name.wholeMatch(of: /(items\[[0-9]+\]\.?)?([A-Za-z_][A-Za-z0-9_\-]{0,40})?/) == nil ? "(unknown)" : name
     }
 }
