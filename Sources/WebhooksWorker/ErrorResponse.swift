@@ -94,12 +94,20 @@ enum ErrorResponse {
     private static func frameworkErrors(in json: JSONValue) -> [String] {
         guard let object = json.object else { return (json.array ?? []).compactMap(listedError) }
         if let message = object["Message"]?.string { return [message] }
-        let lists: [[JSONValue]] = ["detail", "error", "errors", "message"].compactMap { object[$0]?.array }
-        if let list = lists.first { return list.compactMap(listedError) }
-        guard explanation(in: json).isEmpty else { return [] }
-        // Only the names, because Django's texts about a field can repeat its value.
-        let fields = (object["errors"]?.object ?? object).members.filter { $0.value.array?.first?.string != nil }
-        return fields.isEmpty ? [] : ["invalid fields: " + fields.map(\.name).joined(separator: ", ")]
+        let listNames: [String] = ["detail", "error", "errors", "message"]
+        let listed: [String] = listNames.flatMap { object[$0]?.array ?? [] }.compactMap(listedError)
+        guard explanation(in: json).isEmpty else { return listed }
+        let others = JSONObject(members: object.members.filter { !listNames.contains($0.name) })
+        let fields: [String] = invalidFields(in: object["errors"]?.object ?? others)
+        return listed + (fields.isEmpty ? [] : ["invalid fields: " + fields.joined(separator: ", ")])
+    }
+
+    /// Only the paths, because Django's texts about a field can repeat its value.
+    private static func invalidFields(in object: JSONObject) -> [String] {
+        object.members.flatMap { name, value -> [String] in
+            if value.array?.first?.string != nil { return [name] }
+            return (value.array ?? [value]).compactMap(\.object).flatMap(invalidFields).map { "\(name).\($0)" }
+        }
     }
 
     /// A string, or FastAPI's `loc` and `msg`. Its other members repeat the input.

@@ -40,6 +40,7 @@ enum WebhooksWorker {
         breaker.limitConnections(to: Endpoint.connections)
         worker.onAnyExternal(types: settings.events, timeout: settings.timeout + .seconds(5), breaker: breaker) {
             context in
+            guard context.envelope.timerKey == nil else { return .deadLetter("a timer needs endpoint.mode jobs") }
             guard let webhook = Webhook(context.envelope, settings) else { return .deadLetter("the body is not JSON") }
             try await endpoint.post(webhook)
             return .done("Accepted by the endpoint")

@@ -73,9 +73,6 @@ struct EventRequest: Sendable {
             return
                 "\(typeRule); built-in types cannot be posted, so use the routes below /orders, or a type of your own"
         }
-        if type.hasSuffix(EndpointMode.timerSuffix) {
-            return "\(typeRule); the timers of a service whose endpoint.mode is jobs cannot be posted"
-        }
         return
             "\(typeRule); add it there, or to EVENT_TYPES, and restart. `orderctl up` adds the types that its workers "
             + "handle, except those that begin with the name of their service, which it takes for timers "

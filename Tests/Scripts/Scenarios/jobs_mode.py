@@ -192,6 +192,15 @@ class SlowJobs(JobsTest):
             self.assertRegex(replay.stderr, r"(?s)running other jobs.*still running")
             self.assertEqual(self.count("event_receipts"), 3)
 
+    def test_a_replayed_webhook_waits_for_a_connection_and_is_still_a_trial(self):
+        with self.handler("uvicorn"), self.up(mode="webhooks", concurrency=16, timeout="60s"):
+            for job in [self.job(status=422) for _ in range(2)]:
+                eventually("a dead letter", lambda job=job: self.system.get(f"/events/{job}/state")["finished"])
+            for _ in range(8):
+                self.first_call(id=self.job(sleep=30))
+            replay = self.command("dead-letters", "replay", "invoice", "--rate=10")
+            self.assertRegex(replay.stderr, r"(?s)running other jobs.*1 of 1 failed again")
+
     def test_stop_ends_the_wait_of_a_replay(self):
         with self.up(), self.handler("uvicorn"), concurrent.futures.ThreadPoolExecutor() as pool:
             replay = pool.submit(self.replay, 280, 0)
@@ -320,6 +329,15 @@ class Settings(JobsTest):
                 for order in orders:
                     [call] = self.calls(subject=order)
                     self.assertEqual("webhook-attempt" in call["headers"], mode == "jobs")
+
+    def test_a_timer_is_not_sent_as_a_webhook(self):
+        with self.handler("uvicorn"), self.up():
+            self.check(self.job(body={"timers": [{"key": "a", "after": "1d"}]}))
+            self.configure(mode=None, events=None)
+            self.system.orderctl("restart", "invoice")
+            timer = self.system.value("invoice", "SELECT id FROM event_timers")
+            self.system.orderctl("jobs", "run", "invoice", "--id", timer)
+            eventually("a dead letter", lambda: "needs endpoint.mode jobs" in self.dead_letters("invoice"), timeout=30)
 
     def test_workers_share_the_rate_and_compare_their_modes(self):
         with self.handler("uvicorn"), self.up(rate=2):

@@ -15,8 +15,14 @@ enum ReplayActivity: Equatable {
         let running = await client.runningJobs(of: service, withPrefetched: true, within: .seconds(2))
         let own = running.jobs.filter { ids.contains($0.id) }
         if own.contains(where: makesProgress) { return .running }
-        if let job = own.first { return .blocked(job.activity) }
-        guard running.jobs.contains(where: makesProgress) else { return .unknown }
+        let isBusy = running.jobs.contains(where: makesProgress)
+        if let job = own.first {
+            // A job also waits for its server while other jobs use all connections.
+            let hasOutage = running.workers.contains { $0.stalledJobs ?? 0 > 0 }
+            let needsConnection = job.waitsFor == CircuitBreaker.Wait.Cause.server.rawValue && isBusy && !hasOutage
+            return needsConnection ? .behindOthers : .blocked(job.activity)
+        }
+        guard isBusy else { return .unknown }
         if running.held.contains(where: { ids.contains($0) }) { return .behindOthers }
         let ready = try? await QueueReader.with(client.location) { try await $0.counts(of: service)?.ready }
         return ready ?? 0 > 0 ? .behindOthers : .unknown

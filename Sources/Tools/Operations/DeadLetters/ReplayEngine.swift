@@ -224,7 +224,7 @@ package struct ReplayEngine: Sendable {
                     unreported.contains { $0.key == letter.key && $0.failedAt < letter.lastFailedAt ?? "" }
                 }
                 .map { $0.error ?? "no reason" }
-            if isIdle, activity != .running { waiting.removeAll(where: unreported.contains) }
+            if isIdle, activity == .unknown { waiting.removeAll(where: unreported.contains) }
         }
         if failures.count * 5 > messages.count, let reason = failures.last {
             let places: [(count: Int, name: String)] = [
