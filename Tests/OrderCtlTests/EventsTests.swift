@@ -94,7 +94,7 @@ struct EventsTests {
         let entry =
             #"{"service":"b","state":"done","attempt":1,"at":"2026-01-01T00:00:04.000Z","event_type":"order.created"}"#
         #expect(journey.add(Array(entry.utf8)) != nil && journey.entries.map { $0.service } == ["a", "b"])
-        #expect(Journey().text == "No service has reported an outcome yet.")
+        #expect(Journey().text == "The journey has no results.")
         #expect(!ShowCommand.table(order).contains("journey"))
     }
 }

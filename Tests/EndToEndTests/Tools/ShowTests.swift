@@ -44,4 +44,18 @@ struct ShowTests {
             try await system.prints("Newer than this order: loyalty.", "show", order)
         }
     }
+
+    @Test("a service that was added after a payment is newer than the order, although it handles payments")
+    func laterService() async throws {
+        try await ShippingShop.run { shop in
+            let system = shop.terminals
+            let order = try await shop.paidOrder()
+            try await system.waitForOutcome("done", of: order, at: "inventory")
+            try await system.waitUntilIdle(["order-service"])
+            try await system.startReady("webhooks-worker", shop.carrier.endpointSettings)
+            try await eventually("show names it") {
+                try await system.orderctl("show", order).output.contains("Newer than this order: webhooks.")
+            }
+        }
+    }
 }

@@ -39,7 +39,7 @@ package struct Journey: Sendable {
     ///
     /// These are the entries of its type, because an edited copy or a later timer has another id. But an order can have several
     /// posted events of one type, such as refunds, so the results of the others and of their copies are left out. The id of a
-    /// copy begins with the same time as that of its original.
+    /// copy begins with the same time as that of its original. If that is not a UUIDv7, the copy counts for all of them.
     package func results(of event: String?, type: String?) -> [Entry] {
         func time(in id: String?) -> Substring? { id?.prefix(13) }
         let others = Set(arrivals.filter { $0.eventType == type }.map(\.eventId)).subtracting([event])

@@ -12,6 +12,7 @@ package struct ListedOrder: Sendable {
         package let type: String
         /// That of the order, if the event's own time is unknown.
         package let time: Timestamp
+        /// Whether a client has posted it, or a worker has published it.
         package var isPosted: Bool = false
         /// Whether `event.retention` may have deleted the result.
         package var isExpired: Bool = false

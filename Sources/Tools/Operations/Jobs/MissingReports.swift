@@ -23,14 +23,19 @@ package struct MissingReports: Sendable {
             let unreported = order.unreportedEvents(at: service, handling: record?.types, log: log)
                 .filter { $0.type != Order.Reserved.eventType || record?.awaited.contains($0.type) == true }
             if unreported.contains(where: \.isExpired) { expired.append(service) }
-            let events = unreported.filter { !$0.isExpired }
+            guard !unreported.allSatisfy(\.isExpired) else { continue }
+            let handled: HandledTypes? = await Self.handledTypes(of: service, client)
+            func precedesHandler(_ event: ListedOrder.UnreportedEvent) -> Bool {
+                handled?.includes(event.type, at: event.time) == false
+            }
+            let events = unreported.filter { !$0.isExpired && !($0.isPosted && precedesHandler($0)) }
             guard !events.isEmpty else { continue }
             let types: [String] = events.map(\.type).reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
-            let lacksAll: Bool = !hasReported && events.count == unreported.count
+            let lacksAll: Bool = !hasReported && !expired.contains(service)
             let text: String = lacksAll ? service : "\(service) (\(types.joined(separator: ", ")))"
             // Outcomes arrive a little after a job has ended.
             let isNew: Bool = events.contains { .now < $0.time + .seconds(10) }
-            if types == [Order.Created.eventType], await Self.isNewer(service, than: order, client) {
+            if types == [Order.Created.eventType], events.allSatisfy(precedesHandler) {
                 newer.append(text)
             } else if order.isPublished, !isNew, await Self.isIdle(service, known, client) {
                 idle.append(text)
@@ -49,11 +54,9 @@ package struct MissingReports: Sendable {
         return horizon.covers(order) ? [] : nil
     }
 
-    private static func isNewer(_ service: String, than order: ListedOrder, _ client: ServiceClient) async -> Bool {
-        guard let report = try? await client.eventTypes(of: service, timeout: .milliseconds(500)),
-            let time = Timestamp(order.order.createdAt)
-        else { return false }
-        return !HandledTypes(report, of: service).includes(Order.Created.eventType, at: time)
+    private static func handledTypes(of service: String, _ client: ServiceClient) async -> HandledTypes? {
+        guard let report = try? await client.eventTypes(of: service, timeout: .milliseconds(500)) else { return nil }
+        return HandledTypes(report, of: service)
     }
 
     private static func isIdle(_ service: String, _ known: KnownServices, _ client: ServiceClient) async -> Bool {

@@ -28,8 +28,7 @@ struct ShowCommand: AsyncParsableCommand {
         guard follow || !location.json else { return Console.line(LogText.escapedJSON(json.bytes)) }
         if !location.json { Console.line("\(Self.table(json))\n\n\(Self.lines(of: listed))\n") }
         guard follow else {
-            let journey = Journey(json)
-            Console.line(journey.entries.isEmpty ? "The journey has no results." : journey.text)
+            Console.line(Journey(json).text)
             return await showMissingReports(of: listed, client)
         }
         let follower = JourneyFollower(

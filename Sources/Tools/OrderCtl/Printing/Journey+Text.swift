@@ -4,7 +4,7 @@ import ServiceKit
 
 extension Journey {
     var text: String {
-        guard !entries.isEmpty else { return "No service has reported an outcome yet." }
+        guard !entries.isEmpty else { return "The journey has no results." }
         var table = Table("TIME", "SERVICE", "STATE", "ATTEMPT", "EVENT", "NEXT ATTEMPT", "DETAIL")
         for entry in entries {
             table.add(
