@@ -56,6 +56,8 @@ struct MonitoringTests {
                 }
             }
             let metrics = try DocumentationPage.read("Config/prometheus/alerts.yml")
+                // This name is a label.
+                .replacing("by (rabbitmq_node)", with: "")
                 .matches(of: /rabbitmq_[a-z_(|)]+[a-z]/).map { #"{__name__=~"\#($0.output)"}"# }
             #expect(metrics.count >= 6)
             let programs = [
