@@ -96,12 +96,8 @@ groups:
           action: 'Run `orderctl doctor`, which shows how to start it. No accepted order is lost. If it is ready, Prometheus may lack its API key.'
       - alert: OrderDatabaseFailing
         # The order service writes every second, also without orders. A single error is too old before `for` has passed.
-        # After a restart, Prometheus still returns the last scrape of a former address, so old scrapes do not count.
         expr: |
-          min(
-            database_last_error_age_seconds{job="order-service",kind!~"constraint|misuse"}
-              unless on (instance) timestamp(up) < scalar(max(timestamp(up{job="order-service"}))) - 30
-          ) < 30
+          min(database_last_error_age_seconds{job="order-service",kind!~"constraint|misuse"}) < 30
           or count(ALERTS{alertname="OrderDatabaseFailing",alertstate="firing"}) unless max(up{job="order-service"}) == 1
         for: 1m
         labels: { severity: critical }
@@ -188,11 +184,11 @@ groups:
           summary: '{{ $labels.service }}: the oldest event is {{ $value | humanizeDuration }} old'
           action: 'Run `orderctl doctor`, and look for an unavailable server or for retries. If the queue grows, add workers.'
       - alert: NoConsumers
-        # 1. Events wait without a worker. The range leaves out the last scrape of a former address.
+        # 1. Events wait without a worker.
         # 2. After a purge, the worker is still missing, so the alert lasts for a queue that has a `.dead` queue beside it.
         expr: |
           rabbitmq_detailed_queue_messages_ready{queue!~".+[.](dead|retry[.].+)"} > 0
-            and on (instance, vhost, queue) last_over_time(rabbitmq_detailed_queue_consumers[150s]) == 0
+            and on (instance, vhost, queue) rabbitmq_detailed_queue_consumers == 0
           or on (instance, vhost, queue)
           max without (alertname, alertstate, severity) (ALERTS{alertname="NoConsumers",alertstate="firing"})
             * on (vhost, queue) group_left () queue:messages

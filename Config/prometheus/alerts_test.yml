@@ -630,16 +630,3 @@ tests:
     promql_expr_test:
       - { eval_time: 29m, expr: *without-consumers, exp_samples: [{ labels: '{instance="a"}', value: 1 }, { labels: '{instance="b"}', value: 1 }] }
       - { eval_time: 30m, expr: *without-consumers, exp_samples: [] }
-  - name: what the last scrape before a restart has seen at a former address raises no alert
-    interval: 1m
-    input_series:
-      - { series: 'up{job="order-service",instance="a"}', values: '1x9' }
-      - { series: 'database_last_error_age_seconds{job="order-service",instance="a",kind="unavailable"}', values: '_x9 1' }
-      - { series: 'up{job="order-service",instance="b"}', values: '_x10 1x10' }
-      - { series: 'rabbitmq_detailed_queue_consumers{vhost="/",queue="inventory",instance="c"}', values: '1x7 0 0' }
-      - { series: 'rabbitmq_detailed_queue_messages_ready{vhost="/",queue="inventory",instance="c"}', values: '0x7 1 1' }
-      - { series: 'rabbitmq_detailed_queue_consumers{vhost="/",queue="inventory",instance="d"}', values: '_x10 1x10' }
-    promql_expr_test:
-      - eval_time: 20m
-        expr: 'count_over_time(ALERTS{alertname=~"OrderDatabaseFailing|NoConsumers",alertstate="firing"}[1h])'
-        exp_samples: []
