@@ -18,7 +18,8 @@ enum ErrorResponse {
         let contentType: String = response.header("Content-Type")?.lowercased() ?? ""
         var text = explanation(in: response.body, contentType: contentType)
         if settings.mode == .jobs, let json = try? JSONValue(response.body) {
-            text = [text, frameworkErrors(in: json).joined(separator: "; ")].filter { !$0.isEmpty }
+            text = [text, frameworkErrors(in: json, status: response.status).joined(separator: "; ")]
+                .filter { !$0.isEmpty }
                 .joined(separator: ": ")
         }
         return masked(text, hiding: request.secrets, settings)
@@ -91,14 +92,14 @@ enum ErrorResponse {
     }
 
     /// The errors that a framework reports itself, mostly about invalid input.
-    private static func frameworkErrors(in json: JSONValue) -> [String] {
+    private static func frameworkErrors(in json: JSONValue, status: Int) -> [String] {
         guard let object = json.object else { return (json.array ?? []).compactMap(listedError) }
         if let message = object["Message"]?.string { return [message] }
         let listNames: [String] = ["detail", "error", "errors", "message"]
         let listed: [String] = listNames.flatMap { object[$0]?.array ?? [] }.compactMap(listedError)
-        guard explanation(in: json).isEmpty else { return listed }
+        guard status < 500, explanation(in: json).isEmpty else { return listed }
         let others = JSONObject(members: object.members.filter { !listNames.contains($0.name) })
-        let fields: [String] = invalidFields(in: object["errors"]?.object ?? others)
+        let fields: [String] = Set(invalidFields(in: object["errors"]?.object ?? others)).sorted()
         return listed + (fields.isEmpty ? [] : ["invalid fields: " + fields.joined(separator: ", ")])
     }
 

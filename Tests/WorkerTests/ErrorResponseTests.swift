@@ -66,7 +66,10 @@ struct ErrorResponseTests {
             ),
             (#"["no sku","ann@x.example is gone"]"#, "no sku; … is gone"), (#"{"errors":["no sku"]}"#, "no sku"),
             (#"{"sku":["Ann is not a choice"],"tax":["is required"]}"#, "invalid fields: sku, tax"),
-            (#"{"data":{"items":[{},{"sku":["is required"]}]}}"#, "invalid fields: data.items.sku"),
+            (
+                #"{"data":{"items":[{},{"sku":["is required"]},{"sku":["is blank"]}]}}"#,
+                "invalid fields: data.items.sku"
+            ),
             (#"{"message":["is required"],"sku":["is required"]}"#, "is required; invalid fields: sku"),
             (#"{"errors":{"sku":["is required"]}}"#, "invalid fields: sku"), (#"{"Message":"closed"}"#, "closed"),
             (#"{"name":"Ann"}"#, ""),

@@ -1,7 +1,7 @@
 import TestSupport
 import Testing
 
-@Suite("endpoint.mode jobs, with handlers under gunicorn and uvicorn", .serialized, .broker, .tags(.postgreSQL))
+@Suite("endpoint.mode jobs, with handlers under gunicorn and uvicorn", .serialized, .broker, .tags(.postgreSQL, .long))
 struct JobsModeTests {
     private func run(_ testCase: String) async throws {
         try await Scenario.run("jobs_mode", testCase, python: Scenario.pythonWithPackages)
