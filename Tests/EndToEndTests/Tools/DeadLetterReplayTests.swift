@@ -40,7 +40,7 @@ struct DeadLetterReplayTests {
     }
 
     @Test(
-        "the state at one service is finished although another is down, and stays dead-lettered until a replay has a result"
+        "the state at one service is finished although another is down, and pending until a replay has a result"
     )
     func state() async throws {
         let webhooks = ["ENDPOINT_URL": "http://127.0.0.1:1/", "ENDPOINT_SECRET": PythonServer.endpointSecret]
@@ -54,9 +54,9 @@ struct DeadLetterReplayTests {
             try await office.perform("fail", id)
             try await system.scale("jobs=0")
             #expect(try await system.orderctl("dead-letters", "replay", "jobs").exit == .code(0))
-            #expect(
-                try await state().contains(#""finished":true,"services":[{"service":"jobs","state":"dead-lettered""#)
-            )
+            try await eventually("it is pending") {
+                try await state().contains(#""finished":false,"services":[{"service":"jobs","state":"pending""#)
+            }
             try office.repair()
             try await system.scale("jobs=1")
             try await eventually("it is done") {

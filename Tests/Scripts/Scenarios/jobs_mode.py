@@ -193,6 +193,7 @@ class SlowJobs(JobsTest):
             self.assertEqual(self.count("event_receipts"), 3)
 
     def test_a_replayed_webhook_waits_for_a_connection_and_is_still_a_trial(self):
+        self.system.settings["EVENT_TYPES"] = "invoice.requested"
         with self.handler("uvicorn"), self.up(mode="webhooks", concurrency=16, timeout="60s"):
             for job in [self.job(status=422) for _ in range(2)]:
                 eventually("a dead letter", lambda job=job: self.system.get(f"/events/{job}/state")["finished"])
