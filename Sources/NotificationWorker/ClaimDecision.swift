@@ -44,7 +44,8 @@ struct ClaimDecision {
         isRepeat: Bool
     ) -> NotificationClaims.ClaimResult? {
         func superseded(_ reason: String) -> NotificationClaims.ClaimResult {
-            .superseded(.done("\(isRepeat ? "Not sent again" : "No message"): \(reason)"))
+            let message: UnsentMessage = isRepeat ? .notRepeated : .skipped
+            return .superseded(.done(message.result(because: reason)))
         }
         if let result = records.receipts.settledResult(of: request.eventID) { return .handled(result) }
         if let time = remaining(records.expiries[request.claimID], at: request.now) { return .claimedElsewhere(time) }

@@ -11,7 +11,9 @@ struct ConfirmationChoice: Sendable {
         case created, reserved
 
         /// The result of the other event.
-        var skipped: HandlerResult { .done("No message: the confirmation follows order.\(rawValue)") }
+        var skipped: HandlerResult {
+            .done(UnsentMessage.skipped.result(because: "the confirmation follows order.\(rawValue)"))
+        }
     }
 
     private struct Request {

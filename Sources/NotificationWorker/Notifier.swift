@@ -255,7 +255,7 @@ final class Notifier: Sendable {
     }
 
     private func skip(_ claim: NotificationClaims.Claim, because reason: String) async throws -> HandlerResult {
-        let result = HandlerResult.done("No message: \(reason)")
+        let result = HandlerResult.done(UnsentMessage.skipped.result(because: reason))
         try await claims.complete(claim, result)
         count(.skipped)
         return result

@@ -43,7 +43,7 @@ package struct MailAudit {
         var events: [UUIDv7] = []
         for try await page in client.receiptPages(of: Self.service) {
             for receipt in page.receipts {
-                let isSent = !["No message", "Not sent"].contains(where: (receipt.detail ?? "").hasPrefix)
+                let isSent = UnsentMessage(result: receipt.detail) == nil
                 // The receipt of a canceled job is `rejected`.
                 if isSent, receipt.state == JobState.done.rawValue, let id = UUIDv7(receipt.eventId) {
                     events.append(id)

@@ -30,7 +30,7 @@ package struct CustomerMessage {
             // Only the text of a result shows whether a message was sent.
             let types: [String?] = listed.journey.entries
                 .filter { $0.service == service && $0.state == .done }
-                .filter { $0.detail?.hasPrefix("No message") != true && $0.detail != JobCancellation.detail }
+                .filter { UnsentMessage(result: $0.detail) != .skipped && $0.detail != JobCancellation.detail }
                 .map { $0.eventType == Order.Reserved.eventType ? Order.Created.eventType : $0.eventType }
             return allCases.filter { types.contains($0.eventType) && ($0 != .confirmation || isConfirmed) }
         }
