@@ -8,6 +8,7 @@ endpoint:               # the service runs only if it has a URL
   # url: none           # https://shop.example.com/hooks/orders
   # Set ENDPOINT_SECRET instead. To create one: echo whsec_$(openssl rand -base64 32)
   # secret: none        # with several, separated by commas, each signs
+  # secret.file: none   # a file that contains the secret
   # The headers contain a token, so set ENDPOINT_HEADERS instead.
   # headers: none       # name=value,name=value, such as Authorization=Bearer abc
   # ca: system          # PEM file of trusted CA certificates for https; system: those of the operating system

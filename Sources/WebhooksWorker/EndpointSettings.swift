@@ -35,15 +35,9 @@ struct EndpointSettings: Sendable {
     init(reading reader: inout SettingsReader) {
         mode = EndpointMode(reading: &reader)
         let url = reader.url("endpoint.url", "URL that receives the events")
-        let keys = reader.optional(
-            "endpoint.secret",
-            isSecret: true,
-            "signing secrets of the form whsec_…, separated by commas",
-            parse: Self.keys
-        )
         if url == nil { reader.refuseMissing("endpoint.url") }
-        if keys == nil { reader.refuseMissing("endpoint.secret") }
-        (self.url, self.keys) = (url ?? "", keys ?? [])
+        self.url = url ?? ""
+        keys = Self.keys(reading: &reader)
         login = url.flatMap { try? WebAddress($0) }?.login
         headers =
             reader.optional(
@@ -95,6 +89,26 @@ struct EndpointSettings: Sendable {
         timeout = mode.timeout(reading: &reader)
         rate = reader.rate("endpoint.rate", upTo: 10_000, "calls per second of all workers together, in the mode jobs")
         if mode != .jobs, rate != nil { reader.warn("endpoint.rate", because: "is ignored: endpoint.mode is not jobs") }
+    }
+
+    private static func keys(reading reader: inout SettingsReader) -> [[UInt8]] {
+        let given = reader.optional(
+            "endpoint.secret",
+            isSecret: true,
+            "signing secrets of the form whsec_…, separated by commas",
+            parse: keys(_:)
+        )
+        // One settings file can then serve a checkout, which has the secret's file, and a server, which has the variable.
+        let usesFile = !reader.isSet("endpoint.secret") && reader.isSet("endpoint.secret.file")
+        let stored = reader.value(
+            "endpoint.secret.file",
+            default: [],
+            shownAs: "none",
+            isSecret: true,
+            "file with the secrets, unless endpoint.secret is set"
+        ) { path throws(InvalidValue) in usesFile ? try keys(SecretFile.read(path)) : [] }
+        if given == nil, !usesFile { reader.refuseMissing("endpoint.secret") }
+        return given ?? stored
     }
 
     private static func keys(_ text: String) throws(InvalidValue) -> [[UInt8]] {

@@ -86,14 +86,14 @@ package struct Scaling {
     }
 
     private func advice(onUnknown service: String, among services: [String]) -> String {
-        if ProgramFolder.own.builtServices().contains(service) {
+        if (ProgramFolder.own.builtServices() + HTTPServices.current.names).contains(service) {
             return " To add a new service, restart `orderctl up`."
         }
         let suggestion: String = serviceSuggestion(for: service, among: services)
         guard suggestion.isEmpty else { return suggestion }
         return
-            " `orderctl up` needs a program \(service)-worker, beside orderctl or given with --program. To scale a service in "
-            + "another language, start more of its processes yourself."
+            " `orderctl up` needs a program \(service)-worker, beside orderctl or given with --program, or a settings file "
+            + "with endpoint.mode jobs. To scale an AMQP consumer, start more of its processes yourself."
     }
 
     private func runningSystem() throws(CommandError) -> UpFile {

@@ -43,7 +43,7 @@ extension UpPlan {
         if firstLine.hasPrefix("\(program): error") { return "cannot start. \(firstLine)" }
         return
             "is not a worker. It must be an executable that is built with ServiceKit, or a link to webhooks-worker that is named "
-            + "<service>-worker. Start a program in another language yourself; see \"Use another language\" in Guides/Services.md."
+            + "<service>-worker. Start a program in another language yourself; see Guides/Handlers.md."
     }
 
     private static func output(of program: FilePath, _ flag: String, environment: [String: String]) async -> [String] {

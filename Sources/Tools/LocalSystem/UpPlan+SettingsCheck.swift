@@ -9,18 +9,17 @@ extension UpPlan {
     /// - Throws: `SettingsError` with each invalid setting once.
     func checkSettings(environment: [String: String]) async throws {
         // The programs run in another directory, so a relative path would refer to another file.
-        // Not every program receives the mode.
-        let own = environment.filter { !$0.value.isEmpty && !["CONFIG_DIRECTORY", "ENDPOINT_MODE"].contains($0.key) }
+        let own = environment.filter { !$0.value.isEmpty && $0.key != "CONFIG_DIRECTORY" }
         let programs = Dictionary(
-            self.programs.filter(\.arguments.isEmpty).map { ($0.executable, $0.environment) }
+            self.programs.filter(\.arguments.isEmpty).map { ($0.executable, $0) }
         ) { first, _ in first }
         let found = try await withThrowingTaskGroup(of: (String, [String]).self) { group in
-            for (executable, variables) in programs {
+            for (executable, program) in programs {
                 let command = ChildCommand(
                     executable: executable,
                     arguments: ["--check-settings"],
                     // This includes variables that `up` replaces when it starts the program.
-                    environment: variables.merging(own) { $1 },
+                    environment: program.environment.merging(inheritable(own, by: program.service)) { $1 },
                     workingDirectory: workingDirectory
                 )
                 group.addTask { (executable.string, try await Self.invalidSettings(command)) }

@@ -41,6 +41,7 @@ package struct UpPlan: Sendable {
     private let logins: BrokerLogins
     private let folder: ProgramFolder
     private let configuration: FilePath
+    let httpServices: [String]
     /// The environment of the workers of each service that is built, even if none of them starts with the system.
     private var workerEnvironments: [String: [String: String]] = [:]
     /// The variables that the further workers read, by service.
@@ -63,6 +64,11 @@ package struct UpPlan: Sendable {
         )
         configuration = try folder.configuration(environment: environment, current: current)
         self.directory = directory
+        let found = folder.httpServices(in: configuration)
+        httpServices = found.names
+        notes = found.warnings
+        var folder = folder
+        for service in httpServices { folder.added[service] = try Self.link(for: service, to: folder, in: directory) }
         self.folder = folder
         workingDirectory =
             configuration.lastComponent == "Config" ? configuration.removingLastComponent() : current
@@ -340,11 +346,8 @@ package struct UpPlan: Sendable {
 
     /// The environment of `up`, with the variables that it sets for the service.
     func environment(of service: String) -> [String: String] {
-        var variables = inherited
+        var variables = inheritable(inherited, by: service)
         variables["CONFIG_DIRECTORY"] = configuration.string
-        // A linked service has a mode of its own. Other values can be meant for a user's program.
-        let mode = inherited["ENDPOINT_MODE"].flatMap { EndpointMode(rawValue: $0.lowercased()) }
-        if mode != nil, service != ProgramFolder.webhooks { variables["ENDPOINT_MODE"] = nil }
         // One name for all programs would make traces useless.
         variables["OTEL_SERVICE_NAME"] = nil
         variables["RABBITMQ_URL"] = node?.url(of: service) ?? rabbitmq

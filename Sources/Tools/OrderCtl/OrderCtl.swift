@@ -49,7 +49,10 @@ struct OrderCtl: AsyncParsableCommand {
             ),
             CommandGroup(
                 name: "Setup",
-                subcommands: [InitCommand.self, KeyCommand.self, BrokerCommand.self, TopologyCommand.self]
+                subcommands: [
+                    InitCommand.self, KeyCommand.self, BrokerCommand.self, TopologyCommand.self,
+                    HTTPServicesCommand.self,
+                ]
             ),
             CommandGroup(
                 name: "Data",

@@ -3,7 +3,7 @@ package enum SecretFile {
     /// Returns the content without line breaks at its end.
     ///
     /// The error does not contain the path, which may be the secret itself by mistake.
-    static func read(_ path: String) throws(InvalidValue) -> String {
+    package static func read(_ path: String) throws(InvalidValue) -> String {
         do throws(FileProblem) {
             var text = try TextFile(path: path, maxMiB: 1).text
             while text.last?.isNewline == true { text.removeLast() }

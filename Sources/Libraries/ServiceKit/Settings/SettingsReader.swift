@@ -23,6 +23,9 @@ public struct SettingsReader {
     /// The keys that were read.
     package var keys: [String] { declarations.map(\.key) }
 
+    /// Why the settings file cannot be read or parsed.
+    package var fileProblem: String? { sources.file.problem }
+
     package init(_ sources: SettingsSources) {
         self.sources = sources
         warnings = sources.file.warnings
@@ -325,7 +328,7 @@ public struct SettingsReader {
     /// Throws an error with all problems, if there are any. Call this after all settings have been read.
     public func finish() throws(SettingsError) {
         let usageProblems = commandLineProblems
-        let others = problems + [sources.file.problem].compactMap { $0 } + unknownFileKeys
+        let others = problems + [fileProblem].compactMap { $0 } + unknownFileKeys
         if usageProblems.isEmpty && others.isEmpty { return }
         throw SettingsError(problems: usageProblems + others, exitCode: others.isEmpty ? .usage : .settings)
     }

@@ -54,7 +54,7 @@ package enum Backup {
     private static func parts(of system: SystemData) async throws -> [Part] {
         let known: KnownServices = await KnownServices(ServiceClient(system.location))
         let workers = try system.possibleServices(known).subtracting([StandardService.inventory.name]).sorted()
-        let built = ProgramFolder.own.builtServices()
+        let built = ProgramFolder.own.builtServices() + HTTPServices.current.names
         return try await QueueReader.with(system.location) { reader in
             var parts: [Part] = []
             for name in workers + [StandardService.inventory.name, SystemData.dashboard, OrderEvents.orderService] {

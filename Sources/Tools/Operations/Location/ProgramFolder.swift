@@ -26,6 +26,10 @@ package struct ProgramFolder {
             .sorted()
     }
 
+    package func httpServices(in configuration: FilePath) -> HTTPServices {
+        HTTPServices(in: configuration, except: builtServices())
+    }
+
     /// The service that runs only if it has an endpoint, with or without a settings file.
     package static let webhooks: String = "webhooks"
 
@@ -41,7 +45,7 @@ package struct ProgramFolder {
     /// With this rule, adding a service needs no central list.
     package func services(configuredIn configuration: FilePath, environment: [String: String] = [:]) -> [String] {
         let environment = environment.merging(["CONFIG_DIRECTORY": configuration.string]) { $1 }
-        return builtServices()
+        return (builtServices() + httpServices(in: configuration).names).sorted()
             .filter { service in
                 if added[service] != nil { return true }
                 if service == Self.webhooks { return Self.hasEndpoint(environment: environment) }

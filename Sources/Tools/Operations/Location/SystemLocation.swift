@@ -142,6 +142,7 @@ package struct SystemLocation: Sendable {
         otherServices = reader.otherServices()
         let services = Set(
             ["analytics", "inventory", "notification"] + ProgramFolder.own.builtServices() + otherServices
+                + HTTPServices.current.names
         )
         for service in services where !reader.keys.contains("\(service).url") {
             workers[service] = reader.value(

@@ -61,12 +61,15 @@ package struct Retirement: Encodable, Sendable {
             .merging(location.workerEnvironments[service] ?? [:]) { $1 }
         let listed: [String] = location.otherServices.contains(service) ? ["Remove it from other.services."] : []
         let programs: ProgramFolder = .own
+        let folder = try? programs.configuration(environment: environment)
+        if let folder, programs.httpServices(in: folder).names.contains(service) {
+            return listed + ["Delete its settings file, \(service)-worker.yaml, which would bring it back."]
+        }
         guard programs.builtServices().contains(service) else {
             let isAdded: Bool = location.scalableServices.contains(service)
-            return listed + (isAdded ? ["Remove its --program from `orderctl up`, which would start it again."] : [])
+            return listed + (isAdded ? ["Remove its --program, if any, or `orderctl up` starts it again."] : [])
         }
-        guard let folder = try? programs.configuration(environment: environment),
-            programs.services(configuredIn: folder, environment: environment).contains(service)
+        guard let folder, programs.services(configuredIn: folder, environment: environment).contains(service)
         else { return listed }
         let remedy: String =
             if service == ProgramFolder.webhooks {

@@ -79,7 +79,7 @@ package struct SystemData: Sendable {
 
     /// The known services, and others that may have a database, because a backup must not depend on a running order service.
     func possibleServices(_ known: KnownServices) throws -> Set<String> {
-        var names = Set(ProgramFolder.own.builtServices() + known.names)
+        var names = Set(ProgramFolder.own.builtServices() + HTTPServices.current.names + known.names)
         let files = (try? FileManager.default.contentsOfDirectory(atPath: directory.string)) ?? []
         names.formUnion(files.filter { $0.hasSuffix(".db") }.map { String($0.dropLast(".db".count)) })
         if case .postgres(let url, _) = try database(of: OrderEvents.orderService) {

@@ -47,7 +47,7 @@ struct BrokerCommand: AsyncParsableCommand {
             discussion: """
                 Writes <into>/<user>/url and <into>/<user>/keys, the values of RABBITMQ_URL and HTTP_KEYS, for each user; \
                 <into>/operator/key, the value of ORDER_SERVICE_KEY; and <into>/broker/definitions.json for the broker to \
-                import. Existing secrets in <into>/operator/logins.json are kept. The services in other.services get logins, too, and those in broker.publishers may publish events.
+                import. Existing secrets in <into>/operator/logins.json are kept. HTTP services and those in other.services get logins, too, and those in broker.publishers may publish events.
 
                 With --database, the users also get a login and a schema in a PostgreSQL database: \
                 <into>/<user>/database, the value of DATABASE_URL, and <into>/postgresql/logins.sql, a script for psql.
@@ -82,7 +82,9 @@ struct BrokerCommand: AsyncParsableCommand {
                 of: "orderctl",
                 environment: ProcessInfo.processInfo.environment
             )
-            let services: [String] = ProgramFolder.own.builtServices() + reader.otherServices()
+            let httpServices = HTTPServices.current
+            for warning in httpServices.warnings { Console.error("Warning: \(warning)") }
+            let services: [String] = ProgramFolder.own.builtServices() + httpServices.names + reader.otherServices()
             // Its permissions would include the shared exchanges, whose names begin with `orders.`.
             if services.contains("orders") { reader.refuse("other.services", because: "the name orders is reserved") }
             // PostgreSQL would cut the suffix off.

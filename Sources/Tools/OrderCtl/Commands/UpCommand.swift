@@ -9,7 +9,7 @@ struct UpCommand: AsyncParsableCommand {
         abstract:
             "Runs the whole system in the foreground: broker, order service, one worker per service, dashboard.",
         discussion: """
-            If RABBITMQ_URL is set, the system uses that broker. Ctrl-C stops everything; the data remains. `up` starts every `<service>-worker` in the directory of orderctl if Config/<service>-worker.yaml exists or is built in, and webhooks-worker if endpoint.url is set. It needs no files; `orderctl init` writes them for editing. To start another one, name it: --workers loyalty=1. `orderctl scale` changes the numbers while the system runs.
+            If RABBITMQ_URL is set, the system uses that broker. Ctrl-C stops everything; the data remains. `up` starts every `<service>-worker` in the directory of orderctl if Config/<service>-worker.yaml exists or is built in, and webhooks-worker if endpoint.url is set. A settings file with endpoint.mode jobs needs no program of its own. `up` needs no files; `orderctl init` writes them for editing. To start another one, name it: --workers loyalty=1. `orderctl scale` changes the numbers while the system runs.
             """
     )
 

@@ -1,0 +1,50 @@
+import FoundationEssentials
+import ServiceKit
+import SystemPackage
+
+/// The services that have a file `<name>-worker.yaml` with `endpoint.mode: jobs`, and no program of that name.
+/// `webhooks-worker` runs each of them under its name.
+package struct HTTPServices: Sendable {
+    /// Exchanges, logins, files or variables of the form `<NAME>_URL` already use these.
+    private static let reservedNames: Set<String> = [
+        "broker", "dashboard", "database", "management", "operator", "order-service", "orderctl", "orders",
+        "postgresql", "rabbitmq",
+    ]
+
+    /// Sorted.
+    package private(set) var names: [String] = []
+    /// About files that were probably meant to define such a service.
+    package private(set) var warnings: [String] = []
+
+    /// Those in the configuration directory of this process.
+    package static var current: HTTPServices {
+        let configuration = try? ProgramFolder.own.configuration(environment: ProcessInfo.processInfo.environment)
+        return configuration.map(ProgramFolder.own.httpServices) ?? HTTPServices()
+    }
+
+    private init() {}
+
+    init(in configuration: FilePath, except built: [String]) {
+        for file in ((try? FileManager.default.contentsOfDirectory(atPath: configuration.string)) ?? []).sorted() {
+            guard let match = file.wholeMatch(of: /([^.].*)-worker\.(yaml|yml|yaml\.txt)/) else { continue }
+            let name = String(match.1)
+            guard !built.contains(name) else { continue }
+            var reader = SettingsReader(of: "\(name)-worker", environment: ["CONFIG_DIRECTORY": configuration.string])
+            let prefix = "\(configuration.appending(file)) defines no HTTP service"
+            if match.2 != "yaml" {
+                warnings.append("\(prefix): its name must end in .yaml.")
+            } else if let problem = reader.fileProblem {
+                warnings.append("\(prefix): \(problem)")
+            } else if EndpointMode(reading: &reader) != .jobs {
+                // Other files can belong to a program in another folder.
+                if reader.isSet("endpoint.url") { warnings.append("\(prefix): endpoint.mode is not jobs.") }
+            } else if !name.isServiceName {
+                warnings.append("\(prefix): a name has up to 63 of a-z, 0-9 and -, and begins with a letter.")
+            } else if Self.reservedNames.contains(name) {
+                warnings.append("\(prefix): the name \(name) is reserved.")
+            } else {
+                names.append(name)
+            }
+        }
+    }
+}
