@@ -22,7 +22,10 @@ extension UpPlan {
                     environment: program.environment.merging(inheritable(own, by: program.service)) { $1 },
                     workingDirectory: workingDirectory
                 )
-                group.addTask { (executable.string, try await Self.invalidSettings(command)) }
+                group.addTask {
+                    let problems = try await Self.invalidSettings(command)
+                    return (executable.string, problems.map { namingFile(in: $0, of: program.service) })
+                }
             }
             return try await group.reduce(into: []) { $0.append($1) }
         }
@@ -31,6 +34,13 @@ extension UpPlan {
             problems.append(problem)
         }
         if !problems.isEmpty { throw SettingsError(problems: problems) }
+    }
+
+    /// A missing setting has no line to name, and all HTTP services have the same keys.
+    private func namingFile(in problem: String, of service: String) -> String {
+        let file = "\(service)-worker.yaml"
+        let lacksFile = httpServices.contains(service) && problem.hasPrefix("endpoint.") && !problem.contains(file)
+        return lacksFile ? "\(problem) (\(file))" : problem
     }
 
     private static func invalidSettings(_ command: ChildCommand) async throws -> [String] {

@@ -85,7 +85,7 @@ struct PageWalk {
                 Self.missing(block.text, in: system.up.lines.dropFirst(start.up)).isEmpty
             }
         // Diagrams, and code that other tests check.
-        case "", "swift", "python": break
+        case "", "swift", "python", "yaml": break
         default: Issue.record("\(block.place): no test for \(block.language)")
         }
     }

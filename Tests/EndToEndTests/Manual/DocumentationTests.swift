@@ -22,8 +22,7 @@ struct DocumentationTests {
             try await PageWalk.run(
                 DocumentationPage().without(Self.byHand),
                 Self.page("Guides/Troubleshooting"),
-                Self.page("Guides/Services").without("## Use another language").without(Self.shortPython)
-                    .without(Self.python),
+                Self.page("Guides/Services").without(Self.shortPython).without(Self.python),
                 Self.page("Guides/Orders"),
                 Self.page("Guides/Stock"),
                 Self.page("Guides/Reports"),

@@ -4,33 +4,36 @@ import SystemPackage
 import TestSupport
 import Testing
 
-@Suite("The guide's HTTP handler in Python", .broker)
+@Suite("A link to webhooks-worker, with a receiver in Python", .broker)
 struct PythonHandlerTests {
+    private let secret = "whsec_" + String(repeating: "A", count: 32)
+
     @Test("it counts each order once, after an outage and a repeat, and has a journey, the audit and scale")
-    func guide() async throws {
-        let blocks = try DocumentationTests.page("Guides/Services").only("## Use another language").blocks
-        try #require(blocks.map(\.language) == ["python", "sh", "sh"])
-        #expect(try blocks[0].text + "\n" == DocumentationPage.read("Sources/Examples/tally.py"))
+    func linkedService() async throws {
         let port = try FreePort.reserve()
-        let text = blocks.map { $0.text.replacing("9000", with: "\(port)") }
+        let program = try DocumentationPage.read("Sources/Examples/tally.py").replacing("9000", with: "\(port)")
         try await Terminals.run { shop in
             // `up` looks for workers beside its real path, so it must be a copy. A release build needs its runtime there, too.
             try await shop.paste(
                 """
-                mkdir -p .build/debug Config Sources/Examples
-                printf '%s\\n' \(text[0].shellQuoted) >Sources/Examples/tally.py
+                mkdir -p .build/debug Config
+                printf '%s\\n' \(program.shellQuoted) >tally.py
                 cp \(PackageLayout.programs)/orderctl .build/debug
                 ln -s \(PackageLayout.programs)/swift-runtime .build/debug
                 ln -s \(PackageLayout.programs)/order-service \(PackageLayout.programs)/*-worker .build/debug
                 rm -f .build/debug/tally-worker
                 """
             )
-            let start = text[1].replacing("Config/run", with: "exec .build/debug/orderctl up --json")
+            let start = """
+                ln -s webhooks-worker .build/debug/tally-worker
+                echo 'endpoint: {url: "http://127.0.0.1:\(port)", events: order.created}' >Config/tally-worker.yaml
+                ENDPOINT_SECRET=\(secret) exec .build/debug/orderctl up --json
+                """
             let ports = ["HTTP_PORT": "\(try FreePort.reserve())", "DASHBOARD_PORT": "\(try FreePort.reserve())"]
             let up = try await shop.launch("/bin/bash", ports, arguments: ["-ec", start])
             do {
                 _ = try await up.line(containing: "order_service", within: .seconds(120))
-                try await countOrders(in: shop, startingHandlerWith: text[2], port: port)
+                try await countOrders(in: shop, port: port)
             } catch {
                 Issue.record(error)
             }
@@ -39,15 +42,16 @@ struct PythonHandlerTests {
         }
     }
 
-    private func countOrders(in shop: Terminals, startingHandlerWith command: String, port: UInt16) async throws {
+    private func countOrders(in shop: Terminals, port: UInt16) async throws {
         try await shop.paste(
             "orderctl scale tally=2; orderctl submit --user 123 --product 1 --quantity 1 --price 1 --count 3"
         )
         try await shop.finding("endpoint is unavailable")
 
         let handler = try await shop.launch(
-            "/bin/bash",
-            arguments: ["-ec", command.replacing("python3", with: "exec python3")]
+            "/usr/bin/python3",
+            ["TALLY_SECRET": secret],
+            arguments: ["-u", "tally.py"]
         )
         _ = try await handler.line(containing: "Orders: 3", within: .seconds(90))
         try await eventually("each order has a result") {

@@ -161,7 +161,7 @@ package struct JobList: Sendable {
         guard consumers > workers.count else { return }
         notes.append(
             "\(name): \(consumers - workers.count) of \(counted(consumers, "consumer")) not reached. Such a worker has "
-                + "no known address, does not respond, is from an earlier release, or is in another language."
+                + "no known address, does not respond, is from an earlier release, or is your own AMQP consumer."
         )
     }
 

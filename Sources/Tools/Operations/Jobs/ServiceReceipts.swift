@@ -87,8 +87,8 @@ final class ServiceReceipts {
         let remedy: String = "If its database is elsewhere, name it in \(SystemData.variable(of: service))."
         guard isRegistered else {
             throw CommandError.negativeResult(
-                "Jobs of \(service) cannot be canceled, because it keeps no receipts that are known, like a service in "
-                    + "Python: no worker has registered it, and \(problem). \(remedy)"
+                "Jobs of \(service) cannot be canceled, because it keeps no receipts that are known, like an AMQP "
+                    + "consumer: no worker has registered it, and \(problem). \(remedy)"
             )
         }
         let reason: String = failure.map { "\nThe request to a worker failed: \($0)" } ?? ""

@@ -1,0 +1,135 @@
+import BrokerNode
+import Curl
+import SystemPackage
+import TestSupport
+import Testing
+
+@Suite("A service that is only a settings file", .serialized, .broker, .tags(.core, .postgreSQL))
+struct HTTPServiceTests {
+    private let secret = "whsec_" + String(repeating: "A", count: 32)
+
+    @Test("the guide's commands work, despite variables for webhooks, an outage and a repeat")
+    func guide() async throws {
+        let blocks = try DocumentationTests.page("Guides/Handlers").blocks
+        #expect(try blocks[0].text + "\n" == DocumentationPage.read("Sources/Examples/invoices.py"))
+        let handlerPort = try FreePort.reserve()
+        let port = try FreePort.reserve()
+        func commands(_ heading: String) -> [String] {
+            blocks.filter { $0.heading == "## \(heading)" }
+                .map { $0.text.replacing("9000", with: "\(handlerPort)").replacing("8001", with: "\(port)") }
+        }
+        let start = commands("Start it")
+        let followUp = commands("Start a follow-up job")
+        let deploy = commands("Deploy it")
+        try #require([start.count, followUp.count, deploy.count] == [3, 2, 2])
+
+        try await Terminals.run { shop in
+            try await shop.paste("mkdir Config .env.d; ln -s \(PackageLayout.root)/Sources .")
+            try await shop.paste("ln -s \(PackageLayout.root)/.build/test-python .venv")
+            try await withSystem(start[0], in: shop, port: port) {
+                try await shop.paste("orderctl scale invoices=2")
+                try await shop.paste(start[2])
+                try await shop.finding("endpoint is unavailable")
+                let handler = try await startHandler(start[1], in: shop)
+                try await waitForResult("Invoice 1", in: shop)
+
+                try await shop.paste("orderctl events replay --to invoices --again")
+                try await eventually("the repeat has arrived") { handler.count("200 OK") == 2 }
+                try await shop.paste(start[2])
+                try await waitForResult("Invoice 2", in: shop)
+                #expect(try await reminders(in: shop).keys.sorted() == ["remind-1", "remind-2"])
+
+                let id = try #require(await reminders(in: shop)["remind-2"])
+                try await shop.paste("orderctl jobs run invoices --id \(id)")
+                try await waitForResult("Reminder recorded", in: shop)
+                let unsigned = HTTPRequest("POST", "http://127.0.0.1:\(handlerPort)/jobs", body: Array("{}".utf8))
+                #expect(try await shop.http.send(unsigned).status == 401)
+            }
+            try await withSystem(followUp[0], in: shop, port: port) {
+                try await shop.paste(followUp[1])
+                try await eventually("the reminder is canceled") { try await reminders(in: shop).isEmpty }
+
+                try await shop.paste("echo \(deploy[0].shellQuoted) >>Config/invoices-worker.yaml; \(deploy[1])")
+                try await shop.host.manage("GET", "queues/{vhost}/invoices.retry.12h")
+                #expect(try await shop.paste("orderctl backup saved >&2; ls saved").output.contains("invoices"))
+                let removal = try await shop.paste(commands("Remove it")[0])
+                #expect(removal.output.contains("Delete its settings file, invoices-worker.yaml"))
+            }
+        }
+    }
+
+    @Test("a file that defines no service is named, and gets no login")
+    func ignoredFiles() async throws {
+        let jobs = "endpoint: {mode: jobs}"
+        let ignored = [
+            "a-worker.yml": jobs, "my_jobs-worker.yaml": jobs, "operator-worker.yaml": jobs,
+            "b-worker.yaml": "endpoint: {mode: jobs", "c-worker.yaml": "endpoint: {url: 'http://127.0.0.1'}",
+        ]
+        let others = ["gift-cards-worker.yaml": jobs, "webhooks-worker.yaml": jobs, "rewards-worker.yaml": ""]
+        try await Terminals.run { shop in
+            for (name, text) in ignored.merging(others, uniquingKeysWith: { $1 }) {
+                try await shop.paste("mkdir -p Config; echo \(text.shellQuoted) >Config/\(name)")
+            }
+            let list = try await shop.paste("ENDPOINT_MODE=jobs orderctl http-services")
+            #expect(list.output.split(separator: "\n") == ["gift-cards"])
+            let named = list.error.matches(of: /Config\/(\S+) defines no/).map { String($0.1) }
+            #expect(named == ignored.keys.sorted())
+            try await shop.paste("orderctl broker logins --into logins; test -s logins/gift-cards/url -a ! -e logins/c")
+        }
+    }
+
+    @Test("up does not take a missing URL or secret from the variables for webhooks")
+    func missingSettings() async throws {
+        try await Terminals.run { shop in
+            try await shop.paste(
+                "mkdir Config; echo 'endpoint: {mode: jobs, events: a.b, secret.file: lost}' >Config/a-worker.yaml"
+            )
+            let variables = ["ENDPOINT_URL": "http://127.0.0.1:1", "ENDPOINT_SECRET": secret]
+            let up = try await shop.orderctl("up", settings: variables)
+            #expect(up.exit == .code(78), "\(up)")
+            #expect(up.error.contains(/endpoint.url: must be set.*a-worker.yaml/), "\(up)")
+            #expect(up.error.contains(/endpoint.secret.file: .*a-worker.yaml/), "\(up)")
+        }
+    }
+
+    private func withSystem(
+        _ commands: String,
+        in shop: Terminals,
+        port: UInt16,
+        _ body: () async throws -> Void
+    ) async throws {
+        let variables = [
+            "HTTP_PORT": "\(port)", "DASHBOARD_PORT": "\(try FreePort.reserve())",
+            "ENDPOINT_URL": "http://127.0.0.1:\(try FreePort.reserve())", "ENDPOINT_SECRET": secret,
+            "ENDPOINT_EVENTS": "order.shipped",
+        ]
+        let script = commands.replacing("Config/run", with: "exec \(PackageLayout.programs)/orderctl up")
+        let up = try await shop.launch("/bin/bash", variables, arguments: ["-ec", script])
+        do {
+            _ = try await up.line(containing: "Everything is ready", within: .seconds(120))
+            try await body()
+        } catch {
+            Issue.record(error)
+        }
+        // `Terminals` would kill it, which leaves its programs running.
+        await up.stop()
+    }
+
+    /// The packages are installed already, so only the last command runs.
+    private func startHandler(_ commands: String, in shop: Terminals) async throws -> ProgramUnderTest {
+        let line = try #require(commands.split(separator: "\n").last).replacing(" &", with: "")
+        return try await shop.launch("/bin/bash", arguments: ["-ec", "exec env \(line)"])
+    }
+
+    private func waitForResult(_ detail: String, in shop: Terminals) async throws {
+        try await eventually(within: .seconds(90), "the journey has \(detail)") {
+            try await shop.count("journey WHERE service = 'invoices' AND detail = '\(detail)'", of: "order-service") > 0
+        }
+    }
+
+    /// Their ids by key.
+    private func reminders(in shop: Terminals) async throws -> [Substring: Substring] {
+        let list = try await shop.paste("orderctl jobs list invoices --state scheduled").output
+        return Dictionary(uniqueKeysWithValues: list.matches(of: /invoices +(\S+) .*(remind-\d)/).map { ($0.2, $0.1) })
+    }
+}
