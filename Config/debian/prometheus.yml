@@ -1,5 +1,4 @@
-# For the Debian package on one machine. Add a target for each further worker: instance n listens at 127.0.0.<n>.
-# If you have enabled webhooks, add 127.0.0.1:9110; for fulfillment, 127.0.0.1:9109.
+# For the Debian package on one machine. It finds all workers whose units are named order-events-*.
 global:
   scrape_interval: 5s
   evaluation_interval: 15s
@@ -10,7 +9,7 @@ alerting:
   alertmanagers:
     - static_configs:
         - targets: ['127.0.0.1:9093']
-# If HTTP_KEYS contains no `open`, the first two jobs need a key with the scope `admin`:
+# If HTTP_KEYS contains no `open`, the first three jobs need a key with the scope `admin`:
 #   authorization: { credentials_file: /etc/prometheus/order-events.key }
 scrape_configs:
   - job_name: order-service
@@ -19,6 +18,14 @@ scrape_configs:
   - job_name: workers
     static_configs:
       - targets: ['127.0.0.1:9111', '127.0.0.1:9112', '127.0.0.1:9113']
+    # Each running unit has a file here. An address that is also listed above, without labels, is one target.
+    file_sd_configs:
+      - &running { files: [/run/order-events/targets/*.json], refresh_interval: 30s }
+  # Stores no metrics. Its targets show the alert WorkerNotScraped which workers are running.
+  - job_name: running-workers
+    scrape_interval: 15s
+    file_sd_configs: [*running]
+    metric_relabel_configs: [{ action: drop, source_labels: [__name__] }]
   - job_name: dashboard
     # If you set dashboard.port, change this port, too.
     static_configs:

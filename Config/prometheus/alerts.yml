@@ -220,6 +220,17 @@ groups:
         annotations:
           summary: '{{ $labels.queue }}: no worker is running'
           action: *start-worker
+      - alert: WorkerNotScraped
+        # The job `workers` can also list stopped workers. After a restart, Prometheus still returns the last scrape of a
+        # former address, so it must be recent.
+        expr: up{job="workers"} == 0 and on (instance) time() - timestamp(up{job="running-workers"}) < 60
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: 'Prometheus cannot read the metrics of the worker at {{ $labels.instance }}'
+          action: >-
+            Read the error on the page /targets of Prometheus. For the status 401 or 403, it needs an API key that this worker
+            accepts. Otherwise, run `orderctl doctor`.
       - alert: NewDeadLetters
         expr: queue:messages{queue=~".+[.]dead"} - min_over_time(queue:messages{queue=~".+[.]dead"}[10m]) > 0
         labels: { severity: warning }

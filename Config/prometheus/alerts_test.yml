@@ -630,3 +630,29 @@ tests:
     promql_expr_test:
       - { eval_time: 29m, expr: *without-consumers, exp_samples: [{ labels: '{instance="a"}', value: 1 }, { labels: '{instance="b"}', value: 1 }] }
       - { eval_time: 30m, expr: *without-consumers, exp_samples: [] }
+  - name: WorkerNotScraped fires only for a worker that is running
+    interval: 1m
+    input_series:
+      - { series: 'up{job="workers",instance="refusing"}', values: '1x4 0x14 1x10' }
+      - { series: 'up{job="running-workers",instance="refusing"}', values: '1x4 0x14 1x10' }
+      - { series: 'up{job="workers",instance="stopped"}', values: '1x4 0x25' }
+      - { series: 'up{job="running-workers",instance="stopped"}', values: '1x4 stale' }
+      # Prometheus restarts after eight minutes, so nothing marks these series as stale.
+      - { series: 'up{job="workers",instance="former address"}', values: '0x8' }
+      - { series: 'up{job="running-workers",instance="former address"}', values: '0x8' }
+      - { series: 'up{job="workers",instance="old configuration"}', values: '0x30' }
+      - { series: 'up{job="workers",instance="key in one job"}', values: '1x30' }
+      - { series: 'up{job="running-workers",instance="key in one job"}', values: '0x30' }
+    alert_rule_test:
+      - { eval_time: 11m, alertname: WorkerNotScraped, exp_alerts: [] }
+      - { eval_time: 14m, alertname: WorkerNotScraped, exp_alerts: [] }
+      - eval_time: 15m
+        alertname: WorkerNotScraped
+        exp_alerts:
+          - exp_labels: { severity: warning, job: workers, instance: refusing }
+            exp_annotations:
+              summary: 'Prometheus cannot read the metrics of the worker at refusing'
+              action: >-
+                Read the error on the page /targets of Prometheus. For the status 401 or 403, it needs an API key that this worker
+                accepts. Otherwise, run `orderctl doctor`.
+      - { eval_time: 20m, alertname: WorkerNotScraped, exp_alerts: [] }

@@ -13,5 +13,13 @@ alerting:
         - targets: ['127.0.0.1:9093']
 scrape_configs:
   - job_name: programs
-    file_sd_configs:
+    file_sd_configs: &programs
       - files: [../../.run/prometheus.json]
+  # Stores no metrics. Its targets show the alert WorkerNotScraped which workers are running.
+  - job_name: running-workers
+    scrape_interval: 15s
+    file_sd_configs: *programs
+    relabel_configs:
+      - { action: keep, source_labels: [job], regex: workers }
+      - { target_label: job, replacement: running-workers }
+    metric_relabel_configs: [{ action: drop, source_labels: [__name__] }]

@@ -21,6 +21,14 @@ scrape_configs:
       - { names: [notification-worker, inventory-worker, analytics-worker], type: A, port: 9100 }
       # Without their profiles, these names have no address, so there is no target.
       - { names: [webhooks-worker, fulfillment-worker], type: A, port: 9100 }
+      # The network alias of all workers, including your own. An address with several names is one target.
+      - &running { names: [workers], type: A, port: 9100 }
+  # Stores no metrics. Its targets show the alert WorkerNotScraped which workers are running.
+  - job_name: running-workers
+    authorization: *key
+    scrape_interval: 15s
+    dns_sd_configs: [*running]
+    metric_relabel_configs: [{ action: drop, source_labels: [__name__] }]
   - job_name: dashboard
     # If you set DASHBOARD_PORT, change this port, too.
     dns_sd_configs:
