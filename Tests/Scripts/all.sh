@@ -156,8 +156,9 @@ verify_alerts() {
 # systemd-analyze only warns about an unknown key, so any line about a unit of the package is a failure.
 verify_units() {
   local units=$1/lib/systemd/system output
-  sed -i "s|^ExecStart=|&$1|" "$units"/*.service
-  output=$(systemd-analyze verify "$units"/* 2>&1) && ! grep -q order-events <<<"$output" && return
+  sed 's/@NAME@/invoices/; s/@PORT@/9300/' "$1/usr/share/order-events/http-service.in" >"$units/order-events-invoices@.service"
+  sed -i -E "s|^(Exec\w+=[-+@]*)/usr|\1$1/usr|" "$units"/*.service "$units"/*.d/*.conf
+  output=$(systemd-analyze verify "$units"/*.{service,target} 2>&1) && ! grep -q order-events <<<"$output" && return
   printf '%s\n' "$output" >&2
   return 1
 }
