@@ -1,8 +1,8 @@
 # Each alert has a runbook in Sources/Manual/Reference/Alerts.md. Its `summary` says what has happened, and its `action`
 # what to do first.
 #
-# An alert also ends when its series disappear. Rules that read `ALERTS` use it to keep firing while the facts are unknown.
-# The order matters, because a rule sees the results of those above it.
+# An alert also ends when its series disappear. Some alerts read their own state in `ALERTS` to keep firing while the facts
+# are unknown. The order matters, because a rule sees the results of those above it.
 groups:
   - name: order-events
     rules:

@@ -49,7 +49,7 @@ no_enabled_servers() {
   ! grep -E 'rabbitmq|epmd' <<<"$links" || { echo 'Config/install has left these enabled at boot.' >&2 && return 1; }
 }
 
-static_checks() { each interfaces sample_data compose deployment alerts python_types lint_javascript; }
+static_checks() { each interfaces sample_data compose deployment debian_scripts alerts python_types lint_javascript; }
 
 python_types() { .build/test-python/bin/python -m mypy --strict --cache-dir=/dev/null Sources; }
 
@@ -71,6 +71,8 @@ compose() {
 }
 
 deployment() { /usr/bin/python3 -B Tests/Scripts/deployment.py; }
+
+debian_scripts() { /usr/bin/python3 -B Tests/Scripts/debian_scripts.py; }
 
 # Each alert fires and resolves.
 alerts() {
