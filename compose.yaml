@@ -17,6 +17,7 @@
 #   docker compose exec operator orderctl doctor
 #   docker compose exec operator cat /run/login/url
 
+# Config/container/http-service.yaml repeats these settings for HTTP services.
 x-program: &program
   # Built by the service `logins` only: Docker fails if several services build one image name at the same time.
   image: order-events
@@ -223,6 +224,8 @@ services:
       - sh
       - -c
       - |
+        # `docker compose restart` does not wait for the server.
+        for _ in $$(seq 60); do pg_isready --host=postgres --username=postgres --quiet && break; sleep 1; done
         PGPASSWORD=$$(cat /run/logins/password) psql --host=postgres --username=postgres --dbname=shop --quiet \
           --set=ON_ERROR_STOP=1 --file=/run/logins/logins.sql
     volumes:
@@ -231,14 +234,17 @@ services:
   # Declares the exchanges and queues of all services. To create a deleted queue again: docker compose run --rm topology
   topology:
     <<: *operator
-    # Exit code 1: a queue has other arguments. The output names it, and the services use it as it is.
-    command: ["sh", "-c", "orderctl topology apply || [ $$? -eq 1 ]"]
+    command: ["Config/container/topology", "/run/definitions/definitions.json"]
     restart: "no"
     depends_on:
       rabbitmq:
         condition: service_healthy
     healthcheck:
       disable: true
+    volumes:
+      - *config
+      - operator-login:/run/login:ro
+      - broker-definitions:/run/definitions:ro
 
   order-service:
     <<: *program
@@ -260,15 +266,17 @@ services:
     image: caddy:2
     # With a default other than 0, Compose would refuse an override that has `deploy.resources.limits`.
     mem_limit: ${PROXY_MEMORY:-0}
+    # Unfinished uploads stay in the proxy's memory, and must not take that of the broker, so it restarts at 1 GiB.
+    ulimits:
+      data: {soft: 1073741824, hard: -1}
     logging: *logging
     command:
       - sh
       - -c
       - |
-        # Unfinished uploads stay in the proxy's memory, and must not take that of the broker. Unless the container has a
-        # limit, the proxy restarts at 1 GiB. Without a limit, these files contain "max" or 19 digits.
+        # A limit of the container replaces that in `ulimits`. Without one, these files contain "max" or 19 digits.
         limit=$$(cat /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes 2>/dev/null | grep -Ex '[0-9]{1,18}')
-        [ -n "${PROXY_MEMORY:-}" ] || [ -n "$$limit" ] || ulimit -d 1048576
+        [ -z "${PROXY_MEMORY:-}$$limit" ] || ulimit -d unlimited
         [ -c /run/proxy.pem ] || export TLS_DIRECTIVE='tls /run/proxy.pem /run/proxy.pem'
         exec caddy run --config /etc/caddy/Caddyfile --adapter caddyfile
     restart: unless-stopped
