@@ -49,7 +49,7 @@ no_enabled_servers() {
   ! grep -E 'rabbitmq|epmd' <<<"$links" || { echo 'Config/install has left these enabled at boot.' >&2 && return 1; }
 }
 
-static_checks() { each interfaces sample_data compose deployment alerts python_types lint_javascript; }
+static_checks() { each interfaces sample_data compose containers deployment alerts python_types lint_javascript; }
 
 python_types() { .build/test-python/bin/python -m mypy --strict --cache-dir=/dev/null Sources; }
 
@@ -61,6 +61,8 @@ sample_data() {
   echo 'The shipped samples are checked: the CSV files in Config must equal those in Tests/Support/SampleData.' >&2
   return 1
 }
+
+containers() { /usr/bin/python3 -B Tests/Scripts/containers.py; }
 
 # Docker cannot build one image name in several services at the same time.
 compose() {

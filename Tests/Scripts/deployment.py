@@ -11,6 +11,7 @@ from pathlib import Path
 import yaml
 
 ROOT = Path(__file__).resolve().parents[2]
+COMPOSE = ["docker-compose"] if shutil.which("docker-compose") else ["docker", "compose"]
 
 
 def run(*command, **variables):
@@ -25,8 +26,7 @@ class Containers(unittest.TestCase):
         """The service as Compose resolves it with this override and PROXY_MEMORY."""
         file = Path(self.enterContext(tempfile.TemporaryDirectory())) / "override.yaml"
         file.write_text(yaml.dump({"services": {"proxy": override}}), encoding="utf-8")
-        compose = ["docker-compose"] if shutil.which("docker-compose") else ["docker", "compose"]
-        finished = run(*compose, "--file", ROOT / "compose.yaml", "--file", file, "config", PROXY_MEMORY=memory)
+        finished = run(*COMPOSE, "--file", ROOT / "compose.yaml", "--file", file, "config", PROXY_MEMORY=memory)
         self.assertEqual(finished.returncode, 0, finished.stderr)
         return yaml.safe_load(finished.stdout)["services"]["proxy"]
 
@@ -54,9 +54,15 @@ class Containers(unittest.TestCase):
             (folder / file).write_text(f"{content}\n", encoding="utf-8")
             (folder / "caddy").write_text("#!/bin/sh\nulimit -d\n", encoding="utf-8")
             (folder / "caddy").chmod(0o755)
-            script = self.proxy({}, memory)["command"][-1].replace("$$", "$").replace("/sys/fs/cgroup", str(folder))
-            finished = run("sh", "-c", script, PATH=f"{folder}:{os.environ['PATH']}")
+            proxy = self.proxy({}, memory)
+            script = proxy["command"][-1].replace("$$", "$").replace("/sys/fs/cgroup", str(folder))
+            limit = f"--data={proxy['ulimits']['data']['soft']}:"
+            finished = run("prlimit", limit, "sh", "-c", script, PATH=f"{folder}:{os.environ['PATH']}")
             self.assertEqual(finished.stdout.strip(), expected, (file, content, memory, finished.stderr))
+
+    def test_the_proxy_keeps_its_limit_with_another_command(self):
+        proxy = self.proxy({"command": ["caddy", "run"], "ulimits": {"nofile": 4096}})
+        self.assertEqual(proxy["ulimits"]["data"]["soft"], 1 << 30)
 
     def test_postgresql_stays_on_one_debian_release(self):
         images = {service["image"] for service in self.services.values() if service["image"].startswith("postgres:")}
