@@ -126,6 +126,12 @@ package actor Supervisor {
         let result = await system.result
         let isStopped = system.isCancelled
         UpFile.remove(in: plan.directory)
+        if isAnnounced {
+            // The alert `WorkerNotScraped` takes a listed worker for a running one.
+            var stopped = file
+            stopped.processes = []
+            try? PrometheusTargets.save(stopped, brokerPort: node?.settings.ports.prometheus, in: plan.directory)
+        }
         // The programs end before the broker, so that they can finish their work.
         await withTaskGroup(of: Void.self) { group in
             for program in programs.values {

@@ -13,10 +13,9 @@ struct HTTPServiceTests {
         let blocks = try DocumentationTests.page("Guides/Handlers").blocks
         #expect(try blocks[0].text + "\n" == DocumentationPage.read("Sources/Examples/invoices.py"))
         let handlerPort = try FreePort.reserve()
-        let port = try FreePort.reserve()
         func commands(_ heading: String) -> [String] {
             blocks.filter { $0.heading == "## \(heading)" }
-                .map { $0.text.replacing("9000", with: "\(handlerPort)").replacing("8001", with: "\(port)") }
+                .map { $0.text.replacing("9000", with: "\(handlerPort)") }
         }
         let start = commands("Start it")
         let followUp = commands("Start a follow-up job")
@@ -26,7 +25,7 @@ struct HTTPServiceTests {
         try await Terminals.run { shop in
             try await shop.paste("mkdir Config .env.d; ln -s \(PackageLayout.root)/Sources .")
             try await shop.paste("ln -s \(PackageLayout.root)/.build/test-python .venv")
-            try await withSystem(start[0], in: shop, port: port) {
+            try await withSystem(start[0], in: shop) { _ in
                 try await shop.paste("orderctl scale invoices=2")
                 try await shop.paste(start[2])
                 try await shop.finding("endpoint is unavailable")
@@ -37,16 +36,17 @@ struct HTTPServiceTests {
                 try await eventually("the repeat has arrived") { handler.count("200 OK") == 2 }
                 try await shop.paste(start[2])
                 try await waitForResult("Invoice 2", in: shop)
-                #expect(try await reminders(in: shop).keys.sorted() == ["remind-1", "remind-2"])
+                #expect(try await reminders(in: shop).count == 2)
 
-                let id = try #require(await reminders(in: shop)["remind-2"])
+                let id = try #require(await reminders(in: shop).last)
                 try await shop.paste("orderctl jobs run invoices --id \(id)")
                 try await waitForResult("Reminder recorded", in: shop)
                 let unsigned = HTTPRequest("POST", "http://127.0.0.1:\(handlerPort)/jobs", body: Array("{}".utf8))
                 #expect(try await shop.http.send(unsigned).status == 401)
             }
-            try await withSystem(followUp[0], in: shop, port: port) {
-                try await shop.paste(followUp[1])
+            #expect(try await shop.paste("cat .run/prometheus.json").output.contains(#""targets":[]"#))
+            try await withSystem(followUp[0], in: shop) { url in
+                try await shop.paste(followUp[1].replacing("http://127.0.0.1:8001", with: url))
                 try await eventually("the reminder is canceled") { try await reminders(in: shop).isEmpty }
 
                 try await shop.paste("echo \(deploy[0].shellQuoted) >>Config/invoices-worker.yaml; \(deploy[1])")
@@ -95,11 +95,10 @@ struct HTTPServiceTests {
     private func withSystem(
         _ commands: String,
         in shop: Terminals,
-        port: UInt16,
-        _ body: () async throws -> Void
+        _ body: (String) async throws -> Void
     ) async throws {
         let variables = [
-            "HTTP_PORT": "\(port)", "DASHBOARD_PORT": "\(try FreePort.reserve())",
+            "DASHBOARD_PORT": "\(try FreePort.reserve())",
             "ENDPOINT_URL": "http://127.0.0.1:\(try FreePort.reserve())", "ENDPOINT_SECRET": secret,
             "ENDPOINT_EVENTS": "order.shipped",
         ]
@@ -107,7 +106,8 @@ struct HTTPServiceTests {
         let up = try await shop.launch("/bin/bash", variables, arguments: ["-ec", script])
         do {
             _ = try await up.line(containing: "Everything is ready", within: .seconds(120))
-            try await body()
+            let state = try decode(OrderSystem.State.self, await shop.paste("cat .run/up.json").output)
+            try await body(state.order_service)
         } catch {
             Issue.record(error)
         }
@@ -127,9 +127,9 @@ struct HTTPServiceTests {
         }
     }
 
-    /// Their ids by key.
-    private func reminders(in shop: Terminals) async throws -> [Substring: Substring] {
+    /// Their ids, the earliest first.
+    private func reminders(in shop: Terminals) async throws -> [Substring] {
         let list = try await shop.paste("orderctl jobs list invoices --state scheduled").output
-        return Dictionary(uniqueKeysWithValues: list.matches(of: /invoices +(\S+) .*(remind-\d)/).map { ($0.2, $0.1) })
+        return list.matches(of: /(\S+) +invoices[.]timer/).map { $0.1 }
     }
 }
