@@ -54,6 +54,10 @@ struct HTTPServiceTests {
                 #expect(try await shop.paste("orderctl backup saved >&2; ls saved").output.contains("invoices"))
                 let removal = try await shop.paste(commands("Remove it")[0])
                 #expect(removal.output.contains("Delete its settings file, invoices-worker.yaml"))
+
+                try await shop.paste("echo 'endpoint: {mode: jobs}' >Config/late-worker.yaml")
+                let late = try await shop.finding("is not set up yet")
+                #expect(late.check == "late")
             }
         }
     }

@@ -37,7 +37,7 @@ package struct Doctor {
         findings += await AwaitedTypes(at: location)
             .findings(for: known.addressed, records: known.records, consumers: consumers)
         findings += await check.run(known, on: events).doctorFindings
-        findings += ofBroker
+        findings += newHTTPServices(known) + ofBroker
         findings += SettingDifference.all(among: consumers)
             .map {
                 .warning($0.service, $0.text, "orderctl doctor  # after you have started them with the same settings")
@@ -65,6 +65,20 @@ package struct Doctor {
         else { return [] }
         let remedy: String = "orderctl events replay --to inventory  # after you have started a worker of inventory"
         return [.warning("inventory", "is retired, so orders stay accepted, and none is reserved", remedy)]
+    }
+
+    /// Their queues are reported as missing, too, but declaring those starts no worker.
+    private func newHTTPServices(_ known: KnownServices) -> [Finding] {
+        guard known.errors.records == nil else { return [] }
+        let remedy: String =
+            switch location.installation {
+            case .debianPackage: "sudo order-events-setup"
+            case .containers: "docker compose up --detach  # after you have added it to compose.override.yaml"
+            case .other: "orderctl up  # first stop the running system"
+            }
+        let existing: [String] = Array(known.records.keys) + location.services + location.scalableServices
+        return HTTPServices.current.names.filter { !existing.contains($0) && !known.retired.contains($0) }
+            .map { .warning($0, "has a settings file, but is not set up yet; that also creates its queues", remedy) }
     }
 
     private func broker(
