@@ -266,18 +266,15 @@ services:
     image: caddy:2
     # With a default other than 0, Compose would refuse an override that has `deploy.resources.limits`.
     mem_limit: ${PROXY_MEMORY:-0}
-    # Unfinished uploads stay in the proxy's memory, and must not take that of the broker, so it restarts at 1 GiB.
-    ulimits:
-      # The hard limit is 1 TiB, because Compose 1 refuses -1 for "unlimited".
-      data: {soft: 1073741824, hard: 1099511627776}
     logging: *logging
     command:
       - sh
       - -c
       - |
-        # A limit of the container replaces that in `ulimits`. Without one, these files contain "max" or 19 digits.
+        # Unfinished uploads stay in the proxy's memory, and must not take that of the broker. Unless the container has a
+        # limit, the proxy restarts at 1 GiB. Without a limit, these files contain "max" or 19 digits.
         limit=$$(cat /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes 2>/dev/null | grep -Ex '[0-9]{1,18}')
-        [ -z "${PROXY_MEMORY:-}$$limit" ] || ulimit -d "$$(ulimit -H -d)"
+        [ -n "${PROXY_MEMORY:-}" ] || [ -n "$$limit" ] || ulimit -d 1048576
         [ -c /run/proxy.pem ] || export TLS_DIRECTIVE='tls /run/proxy.pem /run/proxy.pem'
         exec caddy run --config /etc/caddy/Caddyfile --adapter caddyfile
     restart: unless-stopped

@@ -54,15 +54,9 @@ class Containers(unittest.TestCase):
             (folder / file).write_text(f"{content}\n", encoding="utf-8")
             (folder / "caddy").write_text("#!/bin/sh\nulimit -d\n", encoding="utf-8")
             (folder / "caddy").chmod(0o755)
-            proxy = self.proxy({}, memory)
-            script = proxy["command"][-1].replace("$$", "$").replace("/sys/fs/cgroup", str(folder))
-            limit = f"--data={proxy['ulimits']['data']['soft']}:"
-            finished = run("prlimit", limit, "sh", "-c", script, PATH=f"{folder}:{os.environ['PATH']}")
+            script = self.proxy({}, memory)["command"][-1].replace("$$", "$").replace("/sys/fs/cgroup", str(folder))
+            finished = run("sh", "-c", script, PATH=f"{folder}:{os.environ['PATH']}")
             self.assertEqual(finished.stdout.strip(), expected, (file, content, memory, finished.stderr))
-
-    def test_the_proxy_keeps_its_limit_with_another_command(self):
-        proxy = self.proxy({"command": ["caddy", "run"], "ulimits": {"nofile": 4096}})
-        self.assertEqual(proxy["ulimits"]["data"]["soft"], 1 << 30)
 
     def test_postgresql_stays_on_one_debian_release(self):
         images = {service["image"] for service in self.services.values() if service["image"].startswith("postgres:")}
