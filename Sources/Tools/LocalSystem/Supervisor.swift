@@ -127,7 +127,7 @@ package actor Supervisor {
         let isStopped = system.isCancelled
         UpFile.remove(in: plan.directory)
         if isAnnounced {
-            // The alert `WorkerNotScraped` takes a listed worker for a running one.
+            // Otherwise, the alert `WorkerNotScraped` would fire for the stopped workers.
             var stopped = file
             stopped.processes = []
             try? PrometheusTargets.save(stopped, brokerPort: node?.settings.ports.prometheus, in: plan.directory)

@@ -5,7 +5,7 @@ import ServiceKit
 import SystemPackage
 
 extension UpPlan {
-    /// Creates `<directory>/programs/<service>-worker`, from whose name `webhooks-worker` takes that of its service.
+    /// Creates a link to `webhooks-worker`, which derives the name of its service from the name of the link.
     static func link(for service: String, to folder: ProgramFolder, in directory: FilePath) throws -> FilePath {
         let link = directory.appending("programs/\(service)-worker")
         let program = try folder.program("\(ProgramFolder.webhooks)-worker")
@@ -19,7 +19,7 @@ extension UpPlan {
     /// Those variables of `up` that a service inherits.
     func inheritable(_ variables: [String: String], by service: String) -> [String: String] {
         variables.filter { name, value in
-            // With the URL of the webhooks, it would send personal data to their receiver.
+            // With an inherited `ENDPOINT_URL`, an HTTP service would send personal data to the receiver of the webhooks.
             if httpServices.contains(service) { return !name.hasPrefix("ENDPOINT_") }
             // A linked service has a mode of its own. Other values can be meant for a user's program.
             let isMode = name == "ENDPOINT_MODE" && EndpointMode(rawValue: value.lowercased()) != nil

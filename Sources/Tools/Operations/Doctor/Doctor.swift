@@ -37,7 +37,7 @@ package struct Doctor {
         findings += await AwaitedTypes(at: location)
             .findings(for: known.addressed, records: known.records, consumers: consumers)
         findings += await check.run(known, on: events).doctorFindings
-        findings += newHTTPServices(known) + ofBroker
+        findings += ofBroker + newHTTPServices(known)
         findings += SettingDifference.all(among: consumers)
             .map {
                 .warning($0.service, $0.text, "orderctl doctor  # after you have started them with the same settings")
@@ -78,7 +78,7 @@ package struct Doctor {
             }
         let existing: [String] = Array(known.records.keys) + location.services + location.scalableServices
         return HTTPServices.current.names.filter { !existing.contains($0) && !known.retired.contains($0) }
-            .map { .warning($0, "has a settings file, but is not set up yet; that also creates its queues", remedy) }
+            .map { .warning($0, "has a settings file, but is not set up yet", remedy) }
     }
 
     private func broker(

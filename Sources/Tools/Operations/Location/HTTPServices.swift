@@ -16,7 +16,7 @@ package struct HTTPServices: Sendable {
     /// About files that were probably meant to define such a service.
     package private(set) var warnings: [String] = []
 
-    /// Those in the configuration directory of this process.
+    /// The services in the configuration directory of this process.
     package static var current: HTTPServices {
         let configuration = try? ProgramFolder.own.configuration(environment: ProcessInfo.processInfo.environment)
         return configuration.map(ProgramFolder.own.httpServices) ?? HTTPServices()
@@ -39,7 +39,9 @@ package struct HTTPServices: Sendable {
                 // Other files can belong to a program in another folder.
                 if reader.isSet("endpoint.url") { warnings.append("\(prefix): endpoint.mode is not jobs.") }
             } else if !name.isServiceName {
-                warnings.append("\(prefix): a name has up to 63 of a-z, 0-9 and -, and begins with a letter.")
+                warnings.append(
+                    "\(prefix): the name must begin with a letter, and have at most 63 lowercase letters, digits or hyphens."
+                )
             } else if Self.reservedNames.contains(name) {
                 warnings.append("\(prefix): the name \(name) is reserved.")
             } else {

@@ -63,7 +63,7 @@ package struct Retirement: Encodable, Sendable {
         let programs: ProgramFolder = .own
         let folder = try? programs.configuration(environment: environment)
         if let folder, programs.httpServices(in: folder).names.contains(service) {
-            return listed + ["Delete its settings file, \(service)-worker.yaml, which would bring it back."]
+            return listed + ["Delete its settings file, \(service)-worker.yaml, or the service is created again."]
         }
         guard programs.builtServices().contains(service) else {
             let isAdded: Bool = location.scalableServices.contains(service)
