@@ -55,6 +55,28 @@ struct CircuitBreakerTests {
         )
     }
 
+    @Test("only a call that another instance makes after the outage has begun ends it", .sqliteOnly)
+    func acceptanceElsewhere() async throws {
+        let rig = try DatabaseRig()
+        let database = try rig.reopened([DatabaseRig.items, ServerRecord.migration])
+        func instance() -> CircuitBreaker {
+            CircuitBreaker("smtp", BreakerPolicy(failures: 1), database: database, logger: nil, metrics: metrics)
+        }
+        func succeedElsewhere() async {
+            _ = await instance().call(for: nil, limits: []) { _ in .accepted((), isCertain: true) }
+        }
+        await succeedElsewhere()
+        let breaker = instance()
+        _ = await breaker.run { _ in Self.failure }
+        await breaker.checkRecovery()
+        #expect(breaker.outage == "down")
+        try await eventually("the breaker has closed") {
+            await succeedElsewhere()
+            await breaker.checkRecovery()
+            return breaker.outage == nil
+        }
+    }
+
     private final class Running: Sendable {
         let count = Atomic(0)
     }

@@ -216,6 +216,9 @@ public final class CircuitBreaker: Sendable {
                 if let id = event?.eventID, !failure.isDeclaredOutage {
                     let hash: Int64 = Digest.sha256(Array(id.utf8)).prefix(7).reduce(0) { $0 << 8 | Int64($1) }
                     await changeRecord { [history = ticket.history] in $0.add(failure, of: hash, history) }
+                } else if !state.withLock(\.scheduler.isOpen) {
+                    // Otherwise, the next reading would take an earlier acceptance for the end of this outage.
+                    await readRecord()
                 }
                 step = update { state, now in state.scheduler.failed(&ticket, failure, at: now) }
             }
