@@ -3,7 +3,7 @@ package struct ErasureReport: Encodable {
     package let dryRun: Bool
     /// The ids of the person's orders, including those that were erased before and still have the customer id.
     package var orders: [String] = []
-    /// The number of other orders whose data contained the address or the customer's events.
+    /// The number of other orders and posted events whose data contained the address or the customer's events.
     package var mentions: Int = 0
     /// The number of these orders that are paid but not shipped, and lose their address.
     package var paidUnshipped: Int = 0

@@ -7,15 +7,15 @@ extension ErasureReport {
             [counted(orders.count, "order")] + (dryRun ? [] : [counted(events, "event")])
             + [counted(deadLetters, "dead letter"), counted(discardedEvents, "discarded event")]
         var lines = ["\(dryRun ? "Would erase" : "Erased") personal data in \(changes.joined(separator: ", "))."]
+        lines += orders.prefix(20).map { "  \($0)" }
+        if orders.count > 20 { lines.append("  … see --json") }
         if paidUnshipped > 0 {
             lines.append(
                 "Paid orders that are not shipped yet and \(dryRun ? "would lose" : "have lost") their address: \(paidUnshipped)."
             )
         }
         if timers > 0 { lines.append("Timers with erased data: \(timers).") }
-        if mentions > 0 { lines.append("Mentions in the data of other orders: \(mentions).") }
-        lines += orders.prefix(20).map { "  \($0)" }
-        if orders.count > 20 { lines.append("  … see --json") }
+        if mentions > 0 { lines.append("Mentions in the data of other orders or events: \(mentions).") }
         if waitingEvents > 0 {
             let services = waitingFor.joined(separator: ", ")
             lines += ["", "Still on their way: \(counted(waitingEvents, "event")) with personal data, to \(services)."]
