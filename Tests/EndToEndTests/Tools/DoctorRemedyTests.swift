@@ -63,6 +63,19 @@ struct DoctorRemedyTests {
         #expect(!result.output.contains("orderctl up"), "\(result)")
     }
 
+    @Test("in containers, doctor names the log of a program that does not respond")
+    func containers() async throws {
+        let settings = [
+            "ORDER_EVENTS_CONTAINER": "1", "ORDER_SERVICE_URL": "http://127.0.0.1:1",
+            "INVENTORY_URL": "http://127.0.0.1:1",
+        ]
+        let environment = try TestBroker.current().host.environment.merging(settings) { $1 }
+        let output = try await ProgramUnderTest.runOrderctl(["doctor"], environment: environment).output
+        for container in ["order-service", "inventory-worker"] {
+            #expect(output.contains("docker compose logs --tail 30 \(container)"), "\(output)")
+        }
+    }
+
     @Test("doctor says that LavinMQ is not supported")
     func lavinMQ() async throws {
         let folder = try TemporaryDirectory("lavinmq")

@@ -103,7 +103,7 @@ package struct Audit {
 
     private func reasonToLeaveOut(_ service: String) async -> String {
         if let address = await client.workersThatTimeOut(of: service, after: .seconds(2)).first {
-            return "none of its workers responds. The one at \(address) may be frozen; restart it"
+            return "none of its workers responds. The one at \(address) may be frozen or down; start or restart it"
         }
         guard Retirement.isAdvisable(for: service) else { return KnownServices.unreachable(service) }
         let retire: String = report.installation.adapted("orderctl services retire \(service.shellQuoted)")

@@ -78,13 +78,13 @@ extension Finding {
         )
     }
 
-    /// The broker closes the connection of a frozen worker when its heartbeats stop.
+    /// The broker closes the connection of a frozen worker when its heartbeats stop. A machine that is off times out, too.
     static func frozenWorker(of service: String, at address: String, waiting: Int) -> Finding {
         Finding(
             check: "queue \(service)",
             state: waiting > 0 ? .problem : .warning,
-            detail: "\(counted(waiting, "message")), but no consumer; the worker at \(address) may be frozen",
-            remedy: "orderctl doctor  # after you have restarted that worker"
+            detail: "\(counted(waiting, "message")), but no consumer; the worker at \(address) may be frozen or down",
+            remedy: "orderctl doctor  # after you have started or restarted that worker"
         )
     }
 

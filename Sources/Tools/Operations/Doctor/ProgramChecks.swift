@@ -52,11 +52,14 @@ struct ProgramChecks {
         guard let (name, pid, isSupervised) = location.process(of: service, at: address) else {
             let number: Int = SystemLocation.unitNumber(at: address) ?? 1
             let unit: String = service == OrderEvents.orderService ? service : "\(service)@\(number)"
+            let container: String = service == OrderEvents.orderService ? service : "\(service)-worker"
             let start: String =
                 if location.isUp {
                     "orderctl scale  # shows the workers that run;"
                 } else if ProcessInfo.processInfo.isDebianPackage {
                     "sudo systemctl start order-events-\(unit)  # if it ends again, run \(Self.logCommand(for: service));"
+                } else if location.installation == .containers {
+                    "orderctl up  # if it ends again, run docker compose logs --tail 30 \(container);"
                 } else {
                     "orderctl up  #"
                 }
