@@ -37,7 +37,8 @@ package struct HTTPServices: Sendable {
                 warnings.append("\(prefix): \(problem)")
             } else if EndpointMode(reading: &reader) != .jobs {
                 // Other files can belong to a program in another folder.
-                if reader.isSet("endpoint.url") { warnings.append("\(prefix): endpoint.mode is not jobs.") }
+                guard reader.isSet("endpoint.url") else { continue }
+                warnings.append("\(prefix): endpoint.mode is not jobs. For a webhook endpoint, that is correct.")
             } else if !name.isServiceName {
                 warnings.append(
                     "\(prefix): the name must begin with a letter, and have at most 63 lowercase letters, digits or hyphens."

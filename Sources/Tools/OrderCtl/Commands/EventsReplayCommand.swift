@@ -22,8 +22,10 @@ struct EventsReplayCommand: AsyncParsableCommand {
     @Flag(help: "Also replay the originals of edited events; an order can then take effect twice.")
     var includeEdited: Bool = false
     @Flag(
-        help:
-            "Repeat the effect of events that were handled. The service must permit this, as webhooks does. Canceled jobs then run, too."
+        help: """
+            Repeat the effect of events that were handled. The service must permit this, as webhooks does. Canceled jobs \
+            then run, too. A request keeps its webhook-id, so a handler that has stored that id does nothing.
+            """
     )
     var again: Bool = false
     @Flag(
