@@ -42,3 +42,8 @@ scrape_configs:
     params: { family: [queue_coarse_metrics, queue_consumer_count] }
     dns_sd_configs:
       - { names: [broker], type: A, port: 15692 }
+  # Stores no metrics. Without any target, as while the other containers are down, PrometheusStoresNothing would fire.
+  - job_name: prometheus
+    static_configs:
+      - targets: ['127.0.0.1:9090']
+    metric_relabel_configs: [{ action: drop, source_labels: [__name__] }]
