@@ -230,7 +230,8 @@ groups:
           summary: 'Prometheus cannot read the metrics of the worker at {{ $labels.instance }}'
           action: >-
             Read the error on the page /targets of Prometheus. For the status 401 or 403, it needs an API key that this worker
-            accepts. Otherwise, run `orderctl doctor`.
+            accepts. If the program has no metrics, remove ADMIN_PORT from its unit, or the name `workers` from its container.
+            Otherwise, run `orderctl doctor`.
       - alert: NewDeadLetters
         expr: queue:messages{queue=~".+[.]dead"} - min_over_time(queue:messages{queue=~".+[.]dead"}[10m]) > 0
         labels: { severity: warning }
@@ -263,16 +264,38 @@ groups:
         annotations:
           summary: '{{ $labels.service }}: {{ $value | humanizePercentage }} of the events are retried'
           action: 'Run `orderctl jobs groups`, which counts the retries by cause.'
+      - alert: LongRetries
+        # With such retry.delays, a broken handler makes no dead letter for hours, and a small shop stays below RetryRateHigh.
+        # The range covers the attempt between two delays.
+        expr: |
+          group by (vhost, service) (label_replace(
+            max_over_time(queue:messages{queue=~".+[.]retry[.]([0-9]+[hd]|([6-9][0-9]|[0-9]{3,})m)"}[10m]) > 0,
+            "service", "$1", "queue", "(.+)[.]retry[.].+"
+          ))
+        labels: { severity: warning }
+        annotations:
+          summary: '{{ $labels.service }}: a failed job waits an hour or more for its retry'
+          action: >-
+            Run `orderctl jobs list {{ $labels.service }} --state retrying`, which shows the errors. Remove the cause, then wait for the
+            retries, or start them with `orderctl jobs run`.
       - alert: CircuitOpen
-        # The gauge has no label `service`, but the other metrics of its worker have.
-        expr: max by (transport) (circuit_breaker_open) == 1
+        # The gauge has no label `service`, but the other metrics of its worker have. Each service has its own `endpoint`,
+        # so the second case keeps the alert of one from hiding that of another.
+        expr: |
+          max by (transport) (
+            circuit_breaker_open unless (circuit_breaker_open{transport="endpoint"} and on (instance) worker_concurrency)
+          ) == 1
+          or group by (transport, service) (label_replace(
+            worker_concurrency and on (instance) circuit_breaker_open{transport="endpoint"} == 1, "transport", "endpoint", "", ""
+          ))
         for: 10m
         labels: { severity: warning }
         annotations:
           summary: >-
             {{ $open := printf "circuit_breaker_open{transport=%q} == 1" $labels.transport }}
+            {{- with $labels.service }}{{ . }}: {{ else }}
             {{- range printf "group by (service) ({__name__=~'worker_.+'} and on (instance) %s)" $open | query | sortByLabel "service" }}
-            {{- .Labels.service }}: {{ end }}{{ $labels.transport }} is unavailable
+            {{- .Labels.service }}: {{ end }}{{ end }}{{ $labels.transport }} is unavailable
           action: 'Run `orderctl doctor`, which shows the last error. Events wait until the server is back.'
       - alert: PoisonMessage
         expr: sum by (service) (increase(worker_suspects_total{outcome="convicted"}[1h])) > 0

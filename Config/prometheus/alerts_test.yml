@@ -654,5 +654,55 @@ tests:
               summary: 'Prometheus cannot read the metrics of the worker at refusing'
               action: >-
                 Read the error on the page /targets of Prometheus. For the status 401 or 403, it needs an API key that this worker
-                accepts. Otherwise, run `orderctl doctor`.
+                accepts. If the program has no metrics, remove ADMIN_PORT from its unit, or the name `workers` from its container.
+                Otherwise, run `orderctl doctor`.
       - { eval_time: 20m, alertname: WorkerNotScraped, exp_alerts: [] }
+  - name: a single job with long delays raises one alert, which lasts while the job runs between two of them
+    interval: 1m
+    input_series:
+      - { series: 'rabbitmq_detailed_queue_messages{vhost="/",queue="invoices.retry.10m"}', values: '1x10 0x110' }
+      - { series: 'rabbitmq_detailed_queue_messages{vhost="/",queue="invoices.retry.1h"}', values: '0x10 1x59 0x50' }
+      - { series: 'rabbitmq_detailed_queue_messages{vhost="/",queue="invoices.retry.90m"}', values: '0x75 1x19 0x25' }
+      - { series: 'rabbitmq_detailed_queue_messages{vhost="/",queue="mail.retry.59m"}', values: '1x120' }
+      - { series: 'rabbitmq_detailed_queue_messages{vhost="/",queue="mail.retry.500ms"}', values: '1x120' }
+    alert_rule_test:
+      - { eval_time: 10m, alertname: LongRetries, exp_alerts: [] }
+      - eval_time: 12m
+        alertname: LongRetries
+        exp_alerts: &long-retries
+          - exp_labels: { severity: warning, vhost: /, service: invoices }
+            exp_annotations:
+              summary: 'invoices: a failed job waits an hour or more for its retry'
+              action: >-
+                Run `orderctl jobs list invoices --state retrying`, which shows the errors. Remove the cause, then wait for the
+                retries, or start them with `orderctl jobs run`.
+      - { eval_time: 75m, alertname: LongRetries, exp_alerts: *long-retries }
+      - { eval_time: 95m, alertname: LongRetries, exp_alerts: *long-retries }
+      - { eval_time: 107m, alertname: LongRetries, exp_alerts: [] }
+  - name: each endpoint has its own CircuitOpen, and the services of another server share one
+    interval: 1m
+    input_series:
+      - { series: 'worker_concurrency{service="erp",instance="a"}', values: '1x40' }
+      - { series: 'worker_concurrency{service="erp",instance="b"}', values: '2x40' }
+      - { series: 'worker_concurrency{service="invoices",instance="c"}', values: '4x40' }
+      - { series: 'circuit_breaker_open{transport="endpoint",instance="a"}', values: '1x20 0x20' }
+      - { series: 'circuit_breaker_open{transport="endpoint",instance="b"}', values: '1x20 0x20' }
+      - { series: 'circuit_breaker_open{transport="endpoint",instance="c"}', values: '0x14 1x25' }
+      - { series: 'circuit_breaker_open{transport="database",instance="a"}', values: '0x29 1x10' }
+      - { series: 'circuit_breaker_open{transport="database",instance="c"}', values: '0x29 1x10' }
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: CircuitOpen
+        exp_alerts:
+          - exp_labels: { severity: warning, transport: endpoint, service: erp }
+            exp_annotations:
+              summary: 'erp: endpoint is unavailable'
+              action: &circuit-open 'Run `orderctl doctor`, which shows the last error. Events wait until the server is back.'
+      - { eval_time: 24m, alertname: CircuitOpen, exp_alerts: [] }
+      - eval_time: 40m
+        alertname: CircuitOpen
+        exp_alerts:
+          - exp_labels: { severity: warning, transport: endpoint, service: invoices }
+            exp_annotations: { summary: 'invoices: endpoint is unavailable', action: *circuit-open }
+          - exp_labels: { severity: warning, transport: database }
+            exp_annotations: { summary: 'erp: invoices: database is unavailable', action: *circuit-open }
