@@ -277,7 +277,7 @@ groups:
           summary: '{{ $labels.service }}: a failed job waits an hour or more for its retry'
           action: >-
             Run `orderctl jobs list {{ $labels.service }} --state retrying`, which shows the errors. Remove the cause, then wait for the
-            retries, or start them with `orderctl jobs run`.
+            retries, or start them with `orderctl jobs run {{ $labels.service }} --all`.
       - alert: CircuitOpen
         # The gauge has no label `service`, but the other metrics of its worker have. Each service has its own `endpoint`,
         # so the second case keeps the alert of one from hiding that of another.

@@ -675,7 +675,7 @@ tests:
               summary: 'invoices: a failed job waits an hour or more for its retry'
               action: >-
                 Run `orderctl jobs list invoices --state retrying`, which shows the errors. Remove the cause, then wait for the
-                retries, or start them with `orderctl jobs run`.
+                retries, or start them with `orderctl jobs run invoices --all`.
       - { eval_time: 75m, alertname: LongRetries, exp_alerts: *long-retries }
       - { eval_time: 95m, alertname: LongRetries, exp_alerts: *long-retries }
       - { eval_time: 107m, alertname: LongRetries, exp_alerts: [] }
