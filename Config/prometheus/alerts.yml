@@ -343,4 +343,4 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: 'Prometheus stores nothing; check its disk'
-          action: 'The other alerts do not work without metrics. If the databases share that disk, orders fail, too; run `orderctl doctor`.'
+          action: 'The other alerts do not work without metrics. If the databases share that disk, orders fail, too; run `orderctl doctor`. If the disk has space, Prometheus may have no targets because all programs are down.'

@@ -592,7 +592,7 @@ tests:
           - exp_labels: { severity: critical }
             exp_annotations:
               summary: 'Prometheus stores nothing; check its disk'
-              action: 'The other alerts do not work without metrics. If the databases share that disk, orders fail, too; run `orderctl doctor`.'
+              action: 'The other alerts do not work without metrics. If the databases share that disk, orders fail, too; run `orderctl doctor`. If the disk has space, Prometheus may have no targets because all programs are down.'
       - { eval_time: 30m, alertname: OrderServiceDown, exp_alerts: [] }
       - { eval_time: 30m, alertname: PrometheusStoresNothing, exp_alerts: *stores-nothing }
       - { eval_time: 31m, alertname: PrometheusStoresNothing, exp_alerts: [] }
