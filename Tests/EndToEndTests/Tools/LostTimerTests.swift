@@ -10,7 +10,7 @@ struct LostTimerTests {
     @Test("doctor names no running, dead or waiting timer, and its command sends none of them")
     func lost() async throws {
         try await PythonServer.runEndpoint { endpoint in
-            // webhooks-worker handles timers of any type, and its endpoint shows each call.
+            // webhooks-worker posts timers of any type except webhooks.timer, and its endpoint shows each call.
             let settings = endpoint.endpointSettings.merging(["ENDPOINT_TIMEOUT": "60s"]) { $1 }
             try await OrderSystem.run(environment: settings) { system in
                 func doctor() async throws -> String { try await system.orderctl("doctor").output }
@@ -22,7 +22,7 @@ struct LostTimerTests {
                 // Longer than doctor observes the queues.
                 try endpoint.control(#"{"delay":16,"only":"held"}"#)
                 let rows = [("held", "1"), ("lost", "NULL"), ("dead", "NULL"), ("waiting", "9000000000000")]
-                    .map { "('\($0)', 'webhooks.timer', '\($0)', 1, 's', '{}', 1, \($1))" }
+                    .map { "('\($0)', 'webhooks.reminder', '\($0)', 1, 's', '{}', 1, \($1))" }
                 try await system.change(
                     "webhooks",
                     "INSERT INTO event_timers (id, type, key, version, subject, body, due_ms, send_ms) VALUES "
@@ -32,11 +32,11 @@ struct LostTimerTests {
                     "POST",
                     "exchanges/{vhost}/webhooks.failures/publish",
                     #"{"routing_key":"dead","payload":"{}","payload_encoding":"string","#
-                        + #""properties":{"message_id":"dead","type":"webhooks.timer"}}"#
+                        + #""properties":{"message_id":"dead","type":"webhooks.reminder"}}"#
                 )
                 try await eventually("one is being handled") { try endpoint.deliveries().count == 1 }
                 let output = try await doctor()
-                #expect(output.contains("the broker has lost 1 due timer: webhooks.timer lost"), "\(output)")
+                #expect(output.contains("the broker has lost 1 due timer: webhooks.reminder lost"), "\(output)")
                 #expect(output.contains("orderctl timers resend webhooks"))
                 let result = try await system.orderctl("timers", "resend", "webhooks")
                 #expect(result.output == "1 timer sent to webhooks again.")
