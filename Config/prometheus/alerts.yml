@@ -336,9 +336,12 @@ groups:
           summary: 'RabbitMQ will reach its free disk space limit within a day'
           action: 'Find what fills its disk. `orderctl services` shows the length of each queue.'
 
+      # Present since the last target has disappeared, as with DNS discovery when all programs stop. A full disk cannot store it.
+      - record: prometheus:without_targets
+        expr: absent(up) and group(last_over_time(up[3m]) or prometheus:without_targets)
       - alert: PrometheusStoresNothing
         # The durations permit a scrape interval of two minutes. With the offset, it ends after the alerts that it inhibits.
-        expr: absent_over_time(up[2m] offset 15s)
+        expr: absent_over_time(up[2m] offset 15s) unless prometheus:without_targets
         for: 150s
         labels: { severity: critical }
         annotations:

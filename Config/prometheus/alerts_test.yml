@@ -596,6 +596,17 @@ tests:
       - { eval_time: 30m, alertname: OrderServiceDown, exp_alerts: [] }
       - { eval_time: 30m, alertname: PrometheusStoresNothing, exp_alerts: *stores-nothing }
       - { eval_time: 31m, alertname: PrometheusStoresNothing, exp_alerts: [] }
+  - name: targets that all disappear do not look like a full disk, and hide no later one
+    interval: 1m
+    input_series:
+      - { series: 'up{job="order-service"}', values: '1x9 stale _x29 1x9' }
+    promql_expr_test:
+      - { eval_time: 39m, expr: 'count(ALERTS{alertname="OrderServiceDown",alertstate="firing"})', exp_samples: [{ value: 1 }] }
+      - eval_time: 49m
+        expr: 'count_over_time(ALERTS{alertname="PrometheusStoresNothing",alertstate="firing"}[1h])'
+        exp_samples: []
+    alert_rule_test:
+      - { eval_time: 60m, alertname: PrometheusStoresNothing, exp_alerts: *stores-nothing }
   - name: a start, a missed scrape and a scrape interval of two minutes do not look like a full disk
     interval: 2m
     input_series:

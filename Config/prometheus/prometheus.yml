@@ -42,7 +42,7 @@ scrape_configs:
     params: { family: [queue_coarse_metrics, queue_consumer_count] }
     dns_sd_configs:
       - { names: [broker], type: A, port: 15692 }
-  # Stores no metrics. Without any target, as while the other containers are down, PrometheusStoresNothing would fire.
+  # Stores no metrics. A start without any target, as while the other containers are down, would look like a full disk.
   - job_name: prometheus
     static_configs:
       - targets: ['127.0.0.1:9090']
