@@ -336,7 +336,8 @@ groups:
           summary: 'RabbitMQ will reach its free disk space limit within a day'
           action: 'Find what fills its disk. `orderctl services` shows the length of each queue.'
 
-      # Present since the last target has disappeared, as with DNS discovery when all programs stop. A full disk cannot store it.
+      # Present if Prometheus had targets and now has none, as with DNS discovery when all programs stop.
+      # On a full disk it is absent, because Prometheus cannot store it.
       - record: prometheus:without_targets
         expr: absent(up) and group(last_over_time(up[3m]) or prometheus:without_targets)
       - alert: PrometheusStoresNothing
