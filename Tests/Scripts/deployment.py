@@ -140,14 +140,30 @@ class PackageInNewClone(unittest.TestCase):
         self.assertIn("swift package resolve", finished.stderr)
         self.assertEqual(list(self.clone.rglob("*.deb")), [])
 
-    def test_it_contains_the_licenses_of_resolved_dependencies(self):
+    def unpacked(self):
         dependency = self.clone / ".build/checkouts/swift-log"
         dependency.mkdir(parents=True)
         (dependency / "LICENSE.txt").touch()
         finished = self.package()
         self.assertEqual(finished.returncode, 0, finished.stderr)
-        contents = run("dpkg-deb", "--contents", finished.stdout.splitlines()[-1]).stdout
-        self.assertIn("/licenses/swift-log/LICENSE.txt", contents)
+        run("dpkg-deb", "--extract", finished.stdout.splitlines()[-1], self.clone / "unpacked")
+        return self.clone / "unpacked"
+
+    def test_it_contains_the_licenses_of_resolved_dependencies(self):
+        self.assertTrue((self.unpacked() / "usr/share/doc/order-events/licenses/swift-log/LICENSE.txt").exists())
+
+    def test_in_a_reboot_the_order_service_outlasts_http_jobs_and_does_not_wait_for_the_broker(self):
+        root = self.unpacked()
+        servers = ["network.target", "rabbitmq-server.service", "postgresql.service"]
+        for file, expected in [
+            ("lib/systemd/system/order-events-order-service.service", ["network.target", "postgresql.service"]),
+            ("usr/share/order-events/http-service.in", [*servers, "order-events-order-service.service"]),
+            ("lib/systemd/system/order-events-inventory@.service", servers),
+            ("lib/systemd/system/order-events-dashboard.service", servers),
+        ]:
+            with self.subTest(file):
+                lines = re.findall(r"(?m)^After=(.*)", (root / file).read_text(encoding="utf-8"))
+                self.assertCountEqual(" ".join(lines).split(), expected)
 
 
 if __name__ == "__main__":

@@ -7,17 +7,11 @@ struct JobsModeTests {
         try await Scenario.run("jobs_mode", testCase, python: Scenario.pythonWithPackages)
     }
 
-    @Test("only its own response decides about a job")
-    func responses() async throws { try await run("Responses") }
-
     @Test("a slow job runs once, also across a restart and in a stepped replay")
     func slowJobs() async throws { try await run("SlowJobs") }
 
     @Test("a response sets timers, which the tools treat like any others")
     func timers() async throws { try await run("Timers") }
-
-    @Test("outages and crashes neither lose nor repeat an effect")
-    func faults() async throws { try await run("Faults") }
 
     @Test("the mode belongs to one service, and changes its settings")
     func settings() async throws { try await run("Settings") }

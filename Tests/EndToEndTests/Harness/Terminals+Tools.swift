@@ -54,6 +54,11 @@ extension Terminals {
     }
 
     /// Empties a queue after the order service has published all events.
+    func cancel(_ order: String, at orders: ProgramUnderTest) async throws {
+        let response = try await http.send(HTTPRequest("POST", "\(orders.address())/orders/\(order)/cancel"))
+        try #require(response.status == 200, "\(response.text)")
+    }
+
     func purge(_ queue: String) async throws {
         try await eventually("the outbox is empty") { try await count("outbox", of: "order-service") == 0 }
         try await host.manage("DELETE", "queues/{vhost}/\(queue)/contents")
