@@ -27,4 +27,42 @@ struct CanceledItemTests {
             #expect(try await system.stock(of: "1") == 0)
         }
     }
+
+    /// The number of the first ten buyers who are not among the first ten that inventory serves. Before every tenth
+    /// of 100 buyers, there can be an unrelated cancellation.
+    private func passedOver(cancellations: Int, at orders: ProgramUnderTest, _ system: Terminals) async throws -> Int {
+        var worker = try await system.startReady("inventory-worker")
+        try await system.paste("orderctl stock 1 --set 10; orderctl stock 8 --set 1000")
+        var unrelated: [String] = []
+        for _ in 0..<cancellations { unrelated.append(try await system.order("8")) }
+        for order in unrelated { try await system.waitForOutcome("done", of: order, at: "inventory") }
+        await worker.stop()
+        var buyers: [String] = []
+        for number in 0..<100 {
+            if number.isMultiple(of: 10), let order = unrelated.popLast() { try await system.cancel(order, at: orders) }
+            buyers.append(try await system.order("1"))
+        }
+        try await eventually("all are queued") { try await system.count("outbox", of: "order-service") == 0 }
+        worker = try await system.launch("inventory-worker")
+        try await eventually("inventory decides") {
+            try await system.count("orders WHERE status = 'accepted'", of: "order-service") == 0
+        }
+        await worker.stop()
+        let rejected = try await system.rows(
+            "SELECT id AS x FROM orders WHERE status = 'rejected'",
+            of: "order-service"
+        )
+        return Set(buyers.prefix(10)).intersection(rejected).count
+    }
+
+    @Test("the buyers behind a cancellation are served in turn", arguments: [1, 10])
+    func turns(cancellations: Int) async throws {
+        try await Terminals.run { system in
+            let orders = try await system.startReady("order-service")
+            var counts: [Int] = []
+            for _ in 1...5 { counts.append(try await passedOver(cancellations: cancellations, at: orders, system)) }
+            // Handlers run at the same time, so a few overtake each other. A random order passes over about seven.
+            #expect(counts.sorted()[2] <= 2, "\(counts)")
+        }
+    }
 }
