@@ -75,7 +75,7 @@ enum EnvelopeFuzzer {
             properties: properties,
             body: dead.body
         )
-        .restartingRetries()
+        .restartingRetries(in: "inventory")
         try require(RetryHeaders.attempts(in: replayed.properties.headers) == 0, "attempts on a replayed message")
     }
 

@@ -2,11 +2,18 @@ package import RabbitMQ
 
 extension Delivery {
     /// Removes the retry headers if the message was copied from a dead-letter queue by hand, so that it gets the full
-    /// retry schedule.
-    func restartingRetries() -> Delivery {
-        guard RetryHeaders.isCopiedDeadLetter(headers) else { return self }
+    /// retry schedule, like a replayed one.
+    func restartingRetries(in queue: String) -> Delivery {
+        guard RetryHeaders.isCopiedDeadLetter(headers, of: queue) else { return self }
         var delivery = self
-        RetryHeaders.removeAll(from: &delivery.properties.headers)
+        RetryHeaders.restart(&delivery.properties.headers)
+        return delivery
+    }
+
+    /// For a copy whose outcome is `retrying`.
+    func needingHandler() -> Delivery {
+        var delivery = self
+        delivery.properties.headers[EventHeaders.needsHandler] = .bool(true)
         return delivery
     }
 

@@ -35,6 +35,10 @@ public struct EventEnvelope: Hashable, Sendable {
     public var isReplayed: Bool { properties.headers[EventHeaders.replayed] == .bool(true) }
     /// Whether the service has sent the event to itself.
     let isTimer: Bool
+    /// Whether the service has failed to handle the event before, or an operator has replayed its dead letter.
+    var needsHandler: Bool {
+        properties.headers[EventHeaders.needsHandler] != nil || properties.headers[RetryHeaders.attempt] != nil
+    }
     package var timerKey: String? { properties.headers[EventHeaders.timerKey]?.text }
     private let shared: SharedProperties
 
@@ -121,6 +125,9 @@ package enum EventHeaders {
     package static let replayed = "replayed"
     /// Set by `events replay --again`. It is not a retry header, so retries and replayed dead letters keep it.
     package static let again: String = "replayed-again"
+    /// Marks a job that is shown as retrying or replayed, so that it is not dropped if its handler has been removed. It is
+    /// not a retry header, so it stays when those are removed.
+    package static let needsHandler: String = "needs-handler"
     package static let timer: String = "timer"
     /// Only on timers of the type `<service>.timer`, whose body is the data of an HTTP handler.
     package static let timerKey: String = "timer-key"

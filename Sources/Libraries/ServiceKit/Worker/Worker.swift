@@ -86,7 +86,7 @@ package struct Worker: Service {
         guard let handler = definition.handlers[event.type] ?? definition.handlers[EventHandler.anyType] else {
             // During an upgrade, another instance may have the handler.
             if event.isTimer { return .returned(.retry("the worker has no handler for \(event.type)")) }
-            return await definition.isHandledElsewhere(event.type) == false ? .unknownType : .otherWorker
+            return await definition.isHandledElsewhere(event.type) == false ? resultWithoutHandler(event) : .otherWorker
         }
         let start = ContinuousClock.now
         do throws(UndecodableEvent) {
@@ -97,6 +97,18 @@ package struct Worker: Service {
             return .returned(report.result, report.note)
         } catch {
             return .undecodable(error.description)
+        }
+    }
+
+    /// A job that is shown as retrying or replayed must not disappear with its handler.
+    private func resultWithoutHandler(_ event: EventEnvelope) async -> HandlerRun {
+        guard event.needsHandler else { return .unknownType }
+        do {
+            let receipt: HandlerResult? = try await definition.receipt(event.id)
+            return .returned(receipt ?? .deadLetter("no worker of this service handles \(event.type)"))
+        } catch {
+            // The job may have been canceled, so it is passed on until the database responds.
+            return .otherWorker
         }
     }
 
@@ -129,7 +141,8 @@ package struct Worker: Service {
             }
         case .postpone(let reason, let detail, let pause, let delay):
             if pause > .zero { try? await cancelWhenGracefulShutdown { try await Task.sleep(for: pause) } }
-            await replace(delivery, event, with: copies.delayedCopy(of: delivery, by: delay), dueIn: delay) {
+            let copy = copies.delayedCopy(of: delivery.needingHandler(), by: delay)
+            await replace(delivery, event, with: copy, dueIn: delay) {
                 metrics.count(.postponed)
                 reporter?.report(event, .retrying, after: delay ?? .zero, detail: detail)
                 // At debug level, because an outage postpones every event and is logged once.
@@ -141,7 +154,8 @@ package struct Worker: Service {
                 metrics.count(.postponed)
             }
         case .moveToEndOfQueue(let detail):
-            await replace(delivery, event, with: copies.freshCopy(of: delivery)) {
+            let copy = copies.freshCopy(of: detail == nil ? delivery : delivery.needingHandler())
+            await replace(delivery, event, with: copy) {
                 metrics.count(.requeued)
                 if let detail { reporter?.report(event, .retrying, after: .zero, detail: detail) }
             }
@@ -163,13 +177,14 @@ package struct Worker: Service {
         onSuccess: () -> Void
     ) async {
         let now = Timestamp.now
-        let copy: OutgoingMessage = delivery.failedCopy(
-            exchange: service.failures,
-            routingKey: ServiceTopology.retryKey(delay),
-            attempts: event.attempts + 1,
-            error: error,
-            at: now.text
-        )
+        let copy: OutgoingMessage = delivery.needingHandler()
+            .failedCopy(
+                exchange: service.failures,
+                routingKey: ServiceTopology.retryKey(delay),
+                attempts: event.attempts + 1,
+                error: error,
+                at: now.text
+            )
         await replace(delivery, event, with: copy, dueIn: delay) {
             reporter?.report(event, .retrying, at: now, after: delay ?? .zero, detail: error)
             onSuccess()

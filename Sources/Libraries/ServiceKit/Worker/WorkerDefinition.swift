@@ -1,3 +1,4 @@
+import OrderEvents
 package import RabbitMQ
 
 /// What a ``Worker`` does for its service, apart from the settings. Set the optional parts after creating it.
@@ -19,6 +20,8 @@ package struct WorkerDefinition: Sendable {
     var databaseID: SharedValue?
     /// Whether another worker has a handler for a type; nil if that is unknown.
     var isHandledElsewhere: @Sendable (_ type: String) async -> Bool? = { _ in false }
+    /// The stored result of an event.
+    var receipt: @Sendable (_ eventID: String) async throws -> HandlerResult? = { _ in nil }
 
     package init(service: String, handlers: [EventHandler]) {
         self.service = service
@@ -42,5 +45,8 @@ extension WorkerDefinition {
         barrier = setup.barrier
         databaseID = setup.databaseID
         isHandledElsewhere = { await leases.isHandled($0) }
+        receipt = { [database = setup.database] id in
+            try await database.read(timeout: .seconds(5)) { try EventReceipts.results(of: [id], in: $0)[id] }
+        }
     }
 }

@@ -155,7 +155,7 @@ package struct DeadLetterQueue: Sendable {
             let copies = batch.map { letter in
                 // The default exchange routes the copy only to the queue with this name.
                 var copy = letter.message.copy(exchange: "", routingKey: topology.queue)
-                RetryHeaders.removeAll(from: &copy.properties.headers)
+                RetryHeaders.restart(&copy.properties.headers)
                 return copy
             }
             let outcomes = await publisher.publish(skippingOversized: copies, within: .seconds(30))
@@ -187,7 +187,7 @@ package struct DeadLetterQueue: Sendable {
     /// A copy for the queue of the service, with another body. It is a new event, with an id of its own.
     package func editedCopy(of letter: DeadLetter, id: String, body: [UInt8]) -> OutgoingMessage {
         var copy = letter.message.copy(exchange: "", routingKey: topology.queue)
-        RetryHeaders.removeAll(from: &copy.properties.headers)
+        RetryHeaders.restart(&copy.properties.headers)
         copy.properties.messageID = id
         copy.properties.contentEncoding = nil
         for name in ["cloudEvents_id", "cloudEvents:id"] where copy.properties.headers[name] != nil {
