@@ -64,8 +64,13 @@ struct EventStateRoute: Sendable {
                 if !Result(service: service, last: last[service]).isFinished { services.remove(service) }
                 continue
             }
-            let types: [String] = ServiceRecord(try? JSONValue(Array(text.utf8)))?.types ?? []
-            if types.contains(event.type) || types.contains("*") { services.insert(service) }
+            guard let record = ServiceRecord(try? JSONValue(Array(text.utf8))) else { continue }
+            if record.types.contains(event.type) || record.types.contains("*") {
+                services.insert(service)
+            } else if last[service]?.state == .skipped {
+                // A filter also skips the types that its service does not handle.
+                services.remove(service)
+            }
         }
         return services.sorted().map { Result(service: $0, last: last[$0]) }
     }

@@ -64,6 +64,7 @@ actor SystemMonitor {
         var load: LoadHistory = LoadHistory()
         var missingEvents: MissingEventsReport = MissingEventsReport()
         var settingDifferences: [SettingDifference] = []
+        var unhandledTypes: [Finding] = []
 
         var outbox: Int { Int(orders.sum("outbox_pending")) }
     }
@@ -86,6 +87,7 @@ actor SystemMonitor {
     private var isCluster: Bool = false
     private var records: [String: ServiceRecord] = [:]
     private var differences: (all: [SettingDifference], at: ContinuousClock.Instant) = ([], .now - .seconds(60))
+    private var unhandledTypes: (all: [Finding], at: ContinuousClock.Instant) = ([], .now - .seconds(60))
     private var failures: [String: (groups: [FailureGroup], count: Int, at: ContinuousClock.Instant)] = [:]
     private var readingFailures: [String: Task<[FailureGroup], any Error>] = [:]
 
@@ -173,6 +175,7 @@ actor SystemMonitor {
         for samples in await orders { new.orders.add(samples) }
         if await orders.isEmpty { new.orderServiceProblem = "no response at \(location.orderService)" }
         new.causeOfRefusedOrders = await refusal
+        new.unhandledTypes = unhandledTypes.all
         new.frozenWorkers = workerTimeouts.record(new.services.flatMap(\.timedOut), at: .now)
         addRates(to: &new)
         return new
@@ -181,9 +184,14 @@ actor SystemMonitor {
     /// The known services, and the order service if it has queues.
     private func serviceNames(_ location: SystemLocation) async -> [String] {
         if services.at.duration(to: .now) > .seconds(5) {
-            let known: KnownServices = await KnownServices(ServiceClient(location, http: http), timeout: .seconds(2))
+            let client = ServiceClient(location, http: http)
+            let known: KnownServices = await KnownServices(client, timeout: .seconds(2))
             (queues, records) = (known.queues, known.records)
             services = (known.names + [OrderEvents.orderService].filter { queues.contains("\($0).dead") }, .now)
+            // This can search the events of a whole day.
+            if unhandledTypes.at.duration(to: .now) > .seconds(15) {
+                unhandledTypes = (await UnhandledTypes(client, timeout: .seconds(2)).findings(known), .now)
+            }
         }
         return services.names
     }

@@ -1,0 +1,71 @@
+import BrokerNode
+import OrderEvents
+import ServiceKit
+
+/// Finds the types of recently posted events that no service handles. The usual cause is a misspelled type.
+package struct UnhandledTypes: Sendable {
+    private static let period: Duration = .seconds(86_400)
+
+    private let client: ServiceClient
+    private let timeout: Duration
+
+    /// - Parameter timeout: For each request to a service.
+    package init(_ client: ServiceClient, timeout: Duration) {
+        self.client = client
+        self.timeout = timeout
+    }
+
+    /// Finds nothing if a fact is unknown. Other checks report what cannot be read.
+    package func findings(_ known: KnownServices) async -> [Finding] {
+        guard known.warning == nil,
+            let listed = try? await client.eventTypes(of: OrderEvents.orderService, timeout: timeout).listed
+        else { return [] }
+        let usedByOrderService: [String] = PaymentEvent.types + [Order.Reserved.eventType]
+        var handled = Set(usedByOrderService + known.records.values.flatMap(\.types))
+        var posted: [String] = []
+        for type in listed where !handled.contains(type) && !handled.contains(HandledTypes.wildcard) {
+            if await wasPosted(type) { posted.append(type) }
+        }
+        guard !posted.isEmpty, await hasRecordOfEachSubscriber(known) else { return [] }
+        handled.formUnion(await typesOfRunningWorkers(known))
+        guard !handled.contains(HandledTypes.wildcard) else { return [] }
+        return posted.filter { !handled.contains($0) }
+            .map { type in
+                .warning(
+                    "event.types",
+                    "no service handles \(type), which was posted in the last day. Check its spelling in the service "
+                        + "that should run it. If the type is listed only to keep its events, that is fine",
+                    "orderctl events list --type \(type.shellQuoted)"
+                )
+            }
+    }
+
+    private func wasPosted(_ type: String) async -> Bool {
+        // The log has an index on the ids, which contain the time, but none on the types.
+        let start = UUIDv7(firstAt: .now + (.zero - Self.period))
+        let path = "/events?data=false&limit=100&type=\(type.percentEncoded)&after=\(start)"
+        let page = try? await client.get(EventSummary.Page.self, path, from: OrderEvents.orderService, timeout: timeout)
+        return page?.events.contains { $0.source == OrderEvents.source } == true
+    }
+
+    /// A consumer without a record, such as one in another language, may handle any type.
+    private func hasRecordOfEachSubscriber(_ known: KnownServices) async -> Bool {
+        guard let bindings = try? await ManagementAPI(client.location).bindings() else { return false }
+        return BrokerObjects(bindings: bindings).subscribers
+            .isSubset(of: Array(known.records.keys) + [OrderEvents.orderService])
+    }
+
+    /// During a deploy, a record has the types of only one worker.
+    private func typesOfRunningWorkers(_ known: KnownServices) async -> [String] {
+        var types: [String] = []
+        for service in known.addressed {
+            let workers = try? await client.eventTypes(
+                of: service,
+                behind: client.addresses(of: service),
+                timeout: timeout
+            )
+            types += (workers ?? []).flatMap { ($0.report.since ?? [:]).keys }
+        }
+        return types
+    }
+}
