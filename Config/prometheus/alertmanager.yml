@@ -36,7 +36,7 @@ inhibit_rules:
   - source_matchers: ['alertname = "DashboardDown"']
     target_matchers: ['alertname =~ "EventsMissing|TimersLost|PaidOrderNotShipped"']
   - source_matchers: ['alertname = "OrderServiceDown"']
-    target_matchers: ['alertname =~ "OrdersFailing|OrdersRefused|RefundDue"']
+    target_matchers: ['alertname =~ "OrdersFailing|OrdersRefused|EventsRefused|RefundDue"']
   # Without metrics, every program seems to be down.
   - source_matchers: ['alertname = "PrometheusStoresNothing"']
     target_matchers: ['alertname =~ "OrderServiceDown|BrokerNodeDown|DashboardDown"']

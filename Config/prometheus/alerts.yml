@@ -87,6 +87,19 @@ groups:
           action: >-
             Look for "Order refused" in the log of the order service. For the status 401 or 403, check the API key of the
             checkout. For 422, correct the fields that the log names.
+      - alert: EventsRefused
+        # A 403 comes from a real client. Anyone can cause a 401, so it counts only while no event is accepted.
+        expr: |
+          sum(increase(events_refused_total{job="order-service",status="403"}[30m])) > 0
+          or
+          sum(increase(events_refused_total{job="order-service",status="401"}[30m])) > 0
+          and sum(increase(events_accepted_total{job="order-service"}[30m])) == 0
+        labels: { severity: warning }
+        annotations:
+          summary: 'A posted event, such as a payment, was refused because of its API key'
+          action: >-
+            Look for "Event refused" in the log of the order service. For the status 403, give the client a key with the
+            scope events:write. For 401, check its key. Then post the refused events again.
       - alert: OrderServiceDown
         expr: sum(up{job="order-service"}) == 0 or absent(up{job="order-service"})
         for: 2m

@@ -564,6 +564,31 @@ tests:
       - { series: 'orders_refused_total{job="order-service"}', values: '0+1x30' }
       - { series: 'orders_accepted_total{job="order-service"}', values: '7x30' }
     promql_expr_test: *never-refused
+  - name: one posted event without the scope fires EventsRefused, also while others are accepted
+    interval: 1m
+    input_series:
+      - { series: 'events_refused_total{job="order-service",status="403"}', values: '0x9 1x50' }
+      - { series: 'events_accepted_total{job="order-service"}', values: '0+1x60' }
+    alert_rule_test:
+      - { eval_time: 9m, alertname: EventsRefused, exp_alerts: [] }
+      - eval_time: 11m
+        alertname: EventsRefused
+        exp_alerts: &events-refused
+          - exp_labels: { severity: warning }
+            exp_annotations:
+              summary: 'A posted event, such as a payment, was refused because of its API key'
+              action: >-
+                Look for "Event refused" in the log of the order service. For the status 403, give the client a key with the
+                scope events:write. For 401, check its key. Then post the refused events again.
+      - { eval_time: 41m, alertname: EventsRefused, exp_alerts: [] }
+  - name: an unknown key fires EventsRefused only while no event is accepted
+    interval: 1m
+    input_series:
+      - { series: 'events_refused_total{job="order-service",status="401"}', values: '0+1x60' }
+      - { series: 'events_accepted_total{job="order-service"}', values: '0+1x10 10x50' }
+    alert_rule_test:
+      - { eval_time: 30m, alertname: EventsRefused, exp_alerts: [] }
+      - { eval_time: 45m, alertname: EventsRefused, exp_alerts: *events-refused }
   - name: a restart that gives the broker a new address raises no alert, but a later outage does
     interval: 1m
     input_series:

@@ -48,18 +48,49 @@ struct OrderProblemsTests {
         #expect(try await counter("orders_failed_total", of: rig) == 0)
     }
 
+    @Test("a posted event with a refused key is counted apart from the orders")
+    func refusedEvents() async throws {
+        let entries = [("ops/admin", Self.admin), ("desk/orders:read", Self.reader)]
+            .map { "\($0.0)/\(Hex.text(Digest.sha256(Array($0.1.utf8))))" }
+        let rig = try await OrderRig(keys: APIKeys(entries.joined(separator: ",")))
+        #expect(try await rig.post("{}", path: "/events").status == 401)
+        #expect(try await rig.post("{}", headers: bearer(Self.admin), path: "/events").status == 422)
+        #expect(try await rig.post("{}", headers: bearer("removed"), path: "/events").status == 401)
+        #expect(try await rig.post("{}", headers: bearer(Self.reader), path: "/events").status == 403)
+        #expect(try await counter(#"events_refused_total{status="401"}"#, of: rig) == 1)
+        #expect(try await counter(#"events_refused_total{status="403"}"#, of: rig) == 1)
+        #expect(try await counter("orders_refused_total", of: rig) == 0)
+    }
+
+    @Test(
+        "refusals last if five are a minute apart, follow the last order, and are recent",
+        arguments: [
+            ([0, 60, 120, 180, 240], -1, 240, true), (Array(0...900), 600, 900, true),
+            ([0, 10, 70, 130, 190, 250], 5, 250, true), ([0, 60, 120, 180, 239], -1, 240, false),
+            ([0, 60, 120, 180, 240], 1, 240, false), ([0, 60, 120, 180, 240], -1, 2_041, false),
+            ([0, 60, 120, 180, 240], -8 * 86_400, 240, false),
+        ] as [([Int], Int, Int, Bool)]
+    )
+    func lasting(seconds: [Int], lastOrder: Int, now: Int, isLasting: Bool) {
+        let start = Timestamp.now
+        var refusals = RecentRefusals()
+        for second in seconds { refusals.add(status: 401, at: start + .seconds(second)) }
+        #expect(refusals.isLasting(lastOrder: start + .seconds(lastOrder), at: start + .seconds(now)) == isLasting)
+        #expect(!refusals.isLasting(lastOrder: nil, at: start + .seconds(now)))
+    }
+
     @Test("the log names the status and the fields, without values, at most once a minute")
     func log() throws {
         let screen = Screen()
-        let problems = OrderProblems(metrics: PrometheusRegistry())
+        let refusals = RefusalLog("Order refused")
         let invalid = HTTPProblem.invalid([
             .init("total", "is 7777.50"), .init("items[0].qty", "is not a known member"),
             .init("grace@customers.example", "is not a known member"),
         ])
         let start = ContinuousClock.now
-        problems.logRefusal(invalid, to: screen.logger, at: start)
-        problems.logRefusal(invalid, to: screen.logger, at: start + .seconds(59))
-        problems.logRefusal(HTTPProblem(.unauthorized, "No key."), to: screen.logger, at: start + .seconds(60))
+        refusals.log(invalid, to: screen.logger, at: start)
+        refusals.log(invalid, to: screen.logger, at: start + .seconds(59))
+        refusals.log(HTTPProblem(.unauthorized, "No key."), to: screen.logger, at: start + .seconds(60))
         let lines = screen.shown
         try #require(lines.count == 2)
         #expect(lines[0].contains("status=422") && lines[0].contains("total,items[0].qty,(unknown)"))

@@ -1,51 +1,62 @@
 import Hummingbird
-import Logging
 import Metrics
+import OrderEvents
 import ServiceKit
 import Synchronization
 
-/// Counts the orders that get an error response, for the alerts OrdersFailing and OrdersRefused, and logs the refused ones.
+/// Counts the orders and posted events that get an error response, for the alerts, and logs the refused ones.
 final class OrderProblems: Sendable {
-    private static let logInterval: Duration = .seconds(60)
-    private static let maxLoggedFields: Int = 5
-
     private let failed: Counter
     private let refused: Counter
-    private let nextLog: Mutex<ContinuousClock.Instant> = Mutex(.now)
+    /// By status.
+    private let refusedEvents: [Int: Counter]
+    private let orderLog: RefusalLog = RefusalLog("Order refused")
+    private let eventLog: RefusalLog = RefusalLog("Event refused")
+    private let recent: Mutex<RecentRefusals> = Mutex(RecentRefusals())
 
-    init(metrics: PrometheusRegistry) {
+    init(database: Database, metrics: PrometheusRegistry) {
         failed = metrics.counter("orders_failed_total", help: "Orders that got a 5xx status.")
         refused = metrics.counter("orders_refused_total", help: "Orders that got the status 401, 403 or 422.")
+        let help = "Posted events whose API key was refused."
+        refusedEvents = [
+            401: metrics.counter("events_refused_total", help: help, labels: ["status": "401"]),
+            403: metrics.counter("events_refused_total", help: help, labels: ["status": "403"]),
+        ]
+        let status = metrics.gauge(
+            "orders_refusal_status",
+            help: "Status of the last refused order while all recent orders are refused; otherwise 0."
+        )
+        metrics.addCollector {
+            // The health checks report a database that cannot be read.
+            if let value = try? await self.statusOfLastingRefusal(database) { status.set(value) }
+        }
     }
 
     func record(_ problem: HTTPProblem, of request: Request, context: ServiceRequestContext) {
-        guard request.method == .post, context.endpointPath == "/orders" else { return }
-        switch problem.status.code {
-        case 500...: failed.increment()
-        case 401, 403, 422:
+        guard request.method == .post else { return }
+        switch (context.endpointPath, problem.status.code) {
+        case ("/orders", 500...): failed.increment()
+        case ("/orders", 401), ("/orders", 403), ("/orders", 422):
             // Scanners post forms to any public address.
             guard request.bearerToken != nil || request.isLabeledAsJSON else { return }
             refused.increment()
-            logRefusal(problem, to: context.logger, at: .now)
+            recent.withLock { $0.add(status: problem.status.code, at: .now) }
+            orderLog.log(problem, to: context.logger, at: .now)
+        case ("/events", let status):
+            guard request.bearerToken != nil, let counter = refusedEvents[status] else { return }
+            counter.increment()
+            eventLog.log(problem, to: context.logger, at: .now)
         default: break
         }
     }
 
-    func logRefusal(_ problem: HTTPProblem, to logger: Logger, at now: ContinuousClock.Instant) {
-        let isDue = nextLog.withLock { next in
-            guard now >= next else { return false }
-            next = now + Self.logInterval
-            return true
+    /// Reads the last order from the database, because another instance may have accepted it.
+    private func statusOfLastingRefusal(_ database: Database) async throws -> Int {
+        let refusals = recent.withLock { $0 }
+        guard refusals.start(at: .now) != nil else { return 0 }
+        let lastOrder: Timestamp? = try await database.read(timeout: .seconds(2)) {
+            try $0.queryOne(sql: "SELECT accepted_ms FROM orders ORDER BY accepted_ms DESC LIMIT 1", as: Timestamp.self)
         }
-        guard isDue else { return }
-        var metadata: Logger.Metadata = ["status": "\(problem.status.code)"]
-        let fields = problem.invalidFields.prefix(Self.maxLoggedFields).map { Self.loggedName($0.name) }
-        if !fields.isEmpty { metadata["fields"] = .string(fields.joined(separator: ",")) }
-        logger.warning("Order refused; logged at most once a minute", metadata: metadata)
-    }
-
-    /// The client chooses the name of an unknown member, so it could be a value, such as an email address.
-    private static func loggedName(_ name: String) -> String {
-        name.wholeMatch(of: /(items\[[0-9]+\]\.?)?([A-Za-z_][A-Za-z0-9_\-]{0,40})?/) == nil ? "(unknown)" : name
+        return refusals.isLasting(lastOrder: lastOrder, at: .now) ? refusals.lastStatus : 0
     }
 }

@@ -43,6 +43,9 @@ struct Problems {
         } else if let cause = state.causeOfRefusedOrders {
             problems.append(Problem("Orders are refused, because the order service cannot store them (\(cause))"))
         }
+        if let refusal = Finding.refusedOrders(in: state.orders, log: "the log of the order service") {
+            problems.append(Problem("\(refusal.check): \(refusal.detail)", isError: false))
+        }
         // These pages mark the orders that another problem affects.
         guard page.section != "orders" else {
             (isHealthy, hasProblems) = (false, !problems.isEmpty)

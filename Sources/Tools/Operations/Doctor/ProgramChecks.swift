@@ -125,12 +125,9 @@ struct ProgramChecks {
             let detail = "cannot read the metrics of \(instance), so its database errors are unknown"
             return [.warning(check, detail, "curl \(address)/metrics  # if it requires a key, set ORDER_SERVICE_KEY")]
         }
-        return Finding.databaseErrors(
-            in: metrics,
-            of: instance,
-            log: log(of: service, instance: instance),
-            check: check
-        )
+        let log = log(of: service, instance: instance)
+        let refusal: [Finding] = [Finding.refusedOrders(in: metrics, log: log)].compactMap(\.self)
+        return Finding.databaseErrors(in: metrics, of: instance, log: log, check: check) + refusal
             + Finding.oversizedEvents(in: metrics, of: instance, check: check) + Finding.payments(in: metrics)
             + Finding.heldOutbox(in: metrics, of: instance, check: check)
     }
