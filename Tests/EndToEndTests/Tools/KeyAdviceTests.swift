@@ -1,3 +1,4 @@
+import FoundationEssentials
 import TestSupport
 import Testing
 
@@ -16,5 +17,31 @@ struct KeyAdviceTests {
         for text in texts { #expect(advice.contains(text)) }
         #expect(!advice.contains("Config/"))
         #expect(advice.contains("401") && advice.hasSuffix("curl -i http://127.0.0.1:8123/orders"))
+    }
+
+    @Test(
+        "key says who needs events:write, unless the key can post events",
+        arguments: [
+            ("orders:write+orders:read", true), ("orders:read+events:write", false), ("admin", false),
+        ]
+    )
+    func scope(scopes: String, isNamed: Bool) async throws {
+        let run = try await ProgramUnderTest.runOrderctl(
+            ["key", "--name", "shop", "--scopes", scopes],
+            environment: [:]
+        )
+        #expect(run.error.contains(/payments.*\n?events:write/) == isNamed, "\(run)")
+    }
+
+    @Test("with containers, the workers of HTTP services stop first")
+    func httpServices() async throws {
+        let folder = try TemporaryDirectory()
+        defer { withExtendedLifetime(folder) {} }
+        let settings = ["ORDER_EVENTS_CONTAINER": "1", "CONFIG_DIRECTORY": folder.text]
+        let without = try await ProgramUnderTest.runOrderctl(["key", "--name", "shop"], environment: settings).error
+        #expect(!without.contains("compose stop"))
+        try Data("endpoint:\n  mode: jobs\n".utf8).write(to: URL(filePath: folder.text(of: "invoices-worker.yaml")))
+        let advice = try await ProgramUnderTest.runOrderctl(["key", "--name", "shop"], environment: settings).error
+        #expect(advice.contains("docker compose stop invoices-worker; docker compose up --detach"))
     }
 }

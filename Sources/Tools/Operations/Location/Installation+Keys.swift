@@ -11,12 +11,20 @@ extension Installation {
     }
 
     /// How to make the order service require a new key. It ends with a check, because an open API accepts any key.
-    package var adviceOnNewKey: String {
+    package func adviceOnNewKey(canPostEvents: Bool) -> String {
         var paragraphs: [String] = ["The key is not accepted yet.", stepsToRequireKey]
         if self == .other, Self.hasPackage {
             paragraphs += [
                 "For the system of the Debian package, do this instead:", Self.debianPackage.stepsToRequireKey,
             ]
+        }
+        if !canPostEvents {
+            paragraphs.append(
+                """
+                This key cannot post events. A client that posts payments or jobs to /events needs a key with the scope
+                events:write, for example with --scopes orders:write+orders:read+events:write.
+                """
+            )
         }
         paragraphs.append(
             "Finally, check that GET /orders without a key gets 401, for example:\n  \(requestWithoutKey)"
@@ -31,9 +39,9 @@ extension Installation {
             1. Add its entry to HTTP_KEYS in the file .env, next to compose.yaml. That replaces any HTTP_KEYS in .env.d.
                Separate entries with commas. Every client then needs a key, unless the list also has the entry open.
             2. If you use fulfillment, add a key with the scope orders:write, too, and set FULFILLMENT_KEY in .env to that key.
-            3. Recreate the containers, because a restart does not read .env: docker compose up --detach
+            3. Recreate the containers, because a restart does not read .env: \(Self.stopOfHTTPServices)docker compose up --detach
 
-            For the dashboard, use DASHBOARD_KEYS in .env.d/orderctl.env instead, and run `docker compose down` before step 3.
+            For the dashboard, use DASHBOARD_KEYS in .env.d/orderctl.env instead, and run `\(Self.stopOfHTTPServices)docker compose down` before step 3.
             """
         case .debianPackage:
             """
@@ -58,6 +66,12 @@ extension Installation {
             For the dashboard, use DASHBOARD_KEYS instead.
             """
         }
+    }
+
+    /// Otherwise, the shop would stay closed until the running jobs of those workers have ended.
+    private static var stopOfHTTPServices: String {
+        let workers: [String] = HTTPServices.current.names.map { "\($0)-worker" }
+        return workers.isEmpty ? "" : "docker compose stop \(workers.joined(separator: " ")); "
     }
 
     /// `compose.yaml` passes the port and the certificate of its proxy to the container `operator`.

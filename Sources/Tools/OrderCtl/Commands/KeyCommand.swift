@@ -33,8 +33,9 @@ struct KeyCommand: ParsableCommand {
             try Console.json(["key": key, "entry": entry])
         } else {
             Console.line("For the client: Authorization: Bearer \(key)\nFor http.keys:   \(entry)")
+            let canPostEvents = APIKeys.Scope.parseList(scopes[...])?.contains { $0 == .writeEvents || $0 == .admin }
             // Scripts read the two lines from standard output.
-            Console.error("\n\(Installation.current.adviceOnNewKey)")
+            Console.error("\n\(Installation.current.adviceOnNewKey(canPostEvents: canPostEvents == true))")
         }
     }
 }
