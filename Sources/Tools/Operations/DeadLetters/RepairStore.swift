@@ -144,13 +144,20 @@ package struct RepairStore: Sendable {
             .map { try Replay(row: $0) }
     }
 
-    /// The oldest replay that the dashboard has to perform.
-    func nextReplay() async throws -> (Replay, [ReplayMessage])? {
+    /// The oldest replay to a service that the dashboard has to perform, or is performing.
+    func nextReplay(of service: String) async throws -> (Replay, [ReplayMessage])? {
         try await database.read { tx in
-            let running = "SELECT * FROM replays WHERE state = 'running' ORDER BY id LIMIT 1"
-            guard let replay = try tx.queryOne(unsafeSQL: running).map({ try Replay(row: $0) }) else { return nil }
+            let running: SQLStatement =
+                "SELECT * FROM replays WHERE state = 'running' AND service = \(service) ORDER BY id LIMIT 1"
+            guard let replay = try tx.queryOne(sql: running).map({ try Replay(row: $0) }) else { return nil }
             let rows = try tx.query(sql: "SELECT * FROM replay_messages WHERE replay_id = \(replay.id) ORDER BY number")
             return (replay, try rows.map { try ReplayMessage(row: $0) })
+        }
+    }
+
+    func servicesWithReplays() async throws -> [String] {
+        try await database.read {
+            try $0.query(sql: "SELECT DISTINCT service FROM replays WHERE state = 'running'", as: String.self)
         }
     }
 

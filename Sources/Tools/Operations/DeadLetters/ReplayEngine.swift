@@ -30,29 +30,50 @@ package struct ReplayEngine: Sendable {
     }
 
     /// Performs all replays of the dashboard, and waits for new ones, until the task is cancelled.
+    ///
+    /// Each service has one task, because a replay can wait for 20 minutes behind the backlog of its service.
     package func run() async {
         var pruned: ContinuousClock.Instant?
         var clock = RetentionClock()
-        while !Task.isCancelled {
-            if clock.time() != nil, pruned.map({ $0.duration(to: .now) > .seconds(3_600) }) ?? true {
-                try? await store.prune()
-                pruned = .now
-            }
-            if let (replay, messages) = try? await store.nextReplay() {
-                do {
-                    try await perform(replay, messages)
-                    continue
-                } catch is CancellationError {
-                    // The replay continues after the next start.
-                    return
-                } catch let error as RabbitMQError where error.kind == .refused(.notFound) {
-                    try? await store.end(replay.id, .stopped, note: "stopped: \(error.detail)")
-                } catch {
-                    // The broker or a service is unavailable. The same replay continues later.
-                    try? await store.recordProgress(of: replay, note: "waiting: \(error)")
+        var busy: Set<String> = []
+        await withTaskGroup(of: String?.self) { group in
+            while !Task.isCancelled {
+                if clock.time() != nil, pruned.map({ $0.duration(to: .now) > .seconds(3_600) }) ?? true {
+                    try? await store.prune()
+                    pruned = .now
                 }
+                for service in (try? await store.servicesWithReplays()) ?? [] where busy.insert(service).inserted {
+                    group.addTask {
+                        await performReplays(of: service)
+                        return service
+                    }
+                }
+                group.addTask {
+                    try? await Task.sleep(for: .seconds(1))
+                    return nil
+                }
+                // Until that second has passed.
+                while case let finished?? = await group.next() { busy.remove(finished) }
             }
-            try? await Task.sleep(for: .seconds(1))
+        }
+    }
+
+    /// Oldest first. Returns if none is left, or after an error.
+    private func performReplays(of service: String) async {
+        while !Task.isCancelled, let (replay, messages) = try? await store.nextReplay(of: service) {
+            do {
+                try await perform(replay, messages)
+            } catch is CancellationError {
+                // The replay continues after the next start.
+                return
+            } catch let error as RabbitMQError where error.kind == .refused(.notFound) {
+                try? await store.end(replay.id, .stopped, note: "stopped: \(error.detail)")
+                return
+            } catch {
+                // The broker or a service is unavailable. The same replay continues later.
+                try? await store.recordProgress(of: replay, note: "waiting: \(error)")
+                return
+            }
         }
     }
 
@@ -142,7 +163,7 @@ package struct ReplayEngine: Sendable {
                     let part = found[done.count...].prefix(max(1, replay.rate / 10))
                     let result = await queue.replay(part.map(\.letter), through: publisher)
                     if result.hasOversized {
-                        // If it waited, it would hold up all later replays of the dashboard.
+                        // If it waited, it would hold up all later replays of its service.
                         try await store.end(replay.id, .stopped, note: "stopped: \(result.lastFailure ?? "")")
                         break
                     }
