@@ -3,7 +3,7 @@ import DataFiles
 /// The columns of a catalog besides the SKU, in the order of the layout.
 enum CatalogColumn: Int {
     case name, stock, onHand, newOnHand, inStock, handle, option1, option2, option3
-    case tracker, counted, usesDefault, id, parent, backorders, location, stockOnHand
+    case tracker, counted, usesDefault, id, parent, backorders, location, stockOnHand, slug
 
     static let layout: TableLayout = TableLayout(
         key: ["sku", "Variant SKU", "StockCode", "product_id", "Internal Reference", "Reference"],
@@ -39,6 +39,7 @@ enum CatalogColumn: Int {
             ),
             .init("Location", "Warehouse", "source_code"),
             .init("stockOnHand", label: "stock_on_hand", replacing: "stock"),
+            .init("slug"),
         ]
     )
 }

@@ -37,6 +37,9 @@ public struct CatalogFile: Sendable {
     /// The positions of products without a count of their own that must not be unlimited.
     public private(set) var limited: [Int] = []
 
+    /// The positions of the variants that have the title of the row above, which is wrong if the file was sorted.
+    package private(set) var namedAfterRowAbove: [Int] = []
+
     /// Whether its counts were left out because some are invalid. Naming their column would only get the file refused.
     package private(set) var hasInvalidCounts: Bool = false
 
@@ -104,6 +107,10 @@ public struct CatalogFile: Sendable {
         columns = Dictionary(uniqueKeysWithValues: table.columns.map { ($0.name, $0.header) })
         if columns["stock"] != nil || columns["on_hand"] != nil { columns["stock_on_hand"] = nil }
         lacksSKUs = table.values.isEmpty && table.skipped.isEmpty && reader.hasRows
+        namedAfterRowAbove = table.values.indices.filter { index in
+            let row = table.values[index]
+            return row.lacksTitle && row.product.name != nil && row.titleOfSlug(in: reader.titles) == nil
+        }
         let untitled: [Int] = products.indices.filter { table.values[$0].handle != nil && products[$0].name == nil }
         if !reader.titles.isEmpty {
             warn("Variants get no name, because no row with their handle has a title", untitled)

@@ -11,10 +11,18 @@ struct CatalogRow: Sendable {
     /// For a product without a count: whether a column that is not read may say that it is sold out or a variant.
     var isUnclear: Bool = false
     var possibleParents: [String] = []
+    /// Whether it is a variant without a name or a handle. The product then has the title of the row above.
+    var lacksTitle: Bool = false
+    /// Only in a file without handles.
+    var slug: String?
+
+    func titleOfSlug(in titles: [String: String]) -> String? { lacksTitle ? slug.flatMap { titles[$0] } : nil }
 
     /// `Shirt - M / Blue`, cut to the length of a name.
     func named(titles: [String: String]) -> CatalogProduct {
-        guard let title = product.name ?? handle.flatMap({ titles[$0] }) else { return product }
+        guard let title = titleOfSlug(in: titles) ?? product.name ?? handle.flatMap({ titles[$0] }) else {
+            return product
+        }
         let options = options.filter { $0 != title }
         var name = options.isEmpty ? title : "\(title) - \(options.joined(separator: " / "))"
         while name.utf8.count > 200 { name.unicodeScalars.removeLast() }

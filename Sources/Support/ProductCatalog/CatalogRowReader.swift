@@ -9,7 +9,7 @@ struct CatalogRowReader {
     private static let totalLabels: Set<String> = ["total", "totals", "subtotal", "grand total", "sum"]
 
     let options: CatalogFile.Options
-    /// The first title of each handle.
+    /// The first title of each handle or, in a file without handles, of each slug.
     private(set) var titles: [String: String] = [:]
     /// The possible parents without a count, as their variants name them.
     private(set) var uncounted: Set<String> = []
@@ -37,7 +37,9 @@ struct CatalogRowReader {
         }
         if let title = row[.name]?.withoutLineBreaks {
             lastTitle = Catalog.isValidName(title) ? title : nil
-            if let handle = row[.handle]?.lowercased(), titles[handle] == nil { titles[handle] = lastTitle }
+            if let group = row[.handle]?.lowercased() ?? Self.slug(row), titles[group] == nil {
+                titles[group] = lastTitle
+            }
         }
         if row.has(.parent), [nil, CatalogProduct.unlimitedName].contains(row[countColumn(row)]?.word) {
             uncounted.formUnion([row.key, "id:\(row[.id] ?? "")"])
@@ -54,7 +56,8 @@ struct CatalogRowReader {
         let values: [String] = [CatalogColumn.option1, .option2, .option3].compactMap { row[$0]?.withoutLineBreaks }
             .filter { $0 != "Default Title" }
         let handle: String? = row[.handle]?.lowercased()
-        let name: String? = row[.name]?.withoutLineBreaks ?? (handle == nil && !values.isEmpty ? lastTitle : nil)
+        let lacksTitle = row[.name] == nil && handle == nil && !values.isEmpty
+        let name: String? = lacksTitle ? lastTitle : row[.name]?.withoutLineBreaks
         guard (values + [name].compactMap(\.self)).allSatisfy(Catalog.isValidName) else {
             throw InvalidValue("name \(Catalog.nameRule)")
         }
@@ -88,6 +91,8 @@ struct CatalogRowReader {
             parent: row[.parent].flatMap { $0 == "0" ? nil : $0 },
             location: row[.location]
         )
+        result.lacksTitle = lacksTitle
+        result.slug = Self.slug(row)
         if isAssumed { markIfUnclear(&result, from: row) }
         return result
     }
@@ -103,6 +108,8 @@ struct CatalogRowReader {
         later.product.name = later.product.name ?? earlier.product.name
         return earlier.count == nil ? later : nil
     }
+
+    private static func slug(_ row: Row) -> String? { row.has(.handle) ? nil : row[.slug]?.lowercased() }
 
     /// Nil if no column says so.
     private static func isCounted(_ row: Row) -> Bool? {

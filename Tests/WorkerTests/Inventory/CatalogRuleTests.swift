@@ -45,6 +45,10 @@ struct CatalogRuleTests {
             ("sku,stock,Location\nA,1,North\nA,1,South", "", "error", "already on line 2"),
             ("sku,stock\n\"A-1, A-2\",1", "", "A-1, A-2=1", "looks like a list"),
             ("Title,sku,Option Value 1,stock\nTea,A,Green,1\n,B,Black,2", "", "A=1 B=2", "Tea - Green Tea - Black"),
+            (
+                "name,slug,sku,Option Value 1\n,tea,A,Red\nMug,mug,B,S\n,tea,C,Black\n,,D,L\nTea,Tea,E,Green", "",
+                "A=- B=- C=- D=- E=-", "Tea - Red Mug - S Tea - Black Mug - L Tea - Green"
+            ),
             ("name,sku,stock\nTea,,1", "", "no SKUs", ""),
             ("Réf;Quantité\nA;1", "", "error", #"has "Réf", "Quantité"; name columns with --columns"#),
             ("sku;Nr, a=b;x,name=y\nZ;A;1", #"sku=Nr, a=b,stock="x,name=y""#, "A=1", ""),

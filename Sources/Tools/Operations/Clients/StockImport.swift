@@ -79,6 +79,7 @@ package struct StockImport: Codable {
             let advice: String = file.hasInvalidCounts ? "." : "; \(file.columnAdvice ?? "")"
             warnings.append("No count was read, so new products \(effect)\(advice)")
         }
+        warnings += try await replacedNames(in: file, client)
         for warning in warnings { Progress.note("Warning: \(warning)") }
         for problem in file.skipped { Progress.note("Skipped: \(problem)") }
         var products: [CatalogProduct] = file.products
@@ -131,5 +132,27 @@ package struct StockImport: Codable {
         result.warnings = warnings + (result.warnings ?? [])
         result.skipped = options.skipsBadRows ? file.skipped : nil
         return result
+    }
+
+    /// Reads the stock, because the response to an import lists only the first changes.
+    private static func replacedNames(
+        in file: CatalogFile,
+        _ client: ServiceClient
+    ) async throws(CommandError) -> [String] {
+        guard !file.namedAfterRowAbove.isEmpty else { return [] }
+        try await client.checkLiveness(of: StandardService.inventory.name)
+        let names = Dictionary(try await client.stock().map { (ExactText($0.sku), $0.name) }) { $1 }
+        let skus: [String] = file.namedAfterRowAbove.map { file.products[$0] }
+            .filter { product in
+                // A product without a name has its SKU as its name.
+                guard let name = names[ExactText(product.sku)], name != product.sku else { return false }
+                return Catalog.nameInFile(name) != product.name
+            }
+            .map(\.sku)
+        guard !skus.isEmpty else { return [] }
+        return [
+            "Variants without a name take the title of the row above, which replaces their names. If the file was sorted, "
+                + "give each row a name or a slug: \(InventoryMessage.list(skus, maxBytes: 200))"
+        ]
     }
 }
