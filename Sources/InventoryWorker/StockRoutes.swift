@@ -46,11 +46,13 @@ struct StockRoutes: Sendable {
         return Response.json(json.bytes)
     }
 
-    /// `{"add":10}`, `{"set":7}`, `{"set":"unlimited"}`, `{"on_hand":9}` or `{"name":"Desk Lamp"}`. A new product needs a
-    /// name, unless it is unlimited.
+    /// `{"add":10}`, `{"add":-1}`, `{"set":7}`, `{"set":"unlimited"}`, `{"on_hand":9}` or `{"name":"Desk Lamp"}`. A new
+    /// product needs a name, unless it is unlimited.
     private func change(_ sku: String, _ request: Request, body: [UInt8]) async throws -> Response {
         var reader = try FieldReader(requestBody: body)
-        let delivered = reader.integer("add", in: 1...Self.maxCount)
+        let delivered = reader.integer("add", in: -Self.maxCount...Self.maxCount)
+        if delivered == 0 { reader.reject("add", "must not be 0") }
+        let isSubtraction = delivered ?? 0 < 0
         let available = Self.stock("set", &reader)
         let onHand = reader.integer("on_hand", in: 0...Self.maxCount)
         let counted = available ?? onHand
@@ -68,12 +70,16 @@ struct StockRoutes: Sendable {
         let product: Product? = try await database.write(timeout: Self.timeout) { tx in
             let sku = try name == nil && counted == nil ? Stock.resolve(sku, in: tx) : sku
             let old = try Stock.levels(of: [sku], in: tx)[0]
+            if old == nil, isSubtraction { return nil }
             guard old != nil || name != nil || counted == CatalogProduct.unlimited else { return nil }
             let new = CatalogProduct(sku: sku, name: name, stock: counted ?? (old?.stock ?? 0) + (delivered ?? 0))
             let plan = try ImportPlan([new], isOnHand: onHand != nil, isFile: false, in: tx)
             if try Self.record(key, for: description, in: tx) {
                 if delivered != nil, let old, old.count == nil {
                     throw HTTPProblem(.conflict, "Product \(sku) is unlimited. To count it, set its stock.")
+                }
+                if isSubtraction, let old, old.stock + (delivered ?? 0) < 0 {
+                    throw HTTPProblem(.conflict, "Too few of product \(sku) are left: its stock is \(old.stock).")
                 }
                 try plan.apply(in: tx)
             }
@@ -82,7 +88,8 @@ struct StockRoutes: Sendable {
             return product
         }
         guard let product else {
-            throw HTTPProblem(.notFound, "Product \(sku) does not exist. Provide a name to create it.")
+            let advice = isSubtraction ? "" : " Provide a name to create it."
+            throw HTTPProblem(.notFound, "Product \(sku) does not exist.\(advice)")
         }
         return Response.json(object: product.write)
     }

@@ -112,6 +112,7 @@ struct DashboardActions: Sendable {
         // If two forms create the product at the same time, adding would double its stock.
         let set: Int64? = form.unlimited != nil ? CatalogProduct.unlimited : isNew ? form.count : nil
         let add: Int64? = set == nil ? form.count : nil
+        guard add ?? 1 > 0 else { throw HTTPProblem(.unprocessableContent, "The number of items must be at least 1.") }
         guard try await client.changeStock(of: sku, add: add, set: set, name: name) != nil else {
             throw CommandError.negativeResult("Product \(form.product) does not exist. Enter a name to create it.")
         }

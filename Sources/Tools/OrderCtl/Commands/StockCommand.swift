@@ -22,7 +22,7 @@ struct StockCommand: AsyncParsableCommand {
     )
 
     @Argument(help: "The product's SKU. The default is all products.", transform: textArgument) var product: String?
-    @Option(help: "Number of items delivered.") var add: Int64?
+    @Option(help: "Number of items delivered. To subtract broken or lost ones, write --add=-1.") var add: Int64?
     @Option(
         help: "Replaces the stock: a number, or unlimited for a product that is not counted.",
         transform: Self.count
@@ -62,7 +62,8 @@ struct StockCommand: AsyncParsableCommand {
 
     func validate() throws {
         if let product, !product.withoutOuterSpaces.isSKU { throw ValidationError("<product> \(String.skuRule)") }
-        try check("--add", add, in: 1...1_000_000_000)
+        try check("--add", add, in: -1_000_000_000...1_000_000_000)
+        if add == 0 { throw ValidationError("--add must not be 0") }
         try check("--below", below, in: 0...1_000_000_000)
         if let name, !Catalog.isValidName(name) { throw ValidationError("--name \(Catalog.nameRule)") }
         if add != nil, set != nil { throw ValidationError("--add cannot be combined with --set") }
@@ -155,7 +156,8 @@ struct StockCommand: AsyncParsableCommand {
         try await client.checkLiveness(of: StandardService.inventory.name)
         guard let changed = try await client.changeStock(of: sku, add: add, set: set, isOnHand: onHand, name: name)
         else {
-            throw .negativeResult("Product \(sku) does not exist. To create it, add --name.")
+            let advice = add ?? 0 < 0 ? "" : " To create it, add --name."
+            throw .negativeResult("Product \(sku) does not exist.\(advice)")
         }
         guard !onHand || changed.reserved != nil else {
             throw .negativeResult("The count was not entered: upgrade all inventory workers to use --on-hand.")
