@@ -21,12 +21,14 @@ struct JobResult: Sendable {
 
     init(_ response: HTTPClient.Response, at now: Timestamp) throws(InvalidValue) {
         guard let body = try Self.json(in: response)?.object else { return }
-        detail = body["detail"]?.string
+        detail = body["detail"]?.stringOrNumber
         for (index, value) in try Self.list("timers", in: body).enumerated() {
             timers.append(try Timer(value, path: "timers[\(index)]", at: now))
         }
         for (index, value) in try Self.list("cancel_timers", in: body).enumerated() {
-            guard let key = value.string else { throw InvalidValue("cancel_timers[\(index)] must be a string") }
+            guard let key = value.timerKey else {
+                throw InvalidValue("cancel_timers[\(index)] must be a string or an integer")
+            }
             // Any other key is unknown, and PostgreSQL would refuse one with a NUL.
             if Timers.isValidKey(key) { canceledKeys.append(key) }
         }
@@ -60,8 +62,8 @@ extension JobResult.Timer {
         for (name, _) in timer.members where !["key", "after", "at", "data"].contains(name) {
             throw InvalidValue("\(path).\(name.quotation()) is unknown; a timer has key, after or at, and data")
         }
-        guard let key = timer["key"]?.string, Timers.isValidKey(key) else {
-            throw InvalidValue("\(path).key must be a string with one line of 1 to 255 bytes")
+        guard let key = timer["key"]?.timerKey, Timers.isValidKey(key) else {
+            throw InvalidValue("\(path).key must be an integer, or a string with one line of 1 to 255 bytes")
         }
         guard !Timers.isReservedKey(key) else { throw InvalidValue("\(path).key is reserved for repeating timers") }
         self.key = key
@@ -71,24 +73,24 @@ extension JobResult.Timer {
     }
 
     private static func time(of timer: JSONObject, path: String, at now: Timestamp) throws(InvalidValue) -> Timestamp {
-        switch (timer.nonNull("after"), timer.nonNull("at")) {
-        case (let after?, nil):
-            guard let delay = Duration(text: after.string ?? "") else {
-                throw InvalidValue("\(path).after \(Duration.textRule)")
-            }
-            guard delay <= Timers.maxDelay else { throw InvalidValue("\(path).after is more than 3,650 days") }
-            return now + delay
-        case (nil, let at?):
-            guard let time = Timestamp(at.string ?? "") else {
-                throw InvalidValue("\(path).at must be an RFC 3339 time with an offset, such as 2030-01-31T09:00:00Z")
-            }
-            guard time <= now + Timers.maxDelay else { throw InvalidValue("\(path).at is more than 3,650 days ahead") }
-            return time
-        default: throw InvalidValue("\(path) must have either after or at")
+        let after = timer.nonNull("after")
+        let at = timer.nonNull("at")
+        do {
+            if let after, at == nil { return try DueTime.after(after, from: now) }
+            if let at, after == nil { return try DueTime.at(at, from: now) }
+        } catch {
+            throw InvalidValue("\(path).\(at == nil ? "after" : "at") \(error.rule)")
         }
+        throw InvalidValue("\(path) must have either after or at")
     }
 }
 
 extension JSONObject {
     fileprivate func nonNull(_ name: String) -> JSONValue? { self[name] == .null ? nil : self[name] }
+}
+
+extension JSONValue {
+    fileprivate var timerKey: String? { string ?? integer?.description }
+
+    fileprivate var stringOrNumber: String? { if case .number(let text) = self { text } else { string } }
 }

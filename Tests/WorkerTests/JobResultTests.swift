@@ -28,7 +28,32 @@ struct JobResultTests {
         #expect(try read(body, as: "text/html").timers.isEmpty)
     }
 
-    @Test("anything else means done", arguments: ["", "\n", "null", "[]", #"{"detail":7,"timers":null,"id":1}"#])
+    @Test(
+        "the spellings of frameworks are read",
+        arguments: [
+            ("after", "1h30m", 5_400_000), ("after", "1d2h3m4s5ms", 93_784_005),
+            ("after", "P3DT00H00M00S", 259_200_000),
+            ("after", "P1W", 604_800_000), ("after", "PT1.500000S", 1_500), ("at", "1970-01-01T01:00:01+0100", 1_000),
+            ("at", "1970-01-01 01:00:01.5 +0100", 1_500), ("at", "1970-01-01 00:00:01 -01:00", 3_601_000),
+            ("at", "1970-01-01 00:00:01 UTC", 1_000),
+        ]
+    )
+    func spellings(member: String, value: String, milliseconds: Int64) throws {
+        let result = try read(#"{"detail":1.50,"cancel_timers":[8],"timers":[{"key":7,"\#(member)":"\#(value)"}]}"#)
+        #expect(result.detail == "1.50" && result.canceledKeys == ["8"])
+        #expect(result.timers.map(\.key) == ["7"] && result.timers.map(\.due.milliseconds) == [milliseconds])
+    }
+
+    @Test(
+        "an ambiguous or excessive delay is refused",
+        arguments: ["", "90", "P", "PT", "P1M", "P1Y", "-PT1S", "30m1h", "1.5h", "P3651D", "P99999999999999999999D"]
+    )
+    func refusedDelay(text: String) {
+        let error = #expect(throws: InvalidValue.self) { try read(#"{"timers":[{"key":"a","after":"\#(text)"}]}"#) }
+        #expect(error?.rule.hasPrefix("timers[0].after") == true)
+    }
+
+    @Test("anything else means done", arguments: ["", "\n", "null", "[]", #"{"detail":[7],"timers":null,"id":1}"#])
     func done(body: String) throws {
         let result = try read(body)
         #expect(result.detail == nil && result.timers.isEmpty)
@@ -38,7 +63,7 @@ struct JobResultTests {
         "an error names the member",
         arguments: [
             (#"{"timers":{}}"#, "timers must"), (#"{"timers":[7]}"#, "timers[0] must"),
-            (#"{"cancel_timers":["a",7]}"#, "cancel_timers[1]"), (#"{"timers":[{"key":"a"}]}"#, "either after or at"),
+            (#"{"cancel_timers":["a",7.5]}"#, "cancel_timers[1]"), (#"{"timers":[{"key":"a"}]}"#, "either after or at"),
             (#"{"timers":[{"key":"a","after":"1s","at":"1971-01-01T00:00:00Z"}]}"#, "either after or at"),
             (#"{"timers":[{"key":"","after":"1s"}]}"#, "timers[0].key"),
             (#"{"timers":[{"key":"repeating timer at 1","after":"1s"}]}"#, "timers[0].key"),
