@@ -172,7 +172,7 @@ let package = Package(
         ),
         worker("InventoryWorker", ["ProductCatalog", "RabbitMQ", hummingbird, logging, metrics], packageAccess: true),
         worker("AnalyticsWorker", [hummingbird, logging, metrics]),
-        worker("WebhooksWorker", ["Curl", "RabbitMQ"], packageAccess: true),
+        worker("WebhooksWorker", ["Curl", "RabbitMQ", logging], packageAccess: true),
         worker("LoyaltyWorker"),
         worker("FulfillmentWorker", ["Curl"]),
         .executableTarget(

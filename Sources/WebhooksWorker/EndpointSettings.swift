@@ -20,6 +20,8 @@ struct EndpointSettings: Sendable {
     let authorities: String?
     /// Whether errors quote the response.
     let quotesErrors: Bool
+    /// Whether a job is done only if its response is one that the contract describes.
+    let isStrict: Bool
     /// Each signs every request.
     let keys: [[UInt8]]
     /// Nil for all types.
@@ -58,6 +60,11 @@ struct EndpointSettings: Sendable {
             default: mode == .jobs,
             "whether errors quote the response, which may have personal data"
         )
+        isStrict = reader.flag(
+            "endpoint.strict",
+            default: false,
+            "whether a 2xx response with an unexpected body fails the job, in the mode jobs"
+        )
         events = reader.optional("endpoint.events", shownAs: "all", "types to send, separated by commas") {
             text throws(InvalidValue) in
             let types: [String] = Set(Self.words(text)).sorted()
@@ -88,7 +95,10 @@ struct EndpointSettings: Sendable {
         keptMembers = Self.words(kept ?? "")
         timeout = mode.timeout(reading: &reader)
         rate = reader.rate("endpoint.rate", upTo: 10_000, "calls per second of all workers together, in the mode jobs")
-        if mode != .jobs, rate != nil { reader.warn("endpoint.rate", because: "is ignored: endpoint.mode is not jobs") }
+        guard mode != .jobs else { return }
+        for (key, isSet) in [("endpoint.rate", rate != nil), ("endpoint.strict", isStrict)] where isSet {
+            reader.warn(key, because: "is ignored: endpoint.mode is not jobs")
+        }
     }
 
     private static func keys(reading reader: inout SettingsReader) -> [[UInt8]] {

@@ -67,15 +67,16 @@ enum ErrorResponse {
         if let json = try? JSONValue(Array(text.utf8)) { return explanation(in: json) }
         let start: Substring = text.prefix(2_000)
         let isCutJSON: Bool = start.contains(contentType.contains("json") ? /^[{\[]/ : /^(?:\{\s*"|\[\s*["{\[])/)
-        let isMarkup: Bool = start.contains(/(?i)^<(!|\?xml|html|body|\w+>)|<\/\w+>/)
         let isBinary: Bool = start.contains("\0") || start.contains("\u{FFFD}") && !contentType.hasPrefix("text/")
-        guard !isCutJSON, !isMarkup, !isBinary else { return "" }
+        guard !isCutJSON, !isMarkup(String(start)), !isBinary else { return "" }
         // In Python, the exception follows the stack.
         guard text.hasPrefix("Traceback (most recent call last)") else { return String(text) }
         let lines: [Substring] = text.split(whereSeparator: \.isNewline)
         let lastFrame: Int = lines.lastIndex { $0.hasPrefix("  File ") } ?? 0
         return lines[lastFrame...].drop { $0.hasPrefix(" ") }.joined(separator: " ")
     }
+
+    static func isMarkup(_ text: String) -> Bool { text.contains(/(?i)^<(!|\?xml|html|body|\w+>)|<\/\w+>/) }
 
     /// Only strings: the groups of dead letters ignore words in double quotes, and FastAPI's lists repeat the input.
     /// Some frameworks put the name of the status into `error`, and the cause into `message`.

@@ -11,6 +11,7 @@ struct JobHandler: Sendable {
     private let retry: RetrySchedule
     private let breaker: CircuitBreaker
     private let client: HTTPClient
+    private let warnings: ResponseWarnings
 
     static func register(_ settings: EndpointSettings, of service: String, in worker: WorkerSetup) {
         // A job cannot be the cause of a failed connection, so one failure shows an outage.
@@ -20,7 +21,8 @@ struct JobHandler: Sendable {
             timerType: EndpointMode.timerType(of: service),
             retry: worker.workerSettings.retry,
             breaker: worker.circuitBreaker("endpoint", policy: policy),
-            client: HTTPClient(connections: worker.workerSettings.concurrency, authorities: settings.authorities)
+            client: HTTPClient(connections: worker.workerSettings.concurrency, authorities: settings.authorities),
+            warnings: ResponseWarnings(logger: worker.logger)
         )
         worker.onAnyExternal(
             types: (settings.events ?? []) + [handler.timerType],
@@ -82,10 +84,19 @@ struct JobHandler: Sendable {
         if response.status < 400, let change = response.changeOfURL {
             return "\(summary): \(change); correct endpoint.url"
         }
+        return quoting(response, to: request, after: summary)
+    }
+
+    private func quoting(
+        _ response: HTTPClient.Response,
+        to request: HTTPClient.Request,
+        after summary: String
+    ) -> String {
         let quotation = settings.quotesErrors ? ErrorResponse.quotation(of: response, to: request, settings) : ""
         return quotation.isEmpty ? summary : "\(summary): \(quotation)"
     }
 
+    /// Decides about a `2xx` response. Without `endpoint.strict`, each one that was done in 1.10.0 is still done.
     private func finish(
         _ context: ExternalContext,
         with response: HTTPClient.Response,
@@ -95,8 +106,41 @@ struct JobHandler: Sendable {
         do {
             result = try JobResult(response, at: .now)
         } catch {
-            return .deadLetter("the job has run, but its response is invalid, so no timer was changed: \(error.rule)")
+            if settings.isStrict || response.isLabeledAsJSON { return invalidResponse(error.rule) }
+            warnings.log(.invalid, for: context)
+            return .done
         }
+        if let content = result.otherContent {
+            let summary = "the endpoint returned \(response.status) with \(content) instead of a JSON object"
+            if settings.isStrict { return .retry(quoting(response, to: request, after: summary)) }
+            warnings.log(.otherContent, for: context)
+        }
+        if settings.isStrict, let name = result.unknownMembers.first {
+            let member =
+                settings.quotesErrors ? ErrorResponse.masked(name, hiding: request.secrets, settings) : "a member"
+            return invalidResponse(
+                "\(member.shortenedLine(limit: 40)) is unknown; a response has detail, timers and cancel_timers"
+            )
+        }
+        if result.unknownMembers.contains(where: { $0.lowercased().contains("timer") }) {
+            warnings.log(.misspelledTimers, for: context)
+        }
+        return store(result, of: context, to: request)
+    }
+
+    /// The fault comes first, because lists cut the text. If the stored response were deleted, the job would run twice.
+    private func invalidResponse(_ fault: String) -> HandlerResult {
+        .deadLetter(
+            "\(fault). The job may have run, but no timer was changed. If the handler stores its responses, correct the "
+                + "stored copy; do not delete it"
+        )
+    }
+
+    private func store(
+        _ result: JobResult,
+        of context: ExternalContext,
+        to request: HTTPClient.Request
+    ) -> HandlerResult {
         let subject = context.subject ?? ""
         // A write locks the whole database, whereas a receipt alone does not.
         if !result.timers.isEmpty || !result.canceledKeys.isEmpty {

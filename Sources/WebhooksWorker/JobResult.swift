@@ -15,12 +15,32 @@ struct JobResult: Sendable {
     /// Each element takes a round trip to the database, during which no other job can store its receipt.
     private static let maxListLength: Int = 1_000
 
+    private static let memberNames: Set<String> = ["detail", "timers", "cancel_timers"]
+
     private(set) var detail: String?
     private(set) var timers: [Timer] = []
     private(set) var canceledKeys: [String] = []
+    private(set) var unknownMembers: [String] = []
+    /// What has come in place of a JSON object, such as `HTML`. Nil for `null`, `[]` and a blank body.
+    private(set) var otherContent: String?
 
     init(_ response: HTTPClient.Response, at now: Timestamp) throws(InvalidValue) {
-        guard let body = try Self.json(in: response)?.object else { return }
+        switch try Self.json(in: response) {
+        case .object(let body): try read(body, at: now)
+        // PHP writes an empty object as `[]`.
+        case .null, .array([]): break
+        case .array: otherContent = "a JSON list"
+        case .string: otherContent = "a JSON string"
+        case .number, .bool: otherContent = "a single JSON value"
+        case nil where response.body.count > Self.maxBodySize: otherContent = "a body of over 1 MiB"
+        case nil:
+            otherContent =
+                ErrorResponse.isMarkup(String(decoding: response.body.prefix(2_000), as: UTF8.self)) ? "HTML" : "text"
+        }
+    }
+
+    private mutating func read(_ body: JSONObject, at now: Timestamp) throws(InvalidValue) {
+        unknownMembers = body.members.map(\.name).filter { !Self.memberNames.contains($0) }
         detail = body["detail"]?.stringOrNumber
         for (index, value) in try Self.list("timers", in: body).enumerated() {
             timers.append(try Timer(value, path: "timers[\(index)]", at: now))
@@ -34,16 +54,18 @@ struct JobResult: Sendable {
         }
     }
 
-    /// Nil if the body is blank, or is not labeled as JSON.
+    /// Nil if the body is neither JSON nor labeled as such. Frameworks label a stored response as text or HTML.
     private static func json(in response: HTTPClient.Response) throws(InvalidValue) -> JSONValue? {
-        let type = (response.header("Content-Type") ?? "").lowercased().prefix { $0 != ";" && !$0.isWhitespace }
-        guard type == "application/json" || type.hasSuffix("+json") else { return nil }
-        guard response.body.count <= maxBodySize else { throw InvalidValue("the body is over 1 MiB") }
-        if response.body.allSatisfy({ " \t\r\n".utf8.contains($0) }) { return nil }
+        guard response.body.count <= maxBodySize else {
+            if response.isLabeledAsJSON { throw InvalidValue("the body is over 1 MiB") }
+            return nil
+        }
+        if response.body.allSatisfy({ " \t\r\n".utf8.contains($0) }) { return .null }
         do {
             return try JSONValue(response.body)
         } catch {
-            throw InvalidValue(error.reason)
+            if response.isLabeledAsJSON { throw InvalidValue(error.reason) }
+            return nil
         }
     }
 
@@ -93,4 +115,11 @@ extension JSONValue {
     fileprivate var timerKey: String? { string ?? integer?.description }
 
     fileprivate var stringOrNumber: String? { if case .number(let text) = self { text } else { string } }
+}
+
+extension HTTPClient.Response {
+    var isLabeledAsJSON: Bool {
+        let type = (header("Content-Type") ?? "").lowercased().prefix { $0 != ";" && !$0.isWhitespace }
+        return type == "application/json" || type.hasSuffix("+json")
+    }
 }

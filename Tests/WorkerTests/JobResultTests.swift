@@ -25,7 +25,7 @@ struct JobResultTests {
         #expect(result.canceledKeys == ["old"])
         #expect(result.timers.map(\.due.milliseconds) == [259_200_000, 1_000])
         #expect(data == ["[1.10]", "{}"])
-        #expect(try read(body, as: "text/html").timers.isEmpty)
+        #expect(try read(body, as: "text/html").timers.count == 2)
     }
 
     @Test(
