@@ -96,7 +96,11 @@ struct EndpointSettings: Sendable {
         timeout = mode.timeout(reading: &reader)
         rate = reader.rate("endpoint.rate", upTo: 10_000, "calls per second of all workers together, in the mode jobs")
         guard mode != .jobs else { return }
-        for (key, isSet) in [("endpoint.rate", rate != nil), ("endpoint.strict", isStrict)] where isSet {
+        let jobSettings: KeyValuePairs = [
+            "endpoint.rate": rate != nil, "endpoint.strict": isStrict,
+            "endpoint.prefetch": EndpointMode.prefetch(reading: &reader) != nil,
+        ]
+        for (key, isSet) in jobSettings where isSet {
             reader.warn(key, because: "is ignored: endpoint.mode is not jobs")
         }
     }

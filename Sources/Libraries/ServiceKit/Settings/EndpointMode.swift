@@ -18,6 +18,20 @@ package enum EndpointMode: String, CaseIterable, Sendable {
         )
     }
 
+    /// Nil if it is not set.
+    package static func prefetch(reading reader: inout SettingsReader) -> Int? {
+        reader.optional(
+            "endpoint.prefetch",
+            shownAs: "worker.concurrency",
+            "jobs that a worker holds, including the running ones, in the mode jobs"
+        ) { text throws(InvalidValue) in
+            guard let count = Int(text), (1...2_000).contains(count) else {
+                throw InvalidValue("must be an integer from 1 to 2000")
+            }
+            return count
+        }
+    }
+
     /// `endpoint.timeout`; nil unless the mode is `jobs`. It uses a copy of the reader, so both keys can still be read.
     package static func jobTimeout(in reader: SettingsReader) -> Duration? {
         var copy = reader

@@ -21,13 +21,17 @@ extension Worker {
         let topology = service.topology(exchange: settings.exchange, retry: settings.retry) + definition.topology
         var consuming = broker
         consuming.sharedValue = definition.databaseID
+        prefetchDeadlines = settings.maxPrefetchWait.map(PrefetchDeadlines.init)
         consumer = Consumer(
             settings: consuming,
             queue: service.queue,
             prefetch: max(settings.prefetch, settings.concurrency),
             topology: topology,
             logger: logger,
-            onArrival: { [barrier = definition.barrier] in barrier?.note($0) }
+            onArrival: { [barrier = definition.barrier, prefetchDeadlines] delivery in
+                barrier?.note(delivery)
+                prefetchDeadlines?.note(delivery.tag)
+            }
         )
         publisher = Publisher(settings: broker, topology: topology, logger: logger)
         reporter = settings.outcomesExchange.map { [publisher] in

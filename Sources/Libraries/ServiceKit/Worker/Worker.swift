@@ -25,12 +25,14 @@ package struct Worker: Service {
     let reporter: OutcomeReporter?
     let poisonMessages: PoisonMessages
     let inProgress: DeliveriesInProgress
+    let prefetchDeadlines: PrefetchDeadlines?
     let timers: TimerRelay?
     let database: Database
     let metrics: WorkerMetrics
     let logger: Logger
 
     func process(_ delivery: Delivery) async {
+        let hasWaitedTooLong = prefetchDeadlines?.take(delivery.tag) == true
         inProgress.begin(delivery)
         defer {
             definition.barrier?.release(delivery.tag)
@@ -41,6 +43,9 @@ package struct Worker: Service {
             event = try EventEnvelope(delivery)
         } catch {
             return await deadLetter(delivery, nil, .undecodable, error.description)
+        }
+        if hasWaitedTooLong, definition.handlers[event.type] != nil {
+            return await replace(delivery, event, with: copies.freshCopy(of: delivery)) { metrics.count(.requeued) }
         }
         switch await admit(delivery, event) {
         case .run:
@@ -128,10 +133,12 @@ package struct Worker: Service {
         case .skip:
             consumer.settle(delivery.tag, .acknowledge)
             metrics.count(.filtered)
+            metrics.recordIgnored(delivery)
             reporter?.report(event, .skipped)
         case .ignore:
             consumer.settle(delivery.tag, .acknowledge)
             metrics.count(.unknownType)
+            metrics.recordIgnored(delivery)
         case .retry(let error, let delay):
             await retry(delivery, event, error, after: delay) {
                 metrics.count(.retried)

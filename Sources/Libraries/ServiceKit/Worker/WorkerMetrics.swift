@@ -31,6 +31,8 @@ final class WorkerMetrics: Sendable {
     private let oldestEvent: Meter
     /// The time of each event that is being handled, in milliseconds since 1970.
     private let inProgress = Mutex<[DeliveryTag: Int64]>([:])
+    /// An event without a handler is in progress only for an instant, so it counts for a second afterward.
+    private let lastIgnored: Mutex<(time: Int64, until: ContinuousClock.Instant)?> = Mutex(nil)
 
     init(service: String, concurrency: Int, metrics: PrometheusRegistry) {
         age = metrics.timer(
@@ -95,13 +97,23 @@ final class WorkerMetrics: Sendable {
     /// A worker receives the events at the head of its queue, so the oldest event that it handles is the oldest one
     /// that its service has not handled yet. The broker does not report this for quorum queues.
     private func update() {
-        let times = inProgress.withLock { Array($0.values) }
-        busyHandlers.set(times.count)
+        busyHandlers.set(inProgress.withLock(\.count))
         oldestEvent.set(times.min().map { Double(max(0, Timestamp.now.milliseconds - $0)) / 1_000 } ?? 0)
     }
 
+    /// Those of the events in progress, and of one that was just ignored.
+    private var times: [Int64] {
+        let ignored: [Int64] = lastIgnored.withLock { $0 }.map { .now < $0.until ? [$0.time] : [] } ?? []
+        return inProgress.withLock { Array($0.values) } + ignored
+    }
+
+    func recordIgnored(_ delivery: Delivery) {
+        guard let time = inProgress.withLock({ $0[delivery.tag] }) else { return }
+        lastIgnored.withLock { $0 = (time, .now + .seconds(1)) }
+    }
+
     /// The age of the newest event in progress, in milliseconds. Unlike that of the oldest, an old retry does not change it.
-    var youngestAge: Int64? { inProgress.withLock { $0.values.max() }.map { max(0, Timestamp.now.milliseconds - $0) } }
+    var youngestAge: Int64? { times.max().map { max(0, Timestamp.now.milliseconds - $0) } }
 
     /// The time from the event to its effect.
     func recordAge(_ delivery: Delivery) {

@@ -19,6 +19,9 @@ package struct WorkerSettings: Hashable, Sendable {
     /// The longest time of a job; nil unless `endpoint.mode` is `jobs`.
     var jobTimeout: Duration?
 
+    /// How long a job may wait for a handler; nil for no limit.
+    var maxPrefetchWait: Duration?
+
     var isJobsMode: Bool { jobTimeout != nil }
 
     /// With the defaults, many events share one commit.
@@ -78,10 +81,14 @@ extension WorkerSettings {
         }
         self.jobTimeout = jobTimeout
         if isJobsMode {
-            // A job that waits behind slow ones could exceed the broker's time for an ack.
-            self.prefetch = concurrency
-            if prefetch != concurrency, reader.isSet("worker.prefetch") {
-                reader.warn("worker.prefetch", because: "is ignored: in the mode jobs, it equals worker.concurrency")
+            self.prefetch = EndpointMode.prefetch(reading: &reader) ?? concurrency
+            if self.prefetch < concurrency {
+                reader.refuse("endpoint.prefetch", because: "must be at least worker.concurrency, \(concurrency)")
+            }
+            // With the wait for the handler's server and the longest timeout, the ack follows within 25 of the broker's 30 minutes.
+            if self.prefetch > concurrency { maxPrefetchWait = .seconds(300) }
+            if prefetch != self.prefetch, reader.isSet("worker.prefetch") {
+                reader.warn("worker.prefetch", because: "is ignored: the mode jobs uses endpoint.prefetch")
             }
         } else if prefetch < concurrency, reader.isSet("worker.prefetch") {
             reader.refuse("worker.prefetch", because: "must be at least worker.concurrency, \(concurrency)")
