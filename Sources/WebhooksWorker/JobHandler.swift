@@ -81,8 +81,10 @@ struct JobHandler: Sendable {
 
     private func reason(for response: HTTPClient.Response, to request: HTTPClient.Request) -> String {
         let summary = "the endpoint returned \(response.status)"
-        if response.status < 400, let change = response.changeOfURL {
-            return "\(summary): \(change); correct endpoint.url"
+        if response.status < 400, let change = response.changeOfURL(of: request, setting: "endpoint.url") {
+            // Django and Rails redirect to HTTPS unless a proxy reports that it has ended TLS.
+            let header = ", or if that port has no TLS, add X-Forwarded-Proto=https to endpoint.headers"
+            return "\(summary): \(change)\(response.redirectsToHTTPS(request) ? header : "")"
         }
         return quoting(response, to: request, after: summary)
     }

@@ -1,4 +1,5 @@
 public import Curl
+internal import FoundationEssentials
 internal import RabbitMQ
 
 extension HTTPClient {
@@ -47,7 +48,7 @@ extension HTTPClient {
                 throw CallFailure(error, from: server, authoritiesSetting: authoritiesSetting)
             }
             if (200..<300).contains(response.status) { return response }
-            let change: String? = response.changeOfURL.map { ": \($0); correct \(urlSetting ?? "its URL")" }
+            let change: String? = response.changeOfURL(of: request, setting: urlSetting ?? "its URL").map { ": \($0)" }
             let quotation: String = change == nil ? quote(response) : ""
             throw CallFailure(response, "\(server) returned \(response.status)\(change ?? "")", quoting: quotation)
         }
@@ -105,11 +106,32 @@ extension CallFailure {
 }
 
 extension HTTPClient.Response {
-    /// Names only the new host, because the rest of a URL may contain a token.
-    package var changeOfURL: String? {
-        guard [301, 302, 303, 307, 308].contains(status) else { return status == 410 ? "it is gone" : nil }
+    /// What a redirect or a `410` means, and what to do. It names only the new host, because the rest of a URL may contain a token.
+    ///
+    /// - Parameter setting: That of the request's URL.
+    package func changeOfURL(of request: HTTPClient.Request, setting: String) -> String? {
+        guard isRedirect else { return status == 410 ? "it is gone; correct \(setting)" : nil }
+        let base = URL(string: request.url)
+        if let origin = base?.origin,
+            header("Location").flatMap({ URL(string: $0, relativeTo: base) })?.origin == origin
+        {
+            return "it redirects to another path; check the trailing slash, or a login in front of the route"
+        }
         let host = header("Location")?.wholeMatch(of: /(https?:\/\/[A-Za-z0-9.:\[\]\-]{1,260})(?:[\/?#][^@]*)?/)?.1
-        return "it has moved\(host.map { " to \($0)" } ?? "")"
+        return "it has moved\(host.map { " to \($0)" } ?? ""); correct \(setting)"
+    }
+
+    package func redirectsToHTTPS(_ request: HTTPClient.Request) -> Bool {
+        isRedirect && request.url.lowercased().hasPrefix("http:") && header("Location")?.hasPrefix("https:") == true
+    }
+
+    private var isRedirect: Bool { [301, 302, 303, 307, 308].contains(status) }
+}
+
+extension URL {
+    fileprivate var origin: String? {
+        guard let scheme = scheme?.lowercased(), let host = host() else { return nil }
+        return "\(scheme)://\(host.lowercased()):\(port ?? (scheme == "https" ? 443 : 80))"
     }
 }
 
