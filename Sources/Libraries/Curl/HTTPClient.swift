@@ -143,7 +143,11 @@ private actor HTTPConnection {
         reusableUntil = .now
         handle.reset()
         handle.set(CURLOPT_TIMEOUT_MS, timeout)
-        if isJob { handle.set(CURLOPT_CONNECTTIMEOUT_MS, HTTPRequest.JobRules.connectTimeout) }
+        if isJob {
+            handle.set(CURLOPT_CONNECTTIMEOUT_MS, HTTPRequest.JobRules.connectTimeout)
+            // Azure drops a connection that is silent for four minutes. libcurl sends a probe each minute.
+            handle.set(CURLOPT_TCP_KEEPALIVE, 1)
+        }
         handle.trust(authorities)
         let (limit, isTruncated) =
             switch request.responseLimit {

@@ -32,8 +32,10 @@ enum Disposition: Equatable {
         }
     }
 
-    /// - Parameter attempt: The number of this attempt, starting at 1.
-    init(after run: HandlerRun, attempt: Int, schedule: RetrySchedule, shutdown: Shutdown) {
+    /// - Parameters:
+    ///   - attempt: The number of this attempt, starting at 1.
+    ///   - isJobsMode: A job that has not run then takes the shortest delay, because the next one can be hours.
+    init(after run: HandlerRun, attempt: Int, schedule: RetrySchedule, shutdown: Shutdown, isJobsMode: Bool = false) {
         switch run {
         case .returned(.done(let detail), _): self = .acknowledge(.done, detail: detail)
         case .returned(.rejected(let detail), _): self = .acknowledge(.rejected, detail: detail)
@@ -45,7 +47,7 @@ enum Disposition: Equatable {
             let delay: Duration? = schedule.delay(afterAttempts: attempt, requested: requested)
             self = delay.map { .retry(error: error, delay: $0) } ?? .deadLetter(.exhausted, error: error)
         case .returned(.postpone(let reason, let requested), let note):
-            let delay: Duration? = schedule.delay(roundingUp: requested)
+            let delay: Duration? = schedule.delay(roundingUp: isJobsMode ? .zero : requested)
             let detail: String = note == nil ? reason : Outcome.detail(waitingForServer: reason)
             let pause: Duration = Self.pause(requested: requested, delay: delay, note)
             self = .postpone(reason: reason, detail: detail, pause: pause, delay: delay)

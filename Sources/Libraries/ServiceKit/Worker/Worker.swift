@@ -123,7 +123,14 @@ package struct Worker: Service {
     func settle(_ delivery: Delivery, _ event: EventEnvelope, after run: HandlerRun) async {
         var delivery = delivery
         if case .returned(_, let note?) = run { note.history.write(to: &delivery.properties.headers) }
-        switch Disposition(after: run, attempt: event.attempts + 1, schedule: settings.retry, shutdown: .current) {
+        let disposition = Disposition(
+            after: run,
+            attempt: event.attempts + 1,
+            schedule: settings.retry,
+            shutdown: .current,
+            isJobsMode: settings.isJobsMode
+        )
+        switch disposition {
         case .acknowledge(let state, let detail):
             consumer.settle(delivery.tag, .acknowledge)
             CrashPoint.reached(.settlementHandedOver)
