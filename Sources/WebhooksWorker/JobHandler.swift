@@ -12,6 +12,7 @@ struct JobHandler: Sendable {
     private let breaker: CircuitBreaker
     private let client: HTTPClient
     private let warnings: ResponseWarnings
+    private let recentCalls: RecentCalls?
 
     static func register(_ settings: EndpointSettings, of service: String, in worker: WorkerSetup) {
         // A job cannot be the cause of a failed connection, so one failure shows an outage.
@@ -22,7 +23,8 @@ struct JobHandler: Sendable {
             retry: worker.workerSettings.retry,
             breaker: worker.circuitBreaker("endpoint", policy: policy),
             client: HTTPClient(connections: worker.workerSettings.concurrency, authorities: settings.authorities),
-            warnings: ResponseWarnings(logger: worker.logger)
+            warnings: ResponseWarnings(logger: worker.logger),
+            recentCalls: worker.recentCalls
         )
         worker.onAnyExternal(
             types: (settings.events ?? []) + [handler.timerType],
@@ -44,9 +46,21 @@ struct JobHandler: Sendable {
         do {
             response = try await client.send(request)
         } catch {
-            return try result(withoutResponse: error)
+            let result = try result(withoutResponse: error)
+            recentCalls?.record(error.expiredTimeout == nil ? .failure : .timeout, of: context.eventID)
+            return result
         }
         context.reportResponse()
+        let result = result(of: context, with: response, to: request)
+        recentCalls?.record(result.keepsEffect ? .success : .failure, of: context.eventID)
+        return result
+    }
+
+    private func result(
+        of context: ExternalContext,
+        with response: HTTPClient.Response,
+        to request: HTTPClient.Request
+    ) -> HandlerResult {
         switch response.status {
         case 200..<300: return finish(context, with: response, to: request)
         case 422: return .deadLetter(reason(for: response, to: request))

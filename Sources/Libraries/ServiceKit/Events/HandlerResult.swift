@@ -40,7 +40,7 @@ public enum HandlerResult: Hashable, Sendable {
     }
 
     /// Whether the handler's writes are committed.
-    var keepsEffect: Bool { finalOutcome != nil }
+    package var keepsEffect: Bool { finalOutcome != nil }
 
     /// What the receipt contains; nil if the event has no effect yet.
     package var finalOutcome: (state: JobState, detail: String?)? {

@@ -14,6 +14,7 @@ struct LiveJobRoutes: Sendable {
     let worker: Worker
     let attempts: RunningAttempts
     let breakers: [CircuitBreaker]
+    let recentCalls: RecentCalls?
     let durableOutcomes: DurableOutcomes?
     let database: Database
 
@@ -71,6 +72,7 @@ struct LiveJobRoutes: Sendable {
             json.member("since_last_failure_ms", stalls.compactMap(\.sinceLastFailure).min()?.milliseconds)
             json.member("refused_dead_letters", refused.count)
             json.member("job_timeout_ms", worker.settings.jobTimeout?.milliseconds)
+            recentCalls?.writeMembers(to: &json)
             json.member("is_connected", worker.consumer.status.isOpen)
             json.member("prefetched", prefetched.map { JSONValue.array($0.map { .string($0) }) })
             json.member("subject", subject)

@@ -65,6 +65,7 @@ extension Router where Context == ServiceRequestContext {
             worker: worker,
             attempts: setup.attempts,
             breakers: setup.breakers,
+            recentCalls: setup.recentCalls,
             durableOutcomes: setup.durableOutcomes,
             database: setup.database
         )

@@ -42,6 +42,8 @@ public final class WorkerSetup {
     /// `orderctl up`, the package's units or Docker Compose supervise the system.
     package var checkLocalWorker: ((LocalWorker, _ isSupervised: Bool) throws -> Void)?
     package var barrier: DeliveryBarrier?
+    /// Nil unless `endpoint.mode` is `jobs`.
+    package let recentCalls: RecentCalls?
     let conflictCheck = DatabaseConflictMiddleware()
 
     var service: String { transactional.service }
@@ -91,6 +93,7 @@ public final class WorkerSetup {
         context: ProgramContext
     ) {
         workerSettings = settings
+        recentCalls = settings.isJobsMode ? RecentCalls() : nil
         attempts = RunningAttempts(deadline: settings.deadline)
         routes = Router(keys: keys, metrics: context.metrics)
         routes.add(middleware: conflictCheck)

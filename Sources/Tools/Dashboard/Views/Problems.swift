@@ -116,8 +116,10 @@ struct Problems {
                 problems.append(Problem("\(service.name): \(server) is unavailable; \(effect)", isError: false))
             }
             let jobsOf: String? = page.section == "jobs" ? nil : service.name
-            if service.retrying >= JobList.manyRetries, service.name != OrderEvents.orderService {
-                let text: String = "\(service.name): \(service.retrying) jobs wait for a retry"
+            let failures: String? = service.retrying > 0 ? service.running.failuresInARow : nil
+            if service.retrying >= JobList.manyRetries || failures != nil, service.name != OrderEvents.orderService {
+                let waiting = service.retrying == 1 ? "1 job waits" : "\(service.retrying) jobs wait"
+                let text = "\(service.name): \(waiting) for a retry\(failures.map { "; \($0)" } ?? "")"
                 problems.append(Problem(text, isError: false, jobsOf: jobsOf))
             }
             if load.hasLongJob {

@@ -20,6 +20,15 @@ package struct RunningJobs: Sendable {
         var sinceLastFailureMs: Int64?
         /// Nil unless its `endpoint.mode` is `jobs`.
         var jobTimeoutMs: Int64?
+        /// Only in that mode, and not before 1.11.0; see `RecentCalls`.
+        var timeoutsInARow: Int?
+        var sinceLastSuccessMs: Int64?
+        var failedJobs: [FailedJob]?
+    }
+
+    struct FailedJob: Decodable, Sendable {
+        var id: String
+        var ageMs: Int64
     }
 
     var workers: [Worker] = []
@@ -46,6 +55,14 @@ package struct RunningJobs: Sendable {
     package var lastFailure: String? {
         workers.compactMap(\.sinceLastFailureMs).min()
             .map { "the last call failed \(Duration.milliseconds($0).shortText) ago" }
+    }
+
+    /// Nil unless several different jobs have failed since the last one that succeeded at any worker.
+    package var failuresInARow: String? {
+        let sinceSuccess: Int64 = workers.compactMap(\.sinceLastSuccessMs).min() ?? .max
+        let ids = Set(workers.flatMap { $0.failedJobs ?? [] }.filter { $0.ageMs < sinceSuccess }.map(\.id))
+        guard ids.count >= RecentCalls.manyFailures else { return nil }
+        return "at least \(ids.count) different jobs have failed since the last success"
     }
 
     /// Nil unless the service's dead-letter queue refuses failed events.

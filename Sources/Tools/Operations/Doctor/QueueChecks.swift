@@ -68,8 +68,9 @@ struct QueueChecks {
         var (instances, retries, warnings): ([String], [String], [Finding]) = ([], [], [])
         for name in services.names where !unread.values.contains(where: { $0.contains(name) }) {
             let retrying: Int = counts.filter { $0.key.hasPrefix("\(name).retry.") }.map(\.value.ready).reduce(0, +)
-            if retrying >= JobList.manyRetries {
-                warnings.append(await warning(about: retrying, of: name))
+            let failures: String? = retrying > 0 ? await failuresInARow(of: name) : nil
+            if retrying >= JobList.manyRetries || failures != nil {
+                warnings.append(await warning(about: retrying, of: name, failures: failures))
             } else if retrying > 0 {
                 retries.append("\(name) \(retrying)")
             }
@@ -118,7 +119,12 @@ struct QueueChecks {
         return nil
     }
 
-    private func warning(about retries: Int, of service: String) async -> Finding {
+    private func failuresInARow(of service: String) async -> String? {
+        guard services.records[service]?.isJobsMode == true else { return nil }
+        return await ServiceClient(location).runningJobs(of: service, within: .seconds(2)).failuresInARow
+    }
+
+    private func warning(about retries: Int, of service: String, failures: String?) async -> Finding {
         let causes = try? await RetryGroups(of: [service], limit: RetryGroups.quickLimit, ServiceClient(location))
         let scope: String = causes?.notes.isEmpty == false ? " of the next \(RetryGroups.quickLimit)" : ""
         // A group has one type of event, but an outage fails all types.
@@ -129,7 +135,7 @@ struct QueueChecks {
             common.map { "the most common error (\($0.count)\(scope)): \($0.example)" } ?? "their errors are unknown"
         return .warning(
             "retries",
-            "events that wait in retry queues: \(service) \(retries); \(error)",
+            "events that wait in retry queues: \(service) \(retries); \(failures.map { "\($0); " } ?? "")\(error)",
             "orderctl jobs list \(service) --state retrying  # or, by cause: orderctl jobs groups \(service)"
         )
     }
