@@ -66,10 +66,11 @@ struct EndpointSettings: Sendable {
             "whether a 2xx response with an unexpected body fails the job, in the mode jobs"
         )
         events = reader.optional("endpoint.events", shownAs: "all", "types to send, separated by commas") {
-            text throws(InvalidValue) in
+            [mode] text throws(InvalidValue) in
             let types: [String] = Set(Self.words(text)).sorted()
             guard !types.isEmpty, !text.contains("*") else {
-                throw InvalidValue("must be types separated by commas, such as order.reserved,order.canceled, or all")
+                let rule = "must be types without wildcards, separated by commas, such as order.created,order.canceled"
+                throw InvalidValue(mode == .jobs ? rule : "\(rule), or all")
             }
             return types
         }

@@ -30,7 +30,7 @@ struct CancellationPlanTests {
     }
 
     private static let refusals: [(JobPlace, Bool, String)] = [
-        (.queuedOrMissing, true, "accepted"), (.queuedOrMissing, false, "neither a timer"),
+        (.queuedOrMissing, true, "accepted"), (.queuedOrMissing, false, "not among the stored"),
         (.dead, false, "dead-lettered"), (.discarded, true, "discarded"), (.edited, true, "was edited"),
         (.running, true, "jobs fail shop --id 7"),
     ]

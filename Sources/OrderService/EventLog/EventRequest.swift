@@ -31,8 +31,9 @@ struct EventRequest: Sendable {
         var reader = try isBinary ? FieldReader(Self.members(of: request, body: body)) : FieldReader(requestBody: body)
         let type: String? = reader.value("type", isRequired: true, Self.typeRule) { $0.string }
         if let type, !types.external.contains(type) { reader.reject("type", Self.refusal(ofType: type)) }
-        let subject = reader.text("subject", "must be one line of at most 255 bytes") {
-            $0.singleLine(limit: 255) == $0
+        let subject: String? = reader.value("subject", "must be a string") { $0.string }
+        if subject?.singleLine(limit: 255) != subject {
+            reader.reject("subject", "must be one line of at most 255 bytes")
         }
         let data = reader.value("data", Self.dataRule) { Self.isValidData($0) ? $0 : nil }
         let isCloudEvent: Bool = isBinary || request.isStructuredCloudEvent

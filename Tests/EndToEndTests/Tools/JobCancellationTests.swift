@@ -158,7 +158,7 @@ struct JobCancellationTests {
             try await refuses("jobs", "--id", running, because: "orderctl jobs fail jobs --id \(running)", in: system)
             try await refuses("jobs", "--id", done, because: "is done", in: system)
             try await refuses("jobs", "--id", dead, because: "is dead-lettered", in: system)
-            try await refuses("jobs", "--id", "7", because: "neither a timer nor in the event log", in: system)
+            try await refuses("jobs", "--id", "7", because: "not among the stored timers and events", in: system)
             try await refuses("jobs", "--type", "jobs.report", "--yes", because: "repeating timer", in: system)
             try await refuses(
                 "jobs",

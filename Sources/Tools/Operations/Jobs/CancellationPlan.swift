@@ -70,7 +70,10 @@ struct CancellationPlan {
     mutating func add(_ id: String, _ job: Candidate?, at place: JobPlace) throws(CommandError) {
         if place == .dead || place == .discarded { throw error(id, "is dead-lettered, or was discarded") }
         guard let job else {
-            throw error(id, "is neither a timer nor in the event log; an edited copy cannot be canceled")
+            throw error(
+                id,
+                "is not among the stored timers and events. A replayed timer or an edited copy is not stored, and cannot be canceled"
+            )
         }
         if place == .edited { throw error(id, "has ended, because its dead letter was edited") }
         if place == .running {

@@ -133,11 +133,19 @@ package struct JobActions: Sendable {
                         : "")
             )
         }
-        let warning = "Its writes are not stored, but its effect on another system may still happen."
+        let isHTTPJob =
+            await KnownServices(recordsOf: client, timeout: .seconds(5)).records[service]?.isJobsMode == true
+        let warning =
+            isHTTPJob
+            ? "This only closes the connection: your handler keeps running, so the job may still take effect."
+            : "Its writes are not stored, but its effect on another system may still happen."
         guard !isDryRun else { return result(job.id, "Would stop the running job \(job.id). \(warning)") }
         switch try await client.stop(job, at: worker) {
         case .deadLettered:
-            return result(job.id, "Job \(job.id) was stopped, and is a dead letter of \(service) now. \(warning)")
+            return result(
+                job.id,
+                "Job \(job.id) \(isHTTPJob ? "" : "was stopped, and ")is a dead letter of \(service) now. \(warning)"
+            )
         case nil:
             throw CommandError.negativeResult("\(name) was not stopped, because its handler had returned.")
         case .unknown:

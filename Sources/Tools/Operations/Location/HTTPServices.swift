@@ -28,7 +28,7 @@ package struct HTTPServices: Sendable {
         for file in ((try? FileManager.default.contentsOfDirectory(atPath: configuration.string)) ?? []).sorted() {
             guard let match = file.wholeMatch(of: /([^.].*)-worker\.(yaml|yml|yaml\.txt)/) else { continue }
             let name = String(match.1)
-            guard !built.contains(name) else { continue }
+            guard !built.contains(name), Self.mayHaveEndpoint(configuration.appending(file)) else { continue }
             var reader = SettingsReader(of: "\(name)-worker", environment: ["CONFIG_DIRECTORY": configuration.string])
             let prefix = "\(configuration.appending(file)) defines no HTTP service"
             if match.2 != "yaml" {
@@ -36,6 +36,10 @@ package struct HTTPServices: Sendable {
             } else if let problem = reader.fileProblem {
                 warnings.append("\(prefix): \(problem)")
             } else if EndpointMode(reading: &reader) != .jobs {
+                if let problem = reader.problems.first {
+                    warnings.append("\(prefix): \(problem)")
+                    continue
+                }
                 // Other files can belong to a program in another folder.
                 guard reader.isSet("endpoint.url") else { continue }
                 warnings.append("\(prefix): endpoint.mode is not jobs. For a webhook endpoint, that is correct.")
@@ -49,5 +53,12 @@ package struct HTTPServices: Sendable {
                 names.append(name)
             }
         }
+    }
+
+    /// The folder can also have the files of other programs, such as `celery-worker.yaml`.
+    private static func mayHaveEndpoint(_ file: FilePath) -> Bool {
+        guard let data = FileManager.default.contents(atPath: file.string) else { return true }
+        // Without its NUL bytes, the word is also found in UTF-16.
+        return String(decoding: data.filter { $0 != 0 }, as: UTF8.self).contains("endpoint")
     }
 }
