@@ -19,6 +19,7 @@ struct Release: Equatable {
         Release(version: "1.7.0", commit: "5c6ce64a", format: 9),
         Release(version: "1.8.0", commit: "80577662", format: 9),
         Release(version: "1.9.0", commit: "2979d4fa", format: 9),
+        Release(version: "1.10.0", commit: "0e3ed8ce", format: 9),
     ]
 
     /// The releases that `Tests/Scripts/Scenarios/record.py` has recorded.
@@ -38,7 +39,7 @@ struct Release: Equatable {
 
     /// The first and the newest release of each format, whose databases, queues and backups are kept.
     ///
-    /// To save time, the core leaves out 1.5.0 and 1.6.0, which have the tables of 1.9.0.
+    /// To save time, the core leaves out 1.5.0 and 1.6.0, which have the tables of 1.10.0.
     static func withData(sinceFormat format: Int) -> [Release] {
         all.filter { $0.format >= format && $0.isFirstOrNewestOfFormat }.exceptInCore("1.5.0", "1.6.0")
     }

@@ -69,6 +69,11 @@ struct UpgradeTests {
         try await release.check("canceled_jobs")
     }
 
+    @Test("the timer and the dead letter of an HTTP service survive an upgrade and a restore")
+    func httpService() async throws {
+        try await Release.at("0e3ed8ce").check("http_service")
+    }
+
     @Test("the sums of odd amounts stay after an upgrade and a restore, and the audit accepts them")
     func oddAmounts() async throws {
         try await Release.at("a2ebc72").check("odd_amounts")

@@ -11,7 +11,7 @@ from collections import Counter
 
 from harness.basics import ROOT, eventually, load, run
 from harness.system import NO_WORKERS, PROGRAMS, RELEASES, WORKERS, System
-from releases import amounts, baskets, behavior, canceled, erasures, interfaces, jobs, payments, timers
+from releases import amounts, baskets, behavior, canceled, erasures, interfaces, invoices, jobs, payments, timers
 from releases.comparison import assert_kept
 
 # The names of the orders are those of `record_data` in record.py.
@@ -106,6 +106,16 @@ def canceled_jobs(release):
         system.broker("POST", "definitions/{}", load(release / "canceled/topology.json"))
         restore_backup(system, release / "canceled" / system.engine)
         canceled.assert_continued(system, state)
+
+
+def http_service(release):
+    with System.current(release) as system:
+        ids = system.restore(release / "invoices")
+        invoices.assert_continued(system, ids)
+    with System.current(release) as system:
+        system.broker("POST", "definitions/{}", load(release / "invoices/topology.json"))
+        restore_backup(system, release / "invoices" / system.engine)
+        invoices.assert_continued(system, ids)
 
 
 def odd_amounts(release):

@@ -18,7 +18,7 @@ from pathlib import Path
 
 from harness.basics import eventually, http, load, process
 from harness.system import NO_WORKERS, RELEASES, WORKERS, System
-from releases import amounts, baskets, behavior, canceled, erasures, interfaces, jobs, payments, timers
+from releases import amounts, baskets, behavior, canceled, erasures, interfaces, invoices, jobs, payments, timers
 
 EXAMPLES = ["Examples", "LoyaltyWorker"]
 
@@ -56,6 +56,8 @@ def record(checkout, folder):
                     record_jobs(system, folder / "jobs")
                 with System(*arguments, postgres) as system:
                     record_canceled(system, folder / "canceled")
+                with System(*arguments, postgres) as system:
+                    record_invoices(system, folder / "invoices")
                 if folder.name == "a2ebc72":
                     with System(*arguments, postgres) as system:
                         record_amounts(system, folder / "amounts")
@@ -208,6 +210,16 @@ def record_canceled(system, release):
         state = canceled.leave_canceled(system)
         system.orderctl("backup", system.directory / "backup")
     save_data(system, release, jobs.SERVICES, {"webhooks": system.take_messages("webhooks")}, state)
+    save_backup(system, release / system.engine)
+
+
+def record_invoices(system, release):
+    with invoices.running(system, 200):
+        ids = invoices.leave_timer(system)
+    with invoices.running(system, 422):
+        ids |= invoices.leave_dead_letter(system)
+        system.orderctl("backup", system.directory / "backup")
+    save_data(system, release, invoices.SERVICES, {"invoices.dead": system.take_messages("invoices.dead")}, ids)
     save_backup(system, release / system.engine)
 
 

@@ -14,8 +14,8 @@ from harness.system import RELEASES, System
 
 
 @contextlib.contextmanager
-def receiver(status=204):
-    """Yields its address, and the path and body of each POST. It answers each with the status, except for timers."""
+def receiver(status=204, body=None):
+    """Yields its address, and the path and body of each POST. It answers each as given, except for timers."""
     posts = []
 
     class Handler(BaseHTTPRequestHandler):
@@ -26,7 +26,10 @@ def receiver(status=204):
         def do_POST(self):
             posts.append((self.path, json.loads(self.rfile.read(int(self.headers["Content-Length"])))))
             self.send_response(404 if self.path in ["/erasures/timers", "/erasures/purge"] else status)
+            if body:
+                self.send_header("Content-Type", "application/json")
             self.end_headers()
+            self.wfile.write(json.dumps(body).encode() if body else b"")
 
         def log_message(self, *_):
             pass

@@ -1,0 +1,273 @@
+SELECT pg_catalog.set_config('search_path', '', false);
+CREATE SCHEMA "order-service";
+CREATE TABLE "order-service".ambiguous_payments (
+    order_id text NOT NULL,
+    at_ms bigint NOT NULL
+);
+CREATE TABLE "order-service".event_keys (
+    key text NOT NULL,
+    event_id text NOT NULL,
+    is_erased bigint DEFAULT 0 NOT NULL
+);
+CREATE TABLE "order-service".events (
+    id text NOT NULL COLLATE pg_catalog."C",
+    at_ms bigint NOT NULL,
+    type text NOT NULL,
+    version bigint NOT NULL,
+    source text NOT NULL,
+    subject text NOT NULL COLLATE pg_catalog."C",
+    traceparent text,
+    body text NOT NULL
+);
+CREATE TABLE "order-service".expired_events (
+    order_id text NOT NULL,
+    type text NOT NULL
+);
+CREATE TABLE "order-service".expired_payments (
+    order_id text NOT NULL,
+    event_id text NOT NULL,
+    key text
+);
+CREATE TABLE "order-service".idempotency_keys (
+    key text NOT NULL,
+    order_id text NOT NULL,
+    requested_currency text
+);
+CREATE TABLE "order-service".instances (
+    id text NOT NULL,
+    seen_ms bigint NOT NULL
+);
+CREATE TABLE "order-service".job_outcomes (
+    event_id text NOT NULL,
+    service text NOT NULL,
+    attempt bigint NOT NULL,
+    state text NOT NULL,
+    number bigint NOT NULL,
+    event_type text NOT NULL,
+    at_ms bigint NOT NULL,
+    next_ms bigint,
+    detail text,
+    subject text NOT NULL,
+    arrived_ms bigint NOT NULL
+);
+CREATE TABLE "order-service".journey (
+    order_id text NOT NULL COLLATE pg_catalog."C",
+    service text NOT NULL COLLATE pg_catalog."C",
+    event_id text NOT NULL COLLATE pg_catalog."C",
+    attempt bigint NOT NULL,
+    state text NOT NULL COLLATE pg_catalog."C",
+    number bigint NOT NULL,
+    event_type text NOT NULL,
+    at_ms bigint NOT NULL,
+    next_ms bigint,
+    detail text
+);
+CREATE TABLE "order-service".last_start (
+    at_ms bigint NOT NULL
+);
+CREATE TABLE "order-service".orders (
+    id text NOT NULL COLLATE pg_catalog."C",
+    status text NOT NULL COLLATE pg_catalog."C",
+    event_id text NOT NULL,
+    event_version bigint NOT NULL,
+    accepted_ms bigint NOT NULL,
+    customer_id text COLLATE pg_catalog."C",
+    reference text COLLATE pg_catalog."C",
+    currency text NOT NULL,
+    shipping_minor bigint DEFAULT 0 NOT NULL,
+    tax_minor bigint DEFAULT 0 NOT NULL,
+    discount_minor bigint DEFAULT 0 NOT NULL,
+    total_minor bigint NOT NULL,
+    name text,
+    email text,
+    phone text,
+    language text,
+    traceparent text,
+    status_reason text,
+    metadata text,
+    items text NOT NULL,
+    is_erased bigint,
+    is_tax_included bigint,
+    paid_minor bigint,
+    refunded_minor bigint
+);
+CREATE TABLE "order-service".outbox (
+    event_id text NOT NULL COLLATE pg_catalog."C",
+    at_ms bigint NOT NULL,
+    owner text NOT NULL,
+    body_size bigint DEFAULT 0 NOT NULL
+);
+CREATE TABLE "order-service".pending_erasures (
+    order_id text NOT NULL,
+    customer_id text,
+    email text
+);
+CREATE TABLE "order-service".possible_poison_messages (
+    event_id text NOT NULL
+);
+CREATE TABLE "order-service".replays (
+    service text NOT NULL,
+    state text NOT NULL
+);
+CREATE TABLE "order-service".retention_horizons (
+    kind text NOT NULL,
+    before_ms bigint NOT NULL
+);
+CREATE TABLE "order-service".schema_migrations (
+    name text NOT NULL,
+    applied_at timestamp with time zone DEFAULT now() NOT NULL
+);
+CREATE TABLE "order-service".services (
+    name text NOT NULL,
+    record text,
+    at_ms bigint NOT NULL
+);
+CREATE TABLE "order-service".unclear_amounts (
+    order_id text NOT NULL,
+    event_id text NOT NULL,
+    type text NOT NULL,
+    reason text NOT NULL,
+    is_replaced bigint NOT NULL
+);
+CREATE TABLE "order-service".uncounted_orders (
+    order_id text NOT NULL
+);
+INSERT INTO "order-service".event_keys VALUES ('76e7cca9c5d82729f4954cbc31ccac0391620514b44d869f209f7a2d66d07821', '01a2db60-8dd2-7000-a581-02d9ef01e585', 0);
+INSERT INTO "order-service".event_keys VALUES ('4f249e138ab3932ff42790d02ef8866e21efe43a2735e0295795f0fa565e32a9', '01a2db60-8e63-7000-944f-4a980b6569fd', 0);
+INSERT INTO "order-service".event_keys VALUES ('81dc765e90b39d5fe140f2a5be568aced51a82f70b4240db0464112cac98c9bf', '01a2db60-8e93-7000-a4a9-1693b595a7fd', 0);
+INSERT INTO "order-service".event_keys VALUES ('d1eb7a9a43acdb2c7c02954367236a192746de8ef1ac2bc557fb5475b08be81c', '01a2db60-8ed1-7000-82c6-d07dc38cf9bc', 0);
+INSERT INTO "order-service".event_keys VALUES ('7885e61ecd91f01cb640875bdf4ce84ae2f0b264d47a6b5fb984295d7edfc368', '01a2db60-8efb-7000-abee-a82160e1070d', 0);
+INSERT INTO "order-service".events VALUES ('01a2db60-8da1-7001-bd8f-2e48d8988299', 1798976867745, 'order.created', 2, '/order-service', '01a2db60-8da1-7000-b964-350cbd4d4633', NULL, '{"id":"01a2db60-8da1-7000-b964-350cbd4d4633","shipping":3.9,"tax":1.5,"discount":2,"total":76.4,"currency":"GBP","created_at":"2027-01-03T11:47:47.745Z","customer_id":"K-9","items":[{"sku":"10","name":"Desk Lamp","quantity":2,"price":24.5},{"sku":"12","quantity":4,"price":6}],"name":"Grace","email":"grace@customers.example","metadata":{"door":"blue"}}');
+INSERT INTO "order-service".events VALUES ('01a2db60-8db0-7001-b66a-fb048effe2fc', 1798976867760, 'order.created', 2, '/order-service', '01a2db60-8db0-7000-ab5d-6694b553f3af', NULL, '{"id":"01a2db60-8db0-7000-ab5d-6694b553f3af","shipping":3.9,"tax":1.5,"discount":2,"total":76.4,"currency":"GBP","created_at":"2027-01-03T11:47:47.760Z","customer_id":"K-9","items":[{"sku":"10","name":"Desk Lamp","quantity":2,"price":24.5},{"sku":"12","quantity":4,"price":6}],"name":"Grace","email":"grace@customers.example","metadata":{"door":"blue"}}');
+INSERT INTO "order-service".events VALUES ('01a2db60-8dd2-7000-a581-02d9ef01e585', 1798976867794, 'payment.completed', 1, '/order-service', '01a2db60-8db0-7000-ab5d-6694b553f3af', NULL, '{"amount":50}');
+INSERT INTO "order-service".events VALUES ('01a2db60-8e43-7001-aaf3-803e0dbaa42f', 1798976867907, 'order.created', 2, '/order-service', '01a2db60-8e43-7000-9fb3-4c356839426c', NULL, '{"id":"01a2db60-8e43-7000-9fb3-4c356839426c","shipping":3.9,"tax":1.5,"discount":2,"total":76.4,"currency":"GBP","created_at":"2027-01-03T11:47:47.907Z","customer_id":"K-9","items":[{"sku":"10","name":"Desk Lamp","quantity":2,"price":24.5},{"sku":"12","quantity":4,"price":6}],"name":"Grace","email":"grace@customers.example","metadata":{"door":"blue"}}');
+INSERT INTO "order-service".events VALUES ('01a2db60-8e63-7000-944f-4a980b6569fd', 1798976867939, 'payment.completed', 1, '/order-service', '01a2db60-8e43-7000-9fb3-4c356839426c', NULL, '{"amount":50}');
+INSERT INTO "order-service".events VALUES ('01a2db60-8e93-7000-a4a9-1693b595a7fd', 1798976867987, 'payment.completed', 1, '/order-service', '01a2db60-8e43-7000-9fb3-4c356839426c', NULL, '{"amount":26.4}');
+INSERT INTO "order-service".events VALUES ('01a2db60-8eb6-7001-81de-ee7719c371ba', 1798976868022, 'order.created', 2, '/order-service', '01a2db60-8eb6-7000-a9d7-f858afab5d27', NULL, '{"id":"01a2db60-8eb6-7000-a9d7-f858afab5d27","shipping":3.9,"tax":1.5,"discount":2,"total":76.4,"currency":"GBP","created_at":"2027-01-03T11:47:48.022Z","customer_id":"K-9","items":[{"sku":"10","name":"Desk Lamp","quantity":2,"price":24.5},{"sku":"12","quantity":4,"price":6}],"name":"Grace","email":"grace@customers.example","metadata":{"door":"blue"}}');
+INSERT INTO "order-service".events VALUES ('01a2db60-8ed1-7000-82c6-d07dc38cf9bc', 1798976868049, 'payment.completed', 1, '/order-service', '01a2db60-8eb6-7000-a9d7-f858afab5d27', NULL, '{"amount":76.4}');
+INSERT INTO "order-service".events VALUES ('01a2db60-8efb-7000-abee-a82160e1070d', 1798976868091, 'payment.refunded', 1, '/order-service', '01a2db60-8eb6-7000-a9d7-f858afab5d27', NULL, '{"amount":76.4}');
+INSERT INTO "order-service".journey VALUES ('01a2db60-8db0-7000-ab5d-6694b553f3af', 'order-service', '01a2db60-8dd2-7000-a581-02d9ef01e585', 1, 'done', 1, 'payment.completed', 1798976867794, NULL, 'Received');
+INSERT INTO "order-service".journey VALUES ('01a2db60-8da1-7000-b964-350cbd4d4633', 'loyalty', '01a2db60-8da1-7001-bd8f-2e48d8988299', 1, 'done', 1, 'order.created', 1798976867809, NULL, 'Points: +6');
+INSERT INTO "order-service".journey VALUES ('01a2db60-8da1-7000-b964-350cbd4d4633', 'inventory', '01a2db60-8da1-7001-bd8f-2e48d8988299', 1, 'done', 2, 'order.created', 1798976867821, NULL, 'Reserved 6 units of 2 products');
+INSERT INTO "order-service".journey VALUES ('01a2db60-8da1-7000-b964-350cbd4d4633', 'analytics', '01a2db60-8da1-7001-bd8f-2e48d8988299', 1, 'done', 3, 'order.created', 1798976867819, NULL, 'Counted: the user''s first order');
+INSERT INTO "order-service".journey VALUES ('01a2db60-8db0-7000-ab5d-6694b553f3af', 'loyalty', '01a2db60-8db0-7001-b66a-fb048effe2fc', 1, 'done', 2, 'order.created', 1798976867842, NULL, 'Points: +6');
+INSERT INTO "order-service".journey VALUES ('01a2db60-8db0-7000-ab5d-6694b553f3af', 'inventory', '01a2db60-8db0-7001-b66a-fb048effe2fc', 1, 'done', 3, 'order.created', 1798976867854, NULL, 'Reserved 6 units of 2 products');
+INSERT INTO "order-service".journey VALUES ('01a2db60-8db0-7000-ab5d-6694b553f3af', 'analytics', '01a2db60-8db0-7001-b66a-fb048effe2fc', 1, 'done', 4, 'order.created', 1798976867869, NULL, 'Counted: a repeat order');
+INSERT INTO "order-service".journey VALUES ('01a2db60-8e43-7000-9fb3-4c356839426c', 'order-service', '01a2db60-8e63-7000-944f-4a980b6569fd', 1, 'done', 1, 'payment.completed', 1798976867939, NULL, 'Received');
+INSERT INTO "order-service".journey VALUES ('01a2db60-8e43-7000-9fb3-4c356839426c', 'order-service', '01a2db60-8e93-7000-a4a9-1693b595a7fd', 1, 'done', 2, 'payment.completed', 1798976867987, NULL, 'Received');
+INSERT INTO "order-service".journey VALUES ('01a2db60-8da1-7000-b964-350cbd4d4633', 'notification', '01a2db60-8da1-7001-bd8f-2e48d8988299', 1, 'done', 4, 'order.created', 1798976867901, NULL, 'Email written to the maildir');
+INSERT INTO "order-service".journey VALUES ('01a2db60-8db0-7000-ab5d-6694b553f3af', 'notification', '01a2db60-8db0-7001-b66a-fb048effe2fc', 1, 'done', 5, 'order.created', 1798976867909, NULL, 'Email written to the maildir');
+INSERT INTO "order-service".journey VALUES ('01a2db60-8e43-7000-9fb3-4c356839426c', 'loyalty', '01a2db60-8e43-7001-aaf3-803e0dbaa42f', 1, 'done', 3, 'order.created', 1798976867932, NULL, 'Points: +6');
+INSERT INTO "order-service".journey VALUES ('01a2db60-8e43-7000-9fb3-4c356839426c', 'inventory', '01a2db60-8e43-7001-aaf3-803e0dbaa42f', 1, 'done', 4, 'order.created', 1798976867940, NULL, 'Reserved 6 units of 2 products');
+INSERT INTO "order-service".journey VALUES ('01a2db60-8e43-7000-9fb3-4c356839426c', 'analytics', '01a2db60-8e43-7001-aaf3-803e0dbaa42f', 1, 'done', 5, 'order.created', 1798976867952, NULL, 'Counted: a repeat order');
+INSERT INTO "order-service".journey VALUES ('01a2db60-8e43-7000-9fb3-4c356839426c', 'notification', '01a2db60-8e43-7001-aaf3-803e0dbaa42f', 1, 'done', 6, 'order.created', 1798976867983, NULL, 'Email written to the maildir');
+INSERT INTO "order-service".journey VALUES ('01a2db60-8eb6-7000-a9d7-f858afab5d27', 'order-service', '01a2db60-8ed1-7000-82c6-d07dc38cf9bc', 1, 'done', 1, 'payment.completed', 1798976868049, NULL, 'Received');
+INSERT INTO "order-service".journey VALUES ('01a2db60-8eb6-7000-a9d7-f858afab5d27', 'order-service', '01a2db60-8efb-7000-abee-a82160e1070d', 1, 'done', 2, 'payment.refunded', 1798976868091, NULL, 'Received');
+INSERT INTO "order-service".journey VALUES ('01a2db60-8eb6-7000-a9d7-f858afab5d27', 'loyalty', '01a2db60-8eb6-7001-81de-ee7719c371ba', 1, 'done', 3, 'order.created', 1798976868045, NULL, 'Points: +6');
+INSERT INTO "order-service".journey VALUES ('01a2db60-8eb6-7000-a9d7-f858afab5d27', 'analytics', '01a2db60-8eb6-7001-81de-ee7719c371ba', 1, 'done', 4, 'order.created', 1798976868055, NULL, 'Counted: a repeat order');
+INSERT INTO "order-service".journey VALUES ('01a2db60-8eb6-7000-a9d7-f858afab5d27', 'inventory', '01a2db60-8eb6-7001-81de-ee7719c371ba', 1, 'done', 5, 'order.created', 1798976868067, NULL, 'Reserved 6 units of 2 products');
+INSERT INTO "order-service".journey VALUES ('01a2db60-8eb6-7000-a9d7-f858afab5d27', 'notification', '01a2db60-8eb6-7001-81de-ee7719c371ba', 1, 'done', 6, 'order.created', 1798976868088, NULL, 'Email written to the maildir');
+INSERT INTO "order-service".last_start VALUES (1798976867418);
+INSERT INTO "order-service".orders VALUES ('01a2db60-8da1-7000-b964-350cbd4d4633', 'reserved', '01a2db60-8da1-7001-bd8f-2e48d8988299', 2, 1798976867745, 'K-9', NULL, 'GBP', 390, 150, 200, 7640, 'Grace', 'grace@customers.example', NULL, NULL, NULL, NULL, '{"door":"blue"}', '[{"sku":"10","name":"Desk Lamp","quantity":2,"price":24.5},{"sku":"12","quantity":4,"price":6}]', NULL, 0, NULL, NULL);
+INSERT INTO "order-service".orders VALUES ('01a2db60-8db0-7000-ab5d-6694b553f3af', 'reserved', '01a2db60-8db0-7001-b66a-fb048effe2fc', 2, 1798976867760, 'K-9', NULL, 'GBP', 390, 150, 200, 7640, 'Grace', 'grace@customers.example', NULL, NULL, NULL, NULL, '{"door":"blue"}', '[{"sku":"10","name":"Desk Lamp","quantity":2,"price":24.5},{"sku":"12","quantity":4,"price":6}]', NULL, 0, 5000, NULL);
+INSERT INTO "order-service".orders VALUES ('01a2db60-8e43-7000-9fb3-4c356839426c', 'reserved', '01a2db60-8e43-7001-aaf3-803e0dbaa42f', 2, 1798976867907, 'K-9', NULL, 'GBP', 390, 150, 200, 7640, 'Grace', 'grace@customers.example', NULL, NULL, NULL, NULL, '{"door":"blue"}', '[{"sku":"10","name":"Desk Lamp","quantity":2,"price":24.5},{"sku":"12","quantity":4,"price":6}]', NULL, 0, 7640, NULL);
+INSERT INTO "order-service".orders VALUES ('01a2db60-8eb6-7000-a9d7-f858afab5d27', 'reserved', '01a2db60-8eb6-7001-81de-ee7719c371ba', 2, 1798976868022, 'K-9', NULL, 'GBP', 390, 150, 200, 7640, 'Grace', 'grace@customers.example', NULL, NULL, NULL, NULL, '{"door":"blue"}', '[{"sku":"10","name":"Desk Lamp","quantity":2,"price":24.5},{"sku":"12","quantity":4,"price":6}]', NULL, 0, 7640, 7640);
+INSERT INTO "order-service".schema_migrations VALUES ('journey-1', '2027-01-03 11:47:47.026315+00');
+INSERT INTO "order-service".schema_migrations VALUES ('journey-failures-1', '2027-01-03 11:47:47.026315+00');
+INSERT INTO "order-service".schema_migrations VALUES ('orders-1', '2027-01-03 11:47:47.026315+00');
+INSERT INTO "order-service".schema_migrations VALUES ('event-log-1', '2027-01-03 11:47:47.026315+00');
+INSERT INTO "order-service".schema_migrations VALUES ('outbox-2', '2027-01-03 11:47:47.026315+00');
+INSERT INTO "order-service".schema_migrations VALUES ('poison-messages-1', '2027-01-03 11:47:47.026315+00');
+INSERT INTO "order-service".schema_migrations VALUES ('outbox-size-1', '2027-01-03 11:47:47.026315+00');
+INSERT INTO "order-service".schema_migrations VALUES ('orders-2', '2027-01-03 11:47:47.026315+00');
+INSERT INTO "order-service".schema_migrations VALUES ('orders-3', '2027-01-03 11:47:47.026315+00');
+INSERT INTO "order-service".schema_migrations VALUES ('retention-horizons-1', '2027-01-03 11:47:47.026315+00');
+INSERT INTO "order-service".schema_migrations VALUES ('orders-life-cycle-1', '2027-01-03 11:47:47.026315+00');
+INSERT INTO "order-service".schema_migrations VALUES ('event-types-1', '2027-01-03 11:47:47.026315+00');
+INSERT INTO "order-service".schema_migrations VALUES ('orders-reports-1', '2027-01-03 11:47:47.026315+00');
+INSERT INTO "order-service".schema_migrations VALUES ('payments-1', '2027-01-03 11:47:47.026315+00');
+INSERT INTO "order-service".schema_migrations VALUES ('services-1', '2027-01-03 11:47:47.026315+00');
+INSERT INTO "order-service".schema_migrations VALUES ('journey-numbers-1', '2027-01-03 11:47:47.026315+00');
+INSERT INTO "order-service".schema_migrations VALUES ('pending-erasures-1', '2027-01-03 11:47:47.026315+00');
+INSERT INTO "order-service".schema_migrations VALUES ('payments-2', '2027-01-03 11:47:47.026315+00');
+INSERT INTO "order-service".schema_migrations VALUES ('job-outcomes-1', '2027-01-03 11:47:47.026315+00');
+INSERT INTO "order-service".services VALUES ('inventory', '{"version":"1.10.0","types":["order.canceled","order.created","order.shipped"],"awaited":[],"has_timers":false,"has_erasure":false,"announced_at":"2027-01-03T11:47:46.574Z"}', 1798976866574);
+INSERT INTO "order-service".services VALUES ('loyalty', '{"version":"1.10.0","types":["order.created"],"awaited":[],"has_timers":false,"has_erasure":false,"announced_at":"2027-01-03T11:47:46.281Z"}', 1798976866281);
+INSERT INTO "order-service".services VALUES ('analytics', '{"version":"1.10.0","types":["inventory.rejected","order.canceled","order.created"],"awaited":[],"has_timers":false,"has_erasure":true,"announced_at":"2027-01-03T11:47:46.591Z"}', 1798976866591);
+INSERT INTO "order-service".services VALUES ('notification', '{"version":"1.10.0","types":["inventory.rejected","order.canceled","order.created","order.reserved","order.shipped"],"awaited":[],"has_timers":false,"has_erasure":false,"announced_at":"2027-01-03T11:47:46.916Z"}', 1798976866916);
+ALTER TABLE ONLY "order-service".ambiguous_payments
+    ADD CONSTRAINT ambiguous_payments_pkey PRIMARY KEY (order_id);
+ALTER TABLE ONLY "order-service".event_keys
+    ADD CONSTRAINT event_keys_pkey PRIMARY KEY (key);
+ALTER TABLE ONLY "order-service".events
+    ADD CONSTRAINT events_pkey1 PRIMARY KEY (id);
+ALTER TABLE ONLY "order-service".expired_events
+    ADD CONSTRAINT expired_events_pkey PRIMARY KEY (order_id, type);
+ALTER TABLE ONLY "order-service".expired_payments
+    ADD CONSTRAINT expired_payments_pkey PRIMARY KEY (order_id, event_id);
+ALTER TABLE ONLY "order-service".idempotency_keys
+    ADD CONSTRAINT idempotency_keys_pkey PRIMARY KEY (key);
+ALTER TABLE ONLY "order-service".instances
+    ADD CONSTRAINT instances_pkey PRIMARY KEY (id);
+ALTER TABLE ONLY "order-service".job_outcomes
+    ADD CONSTRAINT job_outcomes_pkey PRIMARY KEY (event_id, service, attempt, state);
+ALTER TABLE ONLY "order-service".journey
+    ADD CONSTRAINT journey_pkey PRIMARY KEY (order_id, service, event_id, attempt, state);
+ALTER TABLE ONLY "order-service".orders
+    ADD CONSTRAINT orders_pkey1 PRIMARY KEY (id);
+ALTER TABLE ONLY "order-service".outbox
+    ADD CONSTRAINT outbox_pkey1 PRIMARY KEY (event_id);
+ALTER TABLE ONLY "order-service".pending_erasures
+    ADD CONSTRAINT pending_erasures_pkey PRIMARY KEY (order_id);
+ALTER TABLE ONLY "order-service".possible_poison_messages
+    ADD CONSTRAINT possible_poison_messages_pkey PRIMARY KEY (event_id);
+ALTER TABLE ONLY "order-service".replays
+    ADD CONSTRAINT replays_pkey PRIMARY KEY (service);
+ALTER TABLE ONLY "order-service".retention_horizons
+    ADD CONSTRAINT retention_horizons_pkey PRIMARY KEY (kind);
+ALTER TABLE ONLY "order-service".schema_migrations
+    ADD CONSTRAINT schema_migrations_pkey PRIMARY KEY (name);
+ALTER TABLE ONLY "order-service".services
+    ADD CONSTRAINT services_pkey PRIMARY KEY (name);
+ALTER TABLE ONLY "order-service".unclear_amounts
+    ADD CONSTRAINT unclear_amounts_pkey PRIMARY KEY (order_id, event_id);
+ALTER TABLE ONLY "order-service".uncounted_orders
+    ADD CONSTRAINT uncounted_orders_pkey PRIMARY KEY (order_id);
+CREATE INDEX event_keys_event ON "order-service".event_keys USING btree (event_id);
+CREATE INDEX events_other_ids ON "order-service".events USING btree (at_ms) WHERE (id !~~ '________-____-7___-____-____________'::text);
+CREATE INDEX events_subject ON "order-service".events USING btree (subject);
+CREATE INDEX idempotency_keys_order ON "order-service".idempotency_keys USING btree (order_id);
+CREATE INDEX job_outcomes_arrived ON "order-service".job_outcomes USING btree (arrived_ms);
+CREATE INDEX job_outcomes_retries ON "order-service".job_outcomes USING btree (service, next_ms) WHERE (state = 'retrying'::text);
+CREATE INDEX job_outcomes_types ON "order-service".job_outcomes USING btree (service, event_type, at_ms);
+CREATE INDEX journey_failures ON "order-service".journey USING btree (order_id) WHERE (state = ANY (ARRAY['retrying'::text, 'dead-lettered'::text]));
+CREATE INDEX journey_numbers ON "order-service".journey USING btree (order_id, number) WHERE (number > 32);
+CREATE INDEX journey_retries ON "order-service".journey USING btree (service, next_ms) WHERE (state = 'retrying'::text);
+CREATE INDEX orders_accepted ON "order-service".orders USING btree (accepted_ms, id);
+CREATE INDEX orders_customer ON "order-service".orders USING btree (customer_id, id) WHERE (customer_id IS NOT NULL);
+CREATE INDEX orders_payment ON "order-service".orders USING btree ((
+CASE
+    WHEN ((COALESCE(paid_minor, (0)::bigint) - COALESCE(refunded_minor, (0)::bigint)) >
+    CASE
+        WHEN ((status = 'canceled'::text) OR (status = 'rejected'::text)) THEN (0)::bigint
+        ELSE total_minor
+    END) THEN 'refund_due'::text
+    WHEN ((total_minor = 0) OR ((paid_minor - COALESCE(refunded_minor, (0)::bigint)) = total_minor)) THEN 'paid'::text
+    WHEN (paid_minor IS NULL) THEN 'unpaid'::text
+    WHEN (refunded_minor >= paid_minor) THEN 'refunded'::text
+    ELSE 'partial'::text
+END), id) WHERE ((paid_minor IS NOT NULL) OR (total_minor = 0));
+CREATE INDEX orders_payment_status ON "order-service".orders USING btree ((
+CASE
+    WHEN ((COALESCE(paid_minor, (0)::bigint) - COALESCE(refunded_minor, (0)::bigint)) >
+    CASE
+        WHEN ((status = 'canceled'::text) OR (status = 'rejected'::text)) THEN (0)::bigint
+        ELSE total_minor
+    END) THEN 'refund_due'::text
+    WHEN ((total_minor = 0) OR ((paid_minor - COALESCE(refunded_minor, (0)::bigint)) = total_minor)) THEN 'paid'::text
+    WHEN (paid_minor IS NULL) THEN 'unpaid'::text
+    WHEN (refunded_minor >= paid_minor) THEN 'refunded'::text
+    ELSE 'partial'::text
+END), status, id) WHERE ((paid_minor IS NOT NULL) OR (total_minor = 0));
+CREATE INDEX orders_reference ON "order-service".orders USING btree (reference, id) WHERE (reference IS NOT NULL);
+CREATE INDEX orders_status ON "order-service".orders USING btree (status, id);
