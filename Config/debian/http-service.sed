@@ -5,6 +5,10 @@ s/@VARIABLES@/ ADMIN_HOST=127.0.0.%i ADMIN_PORT=@PORT@/
 /^PartOf=/a\
 ConditionPathExists=/etc/order-events/@NAME@-worker.yaml
 
+/^After=/a\
+# In a shutdown, the order service accepts orders until the running jobs have finished.\
+After=order-events-order-service.service
+
 /^ExecStart=/c\
 # The second word is the name under which the program runs, and so the name of the service.\
 ExecStart=@/usr/bin/webhooks-worker @NAME@-worker

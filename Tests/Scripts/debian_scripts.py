@@ -44,6 +44,8 @@ class Machine(unittest.TestCase):
             self.append(name, "")
         template = self.shell(f"sed -f '{DEBIAN}/http-service.sed' '{DEBIAN}/service.in'").stdout
         self.append("usr/share/order-events/http-service.in", template)
+        script = self.relocate((DEBIAN / "setup-http-services").read_text(encoding="utf-8"))
+        self.append("usr/libexec/order-events/setup-http-services", script).chmod(0o755)
 
     def append(self, path, text):
         file = self.root / path
@@ -56,7 +58,7 @@ class Machine(unittest.TestCase):
         return (self.root / path).read_text(encoding="utf-8")
 
     def relocate(self, text):
-        return re.sub(r"/(etc|run|lib|var/lib|usr/local/\w+|usr/share)\b", lambda match: f"{self.root}{match[0]}", text)
+        return re.sub(r"/(etc|run|lib|var/lib|usr/local/\w+|usr/libexec|usr/share)\b", lambda match: f"{self.root}{match[0]}", text)
 
     def shell(self, command, status=0):
         environment = {"PATH": f"{self.root}/commands:{os.defpath}"}
@@ -85,7 +87,7 @@ class HTTPServices(Machine):
         self.append(f"etc/order-events/logins/{service}/keys", "operator")
 
     def set_up(self, status=0):
-        return self.script("setup-http-services", status=status)
+        return self.shell("usr/libexec/order-events/setup-http-services", status)
 
     def port(self, service):
         return int(re.search(r"ADMIN_PORT=(\d+)", self.read(unit(service)))[1])
@@ -159,6 +161,23 @@ class HTTPServices(Machine):
         self.script("postrm", "purge")
         self.assertFalse((self.root / unit("invoices")).exists())
         self.assertIn("# own", self.read(unit("edited")))
+
+    def test_an_upgrade_updates_only_unedited_units_and_starts_no_stopped_service(self):
+        self.add("edited")
+        self.add("gift-cards")
+        self.set_up()
+        self.add("without-unit")
+        self.append(unit("edited"), "# own\n")
+        edited = self.read(unit("edited"))
+        port = self.port("gift-cards")
+        self.append("usr/share/order-events/http-service.in", "# later version of @NAME@\n")
+        (self.root / "calls").unlink()
+        self.assertIn("edited: keeping", self.script("postinst", "configure").stdout)
+        self.assertIn("# later version of gift-cards", self.read(unit("gift-cards")))
+        self.assertEqual(self.port("gift-cards"), port)
+        self.assertEqual(self.read(unit("edited")), edited)
+        self.assertFalse((self.root / unit("without-unit")).exists())
+        self.assertNotRegex(self.read("calls"), "start|enable")
 
     def test_a_service_that_exits_is_a_failure_and_the_next_one_still_starts(self):
         self.add("broken")
