@@ -77,21 +77,24 @@ struct WorkerRig: Sendable {
         filter: String? = nil,
         handlers: [EventHandler]? = nil,
         barrier: DeliveryBarrier? = nil,
+        maxPrefetchWait: Duration? = nil,
         logger: Logger = quiet
     ) throws -> Worker {
         var definition = WorkerDefinition(service: service, handlers: handlers ?? [handler.handler])
         definition.barrier = barrier
+        var settings = WorkerSettings(
+            prefetch: prefetch,
+            concurrency: 4,
+            drain: drain,
+            retry: retry,
+            exchange: exchange,
+            outcomesExchange: outcomes,
+            filter: try filter.map { try EventFilter($0) }
+        )
+        settings.maxPrefetchWait = maxPrefetchWait
         return Worker(
             definition,
-            settings: WorkerSettings(
-                prefetch: prefetch,
-                concurrency: 4,
-                drain: drain,
-                retry: retry,
-                exchange: exchange,
-                outcomesExchange: outcomes,
-                filter: try filter.map { try EventFilter($0) }
-            ),
+            settings: settings,
             broker: try .suite(heartbeat: heartbeat),
             database: database,
             metrics: PrometheusRegistry(),

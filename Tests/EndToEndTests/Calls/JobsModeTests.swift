@@ -15,4 +15,12 @@ struct JobsModeTests {
 
     @Test("the mode belongs to one service, and changes its settings")
     func settings() async throws { try await run("Settings") }
+
+    @Test("prefetched jobs survive kills and a drain, and can be canceled")
+    func prefetch() async throws { try await run("Prefetch") }
+
+    @Test("a deploy that adds or removes a type makes no dead letter")
+    func deploys() async throws {
+        try await Scenario.run("unhandled_jobs", "Deploys", python: Scenario.pythonWithPackages)
+    }
 }

@@ -1,106 +1,19 @@
-"""`endpoint.mode: jobs` for a linked service `invoice`, whose handler is Tests/Programs/Servers/job_handler.py."""
+"""`endpoint.mode: jobs` for a linked service `invoice`."""
 
 import concurrent.futures
-import contextlib
 import itertools
 import json
 import os
 import random
 import signal
 import socket
-import sqlite3
 import subprocess
-import sys
-import tempfile
 import time
 import unittest
-from pathlib import Path
 
-from harness.basics import ROOT, TIMEOUT, eventually, http
-from harness.ports import reserve
-from harness.scenario import ShopTest
-from harness.system import NO_WORKERS, PROGRAMS, System
-
-SECRET = "whsec_" + "A" * 32
-
-
-class JobsTest(ShopTest):
-    """Each test has a system of its own."""
-
-    def setUp(self):
-        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        self.program = self.folder / "invoice-worker"
-        self.program.symlink_to(PROGRAMS / "webhooks-worker")
-        self.port = reserve()
-        for table in ["calls (json)", "effects (id PRIMARY KEY, key, response)", "repairs (id)"]:
-            self.sql(f"CREATE TABLE {table}")
-        self.system = self.enterContext(System.current(None))
-
-    def configure(self, delays="none", concurrency=1, **endpoint):
-        url, events = f"http://127.0.0.1:{self.port}/", "order.created,invoice.requested"
-        endpoint = {"mode": "jobs", "url": url, "secret": SECRET, "events": events} | endpoint
-        lines = ["endpoint:", *(f"  {key}: {value}" for key, value in endpoint.items() if value)]
-        lines += ["retry:", f"  delays: {delays}"]
-        if concurrency != 1:
-            lines += ["worker:", f"  concurrency: {concurrency}"]
-        (self.folder / "invoice-worker.yaml").write_text("\n".join(lines) + "\n")
-
-    def up(self, *arguments, **settings):
-        self.configure(**settings)
-        self.system.settings["CONFIG_DIRECTORY"] = self.folder
-        return self.system.up("--program", self.program, *NO_WORKERS, *arguments)
-
-    @contextlib.contextmanager
-    def handler(self, server):
-        """Ends the server with SIGKILL."""
-        arguments = {
-            "gunicorn": ["-w2", "--timeout=200", "--no-control-socket", f"-b127.0.0.1:{self.port}", "job_handler:wsgi"],
-            "uvicorn": [f"--port={self.port}", "job_handler:api"],
-        }
-        child = subprocess.Popen(
-            [sys.executable, "-B", "-m", server, "--log-level=critical", *arguments[server]],
-            cwd=ROOT / "Tests/Programs/Servers",
-            env=os.environ | {"HANDLER_DATABASE": self.folder / "handler.db", "ENDPOINT_SECRET": SECRET},
-            process_group=0,
-        )
-        try:
-            eventually("the handler responds", lambda: http("GET", f"http://127.0.0.1:{self.port}/"), ignoring=OSError)
-            yield
-        finally:
-            os.killpg(child.pid, signal.SIGKILL)
-            child.wait(TIMEOUT)
-
-    def sql(self, statement, *values):
-        with contextlib.closing(sqlite3.connect(self.folder / "handler.db", timeout=TIMEOUT)) as database, database:
-            return [row[0] for row in database.execute(statement, values)]
-
-    def calls(self, **members):
-        return [call for call in map(json.loads, self.sql("SELECT * FROM calls")) if members.items() <= call.items()]
-
-    def first_call(self, **members):
-        return eventually(f"a call with {members}", lambda: self.calls(**members))[0]
-
-    def job(self, **plan):
-        return self.post("invoice.requested", plan)
-
-    def check(self, job, state="done", attempts=1, detail=""):
-        path = f"/events/{job}/state?service=invoice"
-        eventually(f"{job} has finished", lambda: self.system.get(path)["finished"])
-        [outcome] = self.system.get(path)["services"]
-        self.assertEqual((outcome["state"], outcome["attempt"]), (state, attempts), outcome)
-        if detail:
-            self.assertIn(detail, self.system.orderctl("events", "show", job))
-        numbers = [int(call["headers"]["webhook-attempt"]) for call in self.calls(id=job)]
-        self.assertEqual(numbers, list(range(1, attempts + 1)))
-
-    def count(self, table):
-        return self.system.number("invoice", f"SELECT COUNT(*) FROM {table}")
-
-    def await_receipts(self, count):
-        eventually("the receipts", lambda: self.count("event_receipts"), count)
-
-    def readiness(self):
-        return self.system.request("GET", "/health/ready", service="invoice")
+from harness.basics import TIMEOUT, eventually, http
+from harness.jobs import JobsTest
+from harness.system import System
 
 
 class Responses(JobsTest):
@@ -292,9 +205,9 @@ class Faults(JobsTest):
         eventually("a further call", lambda: len(self.calls()) > before)
         time.sleep(random.random())
 
-    def test_random_kills(self):
+    def test_random_kills(self, prefetch=None):
         keys = []
-        with self.up(delays=",".join(["100ms"] * 10), concurrency=2):
+        with self.up(delays=",".join(["100ms"] * 10), concurrency=2, prefetch=prefetch):
             for _ in range(4):
                 with self.handler("gunicorn"):
                     for _ in range(20):
@@ -302,8 +215,7 @@ class Faults(JobsTest):
                         timer = {"key": keys[-1], "after": "1s", "data": {"linger": 0.1}}
                         self.job(sleep=0.1, linger=0.2, body={"timers": [timer]})
                     self.await_new_call()
-                    [pid] = [each["pid"] for each in self.system.state["processes"] if "invoice" in each["name"]]
-                    os.kill(pid, signal.SIGKILL)
+                    os.kill(self.worker_pid(), signal.SIGKILL)
                     time.sleep(0.5)  # A request that was on its way arrives.
                     self.await_new_call()
             with self.handler("gunicorn"):
@@ -311,6 +223,29 @@ class Faults(JobsTest):
             self.assertCountEqual(self.sql("SELECT key FROM effects"), keys + [None] * 80)
             self.assertGreater(len(self.calls()), 160)
             self.assertEqual((self.count("event_timers"), self.dead_letters("invoice")), (0, "[]"))
+
+
+class Prefetch(JobsTest):
+    await_new_call = Faults.await_new_call
+
+    def test_random_kills(self):
+        Faults.test_random_kills(self, prefetch=16)
+
+    def test_a_drain_and_a_cancellation_during_a_backlog(self):
+        with self.handler("uvicorn"), self.up(prefetch=16):
+            jobs = [self.job(sleep=8), *(self.job(sleep=0.2) for _ in range(30))]
+            running = "/live-jobs/running?prefetched=true"
+            eventually("15 wait", lambda: self.system.get(running, "invoice")["prefetched"], jobs[1:16])
+            canceled = [jobs.pop(20), jobs.pop(5)]
+            for job in canceled:
+                self.system.orderctl("jobs", "cancel", "invoice", "--id", job)
+            self.system.orderctl("scale", "invoice=0")
+            self.assertLess(len(self.calls()), 16)
+            self.system.orderctl("scale", "invoice=1")
+            for job in jobs:
+                self.check(job)
+            self.assertEqual([self.state(job) for job in canceled], ["rejected"] * 2)
+            self.assertEqual((len(self.calls()), self.dead_letters("invoice")), (29, "[]"))
 
 
 class Settings(JobsTest):
@@ -364,6 +299,7 @@ class Settings(JobsTest):
         for flag, code, text in [
             ("--endpoint-events=all", 78, "must list the types"),
             ("--endpoint-timeout=16m", 78, "to 15m"),
+            ("--endpoint-prefetch=0", 78, "from 1 to 2000"),
             ("--worker-prefetch=9", 0, "worker.prefetch is ignored"),
         ]:
             command = [self.program, "--check-settings", f"--config-directory={self.folder}", flag]

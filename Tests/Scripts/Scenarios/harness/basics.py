@@ -54,9 +54,9 @@ def http(method, url, body=None, headers=None, timeout=TIMEOUT):
 
 
 @contextlib.contextmanager
-def process(command, ready, environment, directory=None):
+def process(command, ready, environment, directory=None, log_path=None):
     """Runs a program, and yields the match of the pattern `ready` in its output."""
-    with tempfile.NamedTemporaryFile() as log:
+    with log_path.open("wb") if log_path else tempfile.NamedTemporaryFile() as log:
         environment = {name: os.environ[name] for name in ["PATH", "HOME", "LANG"] if name in os.environ} | environment
         child = subprocess.Popen(command, stdout=log, stderr=log, env=environment, cwd=directory)
 

@@ -63,7 +63,7 @@ class System(contextlib.ExitStack):
     @contextlib.contextmanager
     def up(self, *arguments, ready="Everything is ready"):
         command = [self.programs / "orderctl", "up", "--directory", self.directory, *arguments]
-        with process(command, ready, self.settings, self.checkout):
+        with process(command, ready, self.settings, self.checkout, self.directory / "up.log"):
             yield
 
     @property

@@ -1,0 +1,113 @@
+"""A system with the HTTP service `invoice`, whose handler is Tests/Programs/Servers/job_handler.py."""
+
+import contextlib
+import json
+import os
+import signal
+import sqlite3
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+from harness.basics import ROOT, TIMEOUT, eventually, http
+from harness.ports import reserve
+from harness.scenario import ShopTest
+from harness.system import NO_WORKERS, PROGRAMS, System
+
+SECRET = "whsec_" + "A" * 32
+
+
+class JobsTest(ShopTest):
+    """Each test has a system of its own."""
+
+    def setUp(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.program = self.folder / "invoice-worker"
+        self.program.symlink_to(PROGRAMS / "webhooks-worker")
+        self.port = reserve()
+        for table in ["calls (json)", "effects (id PRIMARY KEY, key, response)", "repairs (id)"]:
+            self.sql(f"CREATE TABLE {table}")
+        self.system = self.enterContext(System.current(None))
+
+    def configure(self, delays="none", concurrency=1, **endpoint):
+        url, events = f"http://127.0.0.1:{self.port}/", "order.created,invoice.requested"
+        endpoint = {"mode": "jobs", "url": url, "secret": SECRET, "events": events} | endpoint
+        lines = ["endpoint:", *(f"  {key}: {value}" for key, value in endpoint.items() if value)]
+        lines += ["retry:", f"  delays: {delays}"]
+        if concurrency != 1:
+            lines += ["worker:", f"  concurrency: {concurrency}"]
+        (self.folder / "invoice-worker.yaml").write_text("\n".join(lines) + "\n")
+
+    def up(self, *arguments, **settings):
+        self.configure(**settings)
+        self.system.settings["CONFIG_DIRECTORY"] = self.folder
+        return self.system.up("--program", self.program, *NO_WORKERS, *arguments)
+
+    @contextlib.contextmanager
+    def handler(self, server):
+        """Ends the server with SIGKILL."""
+        arguments = {
+            "gunicorn": ["-w2", "--timeout=200", "--no-control-socket", f"-b127.0.0.1:{self.port}", "job_handler:wsgi"],
+            "uvicorn": [f"--port={self.port}", "job_handler:api"],
+        }
+        child = subprocess.Popen(
+            [sys.executable, "-B", "-m", server, "--log-level=critical", *arguments[server]],
+            cwd=ROOT / "Tests/Programs/Servers",
+            env=os.environ | {"HANDLER_DATABASE": self.folder / "handler.db", "ENDPOINT_SECRET": SECRET},
+            process_group=0,
+        )
+        try:
+            eventually("the handler responds", lambda: http("GET", f"http://127.0.0.1:{self.port}/"), ignoring=OSError)
+            yield
+        finally:
+            os.killpg(child.pid, signal.SIGKILL)
+            child.wait(TIMEOUT)
+
+    def sql(self, statement, *values):
+        with contextlib.closing(sqlite3.connect(self.folder / "handler.db", timeout=TIMEOUT)) as database, database:
+            return [row[0] for row in database.execute(statement, values)]
+
+    def calls(self, **members):
+        return [call for call in map(json.loads, self.sql("SELECT * FROM calls")) if members.items() <= call.items()]
+
+    def first_call(self, **members):
+        return eventually(f"a call with {members}", lambda: self.calls(**members))[0]
+
+    def job(self, **plan):
+        return self.post("invoice.requested", plan)
+
+    def check(self, job, state="done", attempts=1, detail=""):
+        path = f"/events/{job}/state?service=invoice"
+        eventually(f"{job} has finished", lambda: self.system.get(path)["finished"])
+        [outcome] = self.system.get(path)["services"]
+        self.assertEqual((outcome["state"], outcome["attempt"]), (state, attempts), outcome)
+        if detail:
+            self.assertIn(detail, self.system.orderctl("events", "show", job))
+        numbers = [int(call["headers"]["webhook-attempt"]) for call in self.calls(id=job)]
+        self.assertEqual(numbers, list(range(1, attempts + 1)))
+
+    def count(self, table):
+        return self.system.number("invoice", f"SELECT COUNT(*) FROM {table}")
+
+    def await_receipts(self, count):
+        eventually("the receipts", lambda: self.count("event_receipts"), count)
+
+    def readiness(self):
+        return self.system.request("GET", "/health/ready", service="invoice")
+
+    def state(self, job):
+        return self.system.get(f"/events/{job}/state?service=invoice")["services"][0]["state"]
+
+    def dashboard(self, path="", form=None):
+        """Gets a page, or posts a form."""
+        address, token = self.system.state["dashboard"].split("?token=")
+        headers = {"Authorization": f"Bearer {token}", "Content-Type": "application/x-www-form-urlencoded"}
+        return http("POST" if form else "GET", address + path, form, headers).body
+
+    def findings(self, check):
+        return [each for each in json.loads(self.command("doctor", "--json").stdout) if each["check"] == check]
+
+    def worker_pid(self):
+        [pid] = [each["pid"] for each in self.system.state["processes"] if "invoice" in each["name"]]
+        return pid
