@@ -1,4 +1,4 @@
-"""Prints our jobs per second and Celery's: jobs.py PROGRAM ORDER_SERVICE PROCESSES PORT FOLDER"""
+"""Prints the results of one round: jobs.py rates|burst PROGRAM ORDER_SERVICE PROCESSES PORT FOLDER"""
 
 import contextlib
 import json
@@ -11,9 +11,11 @@ import urllib.request
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
+import pika
 from Peers.trivial_job import task
 
 JOBS, LIMIT = int(os.environ.get("BENCH_JOBS", "3000")), 300
+BURST = 20_000
 ORDER = {"email": "a@shop.example", "items": [{"sku": "1", "quantity": 1, "price": 1}]}
 
 
@@ -47,19 +49,43 @@ def rate(worker: list[str], folder: Path) -> float:
     return (len(times) - 1) / (times[-1] - times[0])
 
 
-def ours(program: str, orders: str, processes: str, port: str, folder: Path) -> float:
-    worker = [program, "--endpoint-mode=jobs", "--endpoint-events=order.created", f"--worker-concurrency={processes}"]
+@contextlib.contextmanager
+def service(program: str, processes: int, port: str, folder: Path) -> Iterator[list[str]]:
+    """Runs the handler, and yields the command of a worker whose queue exists."""
+    worker = [program, "--endpoint-mode=jobs", "--endpoint-events=order.created", "--endpoint-strict=true"]
     worker += [f"--endpoint-url=http://127.0.0.1:{port}/", "--endpoint-secret=whsec_" + "A" * 32]
     worker += [f"--database-url=sqlite:{folder}/worker.db"]
     options = [f"--workers={processes}", f"--bind=127.0.0.1:{port}", "--no-control-socket"]
     with running([sys.executable, "-m", "gunicorn", *options, "trivial_job:wsgi"], folder):
-        # The first start declares the queue.
         with running(worker, folder):
             wait(lambda: "-worker consume" in (folder / "output").read_text(), folder)
-        body, headers = json.dumps(ORDER).encode(), {"Content-Type": "application/json"}
-        for _ in range(JOBS):
-            urllib.request.urlopen(urllib.request.Request(f"{orders}/orders", body, headers), timeout=30).close()
-        return rate(worker, folder)
+        yield worker
+
+
+def place(orders: str, count: int) -> None:
+    body, headers = json.dumps(ORDER).encode(), {"Content-Type": "application/json"}
+    for _ in range(count):
+        urllib.request.urlopen(urllib.request.Request(f"{orders}/orders", body, headers), timeout=30).close()
+
+
+def ours(worker: list[str], orders: str, folder: Path) -> float:
+    place(orders, JOBS)
+    return rate(worker, folder)
+
+
+def delay_behind_burst(worker: list[str], orders: str, folder: Path) -> float:
+    """The milliseconds from the start of a worker until it runs a job that is behind the events of another type."""
+    with pika.BlockingConnection(pika.URLParameters(os.environ["RABBITMQ_URL"])) as connection:
+        channel = connection.channel()
+        for number in range(BURST):
+            channel.basic_publish("", "webhooks", "{}", pika.BasicProperties(message_id=str(number), type="other"))
+        wait(lambda: channel.queue_declare("webhooks", passive=True).method.message_count >= BURST, folder)
+    place(orders, 1)
+    log, start = folder / "jobs", time.monotonic()
+    log.write_text("")
+    with running(worker, folder):
+        wait(lambda: log.read_text().endswith("\n"), folder)
+    return (float(log.read_text()) - start) * 1000
 
 
 def celery(processes: str, folder: Path) -> float:
@@ -70,10 +96,19 @@ def celery(processes: str, folder: Path) -> float:
 
 
 def main() -> None:
-    program, orders, processes, port, parent = sys.argv[1:]
-    with tempfile.TemporaryDirectory(dir=parent) as name:
+    kind, program, orders, processes, port, parent = sys.argv[1:]
+    count = int(processes)
+    with tempfile.TemporaryDirectory(dir=parent) as name, service(program, count, port, Path(name)) as worker:
         folder = Path(name)
-        print(json.dumps({"ours": ours(program, orders, processes, port, folder), "celery": celery(processes, folder)}))
+        default = [*worker, f"--worker-concurrency={count}"]
+        if kind == "burst":
+            commands = {"default": default, "tuned": [*default, "--endpoint-prefetch=32"]}
+            results = {side: delay_behind_burst(command, orders, folder) for side, command in commands.items()}
+        else:
+            tuned = [*worker, f"--worker-concurrency={2 * count}", f"--endpoint-prefetch={4 * count}"]
+            results = {"default": ours(default, orders, folder), "tuned": ours(tuned, orders, folder)}
+            results["celery"] = celery(processes, folder)
+    print(json.dumps(results))
 
 
 main()

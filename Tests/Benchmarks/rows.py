@@ -58,7 +58,12 @@ ROWS = [
         for workers in (1, 3)
         for share, goal in ((10, 0.8), (30, 0.6))
     ),
-    *(Row(f"jobs.{count}", f"Python jobs, gunicorn -w {count}", "/s", f"Celery -c {count}", 1) for count in (1, 4)),
+    *(
+        Row(f"jobs.{count}.{name}", f"Python jobs, gunicorn -w {count}, {name}", "/s", f"Celery -c {count}", target)
+        for count in (1, 4)
+        for name, target in [("default", None), ("tuned", 0.75)]
+    ),
+    Row("jobs.burst.ms", "a job behind 20,000 other events, prefetch 32", "ms", "the default prefetch", 0.1, False),
     Row("reserved", "orders until all effects, with order.reserved", "/s", "without it", 0.75),
     Row("http", "POST /orders, durable, 32 connections", "/s", FASTAPI, None),
     Row("http.tuned", "the same", "/s", FASTAPI + ", tuned", None),
