@@ -40,7 +40,7 @@ struct OutcomeConsumer: Sendable {
     }
 
     func handlers(_ types: EventTypes, _ databaseGuard: DatabaseGuard) -> [EventHandler] {
-        let external = ExternalEvents(database, outbox: outbox, journeys: journeys)
+        let external = ExternalEvents(database, outbox: outbox, journeys: journeys, types: types)
         let limit = OutcomeBatchLimit(for: database.location)
         let outcomes = BatchedWrite<OutcomeBatch, HandlerResult>(
             inBackgroundOf: database,

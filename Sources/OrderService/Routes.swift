@@ -23,9 +23,10 @@ extension Router where Context == ServiceRequestContext {
         )
         orders.add(to: router, keys: keys)
         OrderStateRoute(database: database, countsPayments: orders.eventTypes.countsPayments).add(to: router)
-        let external = ExternalEvents(database, outbox: outbox, journeys: orders.journeys)
+        let external = ExternalEvents(database, outbox: outbox, journeys: orders.journeys, types: orders.eventTypes)
         ExternalEventRoutes(
             events: external,
+            database: database,
             types: orders.eventTypes,
             bodyTimeout: orders.bodyTimeout,
             metrics: metrics

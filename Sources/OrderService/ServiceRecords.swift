@@ -10,18 +10,66 @@ enum ServiceRecords {
         sql: "CREATE TABLE services (name TEXT PRIMARY KEY, record TEXT, at_ms BIGINT NOT NULL) WITHOUT ROWID"
     )
 
-    static func store(_ record: ServiceRecord?, of service: String, in tx: Transaction) throws {
-        guard (1...255).contains(service.utf8.count), service.singleLine() == service else { return }
-        var writer: JSONWriter = JSONWriter()
-        record?.writeJSON(to: &writer)
-        let json: String? = record.map { _ in String(decoding: writer.bytes, as: UTF8.self) }
+    /// Old and new workers announce in turn during a deploy, so a type stays accepted until this much of them has lacked it.
+    private static let acceptanceTime: Duration = .seconds(300)
+    /// For this long, `doctor` can still report the events of a removed type.
+    private static let memoryTime: Duration = .seconds(86_400)
+    private static let maxTypes: Int = 2_000
+
+    /// Keeps the newest announcement, with the types of the earlier ones. Call it under the exclusive lock.
+    static func store(_ announcement: ServiceRecord, of service: String, in tx: Transaction) throws {
+        guard isValidName(service) else { return }
+        let select: SQLStatement = "SELECT record, at_ms FROM services WHERE name = \(service)"
+        let row = try tx.queryOne(sql: select, as: (String?, Timestamp).self)
+        let stored: ServiceRecord? = row?.0.flatMap(record(in:))
+        let time = min(announcement.announcedAt, .now)
+        let newest = max(time, row?.1 ?? time)
+        guard var record = row.map({ time > $0.1 }) ?? true ? announcement : stored else { return }
+        var types: [String: Timestamp] = stored?.announcedTypes ?? [:]
+        for type in announcement.awaited where announcement.isJobsMode { types[type] = max(time, types[type] ?? time) }
+        let kept = types.filter { newest <= $0.value + memoryTime }.sorted { $0.value > $1.value }.prefix(maxTypes)
+        record.announcedTypes = Dictionary(uniqueKeysWithValues: kept.map { ($0.key, $0.value) })
+        record.announcedAt = newest
+        var writer = JSONWriter()
+        record.writeJSON(to: &writer)
+        try save(String(decoding: writer.bytes, as: UTF8.self), of: service, at: newest, in: tx)
+    }
+
+    static func retire(_ service: String, in tx: Transaction) throws {
+        if isValidName(service) { try save(nil, of: service, at: .now, in: tx) }
+    }
+
+    private static func isValidName(_ service: String) -> Bool {
+        (1...255).contains(service.utf8.count) && service.singleLine() == service
+    }
+
+    private static func save(_ json: String?, of service: String, at time: Timestamp, in tx: Transaction) throws {
         try tx.enqueue(
             sql: """
-                INSERT INTO services (name, record, at_ms) VALUES (\(service), \(json), \(min(record?.announcedAt ?? .now, .now)))
+                INSERT INTO services (name, record, at_ms) VALUES (\(service), \(json), \(time))
                 ON CONFLICT (name) DO UPDATE SET record = excluded.record, at_ms = excluded.at_ms
-                WHERE excluded.at_ms > services.at_ms OR excluded.record IS NULL
                 """
         )
+    }
+
+    static func record(in json: String) -> ServiceRecord? { ServiceRecord(try? JSONValue(Array(json.utf8))) }
+
+    /// The records of the services that are not retired, by name.
+    static func current(in tx: Transaction) throws -> [String: ServiceRecord] {
+        try all(in: tx).reduce(into: [:]) { $0[$1.0] = $1.1.flatMap(record(in:)) }
+    }
+
+    /// The types that clients may post because an HTTP service handles them. Any worker's login can announce, so this leaves
+    /// out those that would let a client forge an order's event or a timer.
+    static func announcedTypes(in records: [String: ServiceRecord]) -> Set<String> {
+        let announced: [String] = records.values.flatMap { record in
+            record.announcedTypes.filter { record.announcedAt < $0.value + acceptanceTime }.keys
+        }
+        let timers: [String] = records.flatMap { service, record -> [String] in
+            guard !record.isJobsMode else { return [EndpointMode.timerType(of: service)] }
+            return record.types.filter { $0.hasPrefix("\(service).") }
+        }
+        return Set(announced.filter(ServiceRecord.isAnnounceable)).subtracting(timers)
     }
 
     /// The name of each service, and its record in JSON unless it is retired.
@@ -33,11 +81,8 @@ enum ServiceRecords {
     }
 
     /// Whether this is the type of the timers of a service whose `endpoint.mode` is `jobs`.
-    static func isTimerType(_ type: String, in tx: Transaction) throws -> Bool {
-        guard type.hasSuffix(EndpointMode.timerSuffix),
-            let json = try all(in: tx).first(where: { EndpointMode.timerType(of: $0.0) == type })?.1
-        else { return false }
-        return try ServiceRecord(JSONValue(Array(json.utf8)))?.isJobsMode == true
+    static func isTimerType(_ type: String, in records: [String: ServiceRecord]) -> Bool {
+        records.contains { $1.isJobsMode && EndpointMode.timerType(of: $0) == type }
     }
 
     static func addRoutes(to router: Router<ServiceRequestContext>, database: Database) {
@@ -52,7 +97,7 @@ enum ServiceRecords {
         }
         router.delete("/services/{service}") { _, context in
             let service: String = try context.pathParameter("service")
-            try await database.write(timeout: .seconds(10)) { try store(nil, of: service, in: $0) }
+            try await database.write(timeout: .seconds(10)) { try retire(service, in: $0) }
             return Response(status: .noContent)
         }
     }

@@ -291,7 +291,7 @@ paths:
   /events:
     post:
       operationId: postEvent
-      summary: Stores an event of a type in `event.types`, and publishes it. Needs the scope `events:write`.
+      summary: Stores an event of a type that `/event-types` lists as accepted, and publishes it. Needs the scope `events:write`.
       description: >-
         A request with the header `ce-specversion` is a CloudEvent in binary mode: its body is `data`, and its other
         members are headers, such as `ce-type` and `ce-reference`.
@@ -408,7 +408,7 @@ paths:
       security: [{ key: [] }]
       summary: Shows the results of a posted event, without its data. Always requires a key with the scope `events:write`.
       description: >-
-        It responds only for the types that clients may post. A worker that crashes can lose a result, so poll with a timeout.
+        It responds only for posted events and listed types. A worker that crashes can lose a result, so poll with a timeout.
         After `orderctl` or the dashboard has replayed a dead letter, its state is `pending` until the job reports again.
       parameters:
         - { name: id, in: path, required: true, schema: { type: string } }
@@ -526,13 +526,21 @@ paths:
     get:
       operationId: listEventTypes
       security: [{ key: [] }]
-      summary: Shows the setting `event.types`, without built-in types. Always requires a key with the scope `admin`.
+      summary: Shows which types can be posted. Always requires a key with the scope `admin`.
       responses:
         '200':
           description: The types.
           content:
             application/json:
-              schema: { type: object, required: [listed], properties: { listed: { type: array, items: { type: string } } } }
+              schema:
+                type: object
+                required: [listed]
+                properties:
+                  listed: { type: array, items: { type: string }, description: 'The setting `event.types`, without built-in types.' }
+                  accepted:
+                    description: The listed types that clients can post, and those of HTTP services. Missing while the database is unavailable.
+                    type: array
+                    items: { type: string }
         '401': { $ref: '#/components/responses/Unauthorized' }
         '403': { $ref: '#/components/responses/Problem' }
         '429': { $ref: '#/components/responses/TryLater' }

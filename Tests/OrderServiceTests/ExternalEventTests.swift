@@ -108,7 +108,12 @@ struct ExternalEventTests {
                 rig.send(.get, "/events", headers: headers), rig.send(.get, "/event-types", headers: headers),
             ]
             #expect(responses.map(\.status) == statuses, "\(key)")
-            if key == "admin" { #expect(responses[2].body == #"{"listed":["order.reserved","payment.completed"]}"#) }
+            if key == "admin" {
+                #expect(
+                    responses[2].body
+                        == #"{"listed":["order.reserved","payment.completed"],"accepted":["payment.completed"]}"#
+                )
+            }
         }
     }
 

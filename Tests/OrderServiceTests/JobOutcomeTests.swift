@@ -108,7 +108,10 @@ struct JobOutcomeTests {
             let record = types.map {
                 ServiceRecord(version: "1", types: $0, awaited: [], hasTimers: false, hasErasure: false)
             }
-            try await rig.database.write { try ServiceRecords.store(record, of: service, in: $0) }
+            try await rig.database.write { tx in
+                guard let record else { return try ServiceRecords.retire(service, in: tx) }
+                try ServiceRecords.store(record, of: service, in: tx)
+            }
         }
         let posted = try await send(
             rig,

@@ -34,7 +34,8 @@ extension OrderRig {
             properties: event.message(exchange: "").properties,
             body: event.body
         )
-        return try await ExternalEvents(database, outbox: outbox, journeys: journeys).keep(EventEnvelope(delivery))
+        return try await ExternalEvents(database, outbox: outbox, journeys: journeys, types: eventTypes)
+            .keep(EventEnvelope(delivery))
     }
 
     /// Records inventory's result for each order, as one message.

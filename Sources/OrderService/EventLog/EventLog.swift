@@ -1,7 +1,8 @@
+import Hummingbird
 import OrderEvents
 import ServiceKit
 
-/// The events of the orders, `inventory.rejected`, and the events of the types that `event.types` lists.
+/// The events of the orders, `inventory.rejected`, the posted events, and those of the types that `event.types` lists.
 struct EventLog: Sendable {
     struct Query: Sendable {
         /// Only events after this one in the order of the result.
@@ -53,6 +54,20 @@ struct EventLog: Sendable {
             try tx.queryOne(sql: "\(sql: Self.select(withData: true)) WHERE id IN (\(id), LOWER(\(id)))")
                 .map { try Entry(row: $0) }
         }
+    }
+
+    /// An event that a key with the scope `events:write` may see: a posted one, or one of a listed type.
+    func postedEvent(_ id: String, _ types: EventTypes) async throws -> Entry {
+        if let entry = try await event(id) {
+            if types.external.contains(entry.event.type) { return entry }
+            if try await database.read({ try Self.isPosted(id, in: $0) }) { return entry }
+        }
+        throw HTTPProblem(.notFound, "There is no posted event with this id.")
+    }
+
+    /// Whether a client has posted the event, whatever has become of its type.
+    static func isPosted(_ id: String, in tx: Transaction) throws -> Bool {
+        try tx.queryOne(sql: "SELECT 1 FROM event_keys WHERE event_id = LOWER(\(id))") != nil
     }
 
     private static func select(withData: Bool) -> SQLStatement {

@@ -9,7 +9,6 @@ struct EventRequest: Sendable {
     /// `GET /events` embeds a body at the fourth level, and ``JSONValue`` reads 32 levels.
     static let maxDepth: Int = 28
     static let dataRule: String = "must be a JSON object, nested at most \(maxDepth) levels deep"
-    private static let typeRule: String = "must be listed in the order service's setting event.types"
 
     let type: String
     /// Empty if there is none.
@@ -26,11 +25,12 @@ struct EventRequest: Sendable {
     let keyName: String
     var traceParent: String?
 
-    init(_ request: Request, body: [UInt8], types: EventTypes) throws(HTTPProblem) {
+    /// - Parameter refusal: Returns why a type is not accepted.
+    init(_ request: Request, body: [UInt8], refusal: (_ type: String) -> String?) throws(HTTPProblem) {
         let isBinary: Bool = request.isBinaryCloudEvent
         var reader = try isBinary ? FieldReader(Self.members(of: request, body: body)) : FieldReader(requestBody: body)
-        let type: String? = reader.value("type", isRequired: true, Self.typeRule) { $0.string }
-        if let type, !types.external.contains(type) { reader.reject("type", Self.refusal(ofType: type)) }
+        let type: String? = reader.value("type", isRequired: true, EventTypes.rule) { $0.string }
+        if let reason = type.flatMap(refusal) { reader.reject("type", reason) }
         let subject: String? = reader.value("subject", "must be a string") { $0.string }
         if subject?.singleLine(limit: 255) != subject {
             reader.reject("subject", "must be one line of at most 255 bytes")
@@ -66,18 +66,6 @@ struct EventRequest: Sendable {
         self.subject = StoredEvent.normalized(subject: subject ?? "")
         self.data = data ?? .object(JSONObject())
         key = Hex.text(Digest.sha256(JSONValue.array(keyParts.map { .string($0) }).bytes))
-    }
-
-    private static func refusal(ofType type: String) -> String {
-        if OrderEvents.builtInTypes.contains(type) || [Order.Reserved.eventType, OutcomeBatch.eventType].contains(type)
-        {
-            return
-                "\(typeRule); built-in types cannot be posted, so use the routes below /orders, or a type of your own"
-        }
-        return
-            "\(typeRule); add it there, or to EVENT_TYPES, and restart. `orderctl up` adds the types that its workers "
-            + "handle, except those that begin with the name of their service, which it takes for timers "
-            + "unless its endpoint.mode is jobs"
     }
 
     /// An event in binary mode as the members of the structured mode.

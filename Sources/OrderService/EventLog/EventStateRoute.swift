@@ -30,9 +30,7 @@ struct EventStateRoute: Sendable {
             let service: String? = query.text("service")
             try query.finish()
             let id: String = (try? context.pathParameter("id")) ?? ""
-            guard let event = try await log.event(id)?.event, types.external.contains(event.type) else {
-                throw HTTPProblem(.notFound, "There is no posted event with this id.")
-            }
+            let event: StoredEvent = try await log.postedEvent(id, types).event
             let results: [Result] = try await log.database.read(timeout: .seconds(10)) {
                 try Self.results(of: event, at: service, in: $0)
             }
@@ -64,8 +62,8 @@ struct EventStateRoute: Sendable {
                 if !Result(service: service, last: last[service]).isFinished { services.remove(service) }
                 continue
             }
-            guard let record = ServiceRecord(try? JSONValue(Array(text.utf8))) else { continue }
-            if record.types.contains(event.type) || record.types.contains("*") {
+            guard let record = ServiceRecords.record(in: text) else { continue }
+            if record.handles(event.type) {
                 services.insert(service)
             } else if last[service]?.state == .skipped {
                 // A filter also skips the types that its service does not handle.

@@ -3,6 +3,8 @@ import ServiceKit
 
 /// The setting `event.types`: the types that the log keeps besides the built-in ones.
 struct EventTypes: Sendable {
+    static let rule: String = "must be listed in the order service's setting event.types"
+
     let listed: [String]
 
     /// Listing a built-in type has no effect, so that a list can name all types that the workers handle.
@@ -25,8 +27,36 @@ struct EventTypes: Sendable {
     var countsPayments: Bool { listed.contains(PaymentEvent.completed) }
     var publishesReservations: Bool { listed.contains(Order.Reserved.eventType) }
 
-    /// The types that clients can post and workers can publish.
+    /// The listed types that clients can post and workers can publish.
     var external: [String] { listed.filter { $0 != Order.Reserved.eventType } }
+
+    /// All types that clients can post.
+    func accepted(_ records: [String: ServiceRecord]) -> Set<String> {
+        ServiceRecords.announcedTypes(in: records).union(external)
+            .filter { !ServiceRecords.isTimerType($0, in: records) }
+    }
+
+    /// Why clients cannot post a type; nil if they can.
+    func refusal(of type: String, _ records: [String: ServiceRecord]) -> String? {
+        if ServiceRecords.isTimerType(type, in: records) { return "is reserved for the timers of a service" }
+        if external.contains(type) || ServiceRecords.announcedTypes(in: records).contains(type) { return nil }
+        if !ServiceRecord.isAnnounceable(type), !PaymentEvent.types.contains(type) {
+            return
+                "\(Self.rule); built-in types cannot be posted, so use the routes below /orders, or a type of your own"
+        }
+        if ServiceRecord.isAnnounceable(type), records.values.contains(where: \.isJobsMode) {
+            return
+                "must be in endpoint.events of an HTTP service; add it there, and restart that service's worker. For "
+                + "any other service, it \(Self.rule)"
+        }
+        return
+            "\(Self.rule); add it there, or to EVENT_TYPES, and restart. `orderctl up` adds the types that its workers "
+            + "handle, except those that begin with the name of their service, which it takes for timers "
+            + "unless its endpoint.mode is jobs"
+    }
+
+    /// Whether ``refusal(of:_:)`` needs the records to accept the type.
+    func needsRecords(for type: String) -> Bool { !external.contains(type) || type.hasSuffix(EndpointMode.timerSuffix) }
 
     func isLogged(_ type: String) -> Bool { listed.contains(type) || OrderEvents.builtInTypes.contains(type) }
 }

@@ -7,13 +7,21 @@ import Tracing
 /// The routes for other systems, such as a payment provider: post an event, and list the types.
 struct ExternalEventRoutes: Sendable {
     let events: ExternalEvents
+    let database: Database
     let types: EventTypes
     let bodyTimeout: Duration
 
     private let accepted: Counter
 
-    init(events: ExternalEvents, types: EventTypes, bodyTimeout: Duration, metrics: PrometheusRegistry) {
+    init(
+        events: ExternalEvents,
+        database: Database,
+        types: EventTypes,
+        bodyTimeout: Duration,
+        metrics: PrometheusRegistry
+    ) {
         self.events = events
+        self.database = database
         self.types = types
         self.bodyTimeout = bodyTimeout
         accepted = metrics.counter("events_accepted_total", help: "Events accepted with POST /events.")
@@ -30,12 +38,17 @@ struct ExternalEventRoutes: Sendable {
                 .withJSONBody(timeout: bodyTimeout) { try await post(request, body: $0) }
         }
         router.get("/event-types") { _, _ in
-            Response.json { $0.member("listed", JSONValue.array(types.listed.map { .string($0) })) }
+            // The setting is known also while the database is unavailable.
+            let accepted: [String]? = await records().map { types.accepted($0).sorted() }
+            return Response.json { json in
+                json.member("listed", JSONValue.array(types.listed.map { .string($0) }))
+                json.member("accepted", accepted.map { JSONValue.array($0.map { .string($0) }) })
+            }
         }
     }
 
     private func post(_ request: Request, body: [UInt8]) async throws -> Response {
-        let posted = try EventRequest(request, body: body, types: types)
+        let posted = try await read(request, body: body)
         let result = try await OTLPTracer.withSpan("create \(posted.type)", ofKind: .producer) { _ in
             var traced = posted
             traced.traceParent = request.traceParent
@@ -51,9 +64,21 @@ struct ExternalEventRoutes: Sendable {
             return response
         case .keyTaken: throw HTTPProblem.invalid(posted.keyName, "was already used for a different event")
         case .unresolved(let reason): throw HTTPProblem.invalid("reference", reason)
-        case .timerType: throw HTTPProblem.invalid("type", "is reserved for the timers of a service")
+        case .refusedType(let reason): throw HTTPProblem.invalid("type", reason)
         case .outboxFull: throw HTTPProblem.outboxFull("The event was not accepted.")
         }
+    }
+
+    /// The type of a valid request is checked later, because a repeat succeeds also after its type is gone.
+    private func read(_ request: Request, body: [UInt8]) async throws -> EventRequest {
+        if let posted = try? EventRequest(request, body: body, refusal: { _ in nil }) { return posted }
+        // The error then lists the type among the invalid fields.
+        let records: [String: ServiceRecord]? = await records()
+        return try EventRequest(request, body: body) { type in records.flatMap { types.refusal(of: type, $0) } }
+    }
+
+    private func records() async -> [String: ServiceRecord]? {
+        try? await database.read(timeout: .seconds(1)) { try ServiceRecords.current(in: $0) }
     }
 
     private func created(_ event: StoredEvent) -> Response {

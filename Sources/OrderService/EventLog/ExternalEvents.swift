@@ -1,7 +1,7 @@
 import OrderEvents
 import ServiceKit
 
-/// Stores the events of the types in `event.types`: those that clients post, and those that workers publish.
+/// Stores the events that clients post, and those of the types in `event.types` that workers publish.
 ///
 /// Both kinds are written under the service's exclusive lock, as cancellations are, which makes `unless` exact.
 struct ExternalEvents: Sendable {
@@ -14,8 +14,8 @@ struct ExternalEvents: Sendable {
         case keyTaken
         /// The reference does not identify one order, for this reason. Nothing was stored.
         case unresolved(String)
-        /// Only a service's timers have this type. Nothing was stored.
-        case timerType
+        /// The type is not accepted, for this reason. Nothing was stored.
+        case refusedType(String)
         /// The outbox is full. Nothing was stored.
         case outboxFull
     }
@@ -29,9 +29,9 @@ struct ExternalEvents: Sendable {
     private let posts: BatchedWrite<Post, Result>
     private let deliveries: BatchedWrite<StoredEvent, HandlerResult>
 
-    init(_ database: Database, outbox: Outbox, journeys: JourneyStore) {
+    init(_ database: Database, outbox: Outbox, journeys: JourneyStore, types: EventTypes) {
         self.outbox = outbox
-        posts = BatchedWrite(database, size: { $0.bytes.count }) { try Self.post($0, outbox, journeys, in: $1) }
+        posts = BatchedWrite(database, size: { $0.bytes.count }) { try Self.post($0, types, outbox, journeys, in: $1) }
         deliveries = BatchedWrite(database, size: { $0.body.count }) { try Self.keep($0, journeys, in: $1) }
     }
 
@@ -49,6 +49,7 @@ struct ExternalEvents: Sendable {
 
     private static func post(
         _ posts: [Post],
+        _ types: EventTypes,
         _ outbox: Outbox,
         _ journeys: JourneyStore,
         in tx: Transaction
@@ -59,12 +60,14 @@ struct ExternalEvents: Sendable {
             """
         var keyed: [ExactText: (StoredEvent, isErased: Bool)] = try tx.query(sql: select)
             .keyed(by: "key") { (try StoredEvent(row: $0), try $0.integer("is_erased") != 0) }
+        let needsRecords = posts.contains { types.needsRecords(for: $0.request.type) }
+        let records: [String: ServiceRecord] = try needsRecords ? ServiceRecords.current(in: tx) : [:]
         var accepted: [StoredEvent] = []
         let results: [Result] = try posts.map { request, bytes, hasPlace in
             if let (earlier, isErased) = keyed[request.key] {
                 return try request.isRepeat(of: earlier, isErased: isErased, in: tx) ? .replayed(earlier) : .keyTaken
             }
-            if try ServiceRecords.isTimerType(request.type, in: tx) { return .timerType }
+            if let reason = types.refusal(of: request.type, records) { return .refusedType(reason) }
             var subject: String = request.subject
             if let reference = request.reference {
                 let ids: [String] = try orders(with: reference, in: tx)

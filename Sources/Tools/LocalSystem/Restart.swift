@@ -75,7 +75,7 @@ package final class Restart: Sendable {
         return later.isEmpty ? "" : " Not restarted: \(later.joined(separator: ", "))."
     }
 
-    /// Names the services that now wait for a type of event that the order service does not list.
+    /// Names the services that now wait for a type of event that the order service does not accept.
     package func warnings() async -> [Finding] {
         // The restart has just read this folder, so this fails only if `up` has stopped, and then no service waits.
         guard let location = try? SystemLocation.find(directory: directory.string) else { return [] }

@@ -68,7 +68,7 @@ package struct Scaling {
             }
     }
 
-    /// Names the requested services that wait for a type of event that the order service does not list.
+    /// Names the requested services that wait for a type of event that the order service does not accept.
     package func warnings() async -> [Finding] {
         let services = requests.filter { $0.count > 0 }.map(\.service)
         guard !services.isEmpty, let location = try? SystemLocation.find(directory: directory.string) else { return [] }

@@ -11,7 +11,8 @@ package struct Subscriptions: Sendable {
 
     let service: String
     let handled: [String]
-    /// Those that the order service's setting `event.types` must list.
+    let isJobsMode: Bool
+    /// Those that the order service must accept. Unless the mode is `jobs`, its setting `event.types` must list them.
     package let awaited: [String]
 
     /// The types that begin with the service's name are its own, such as those of its timers. In the mode `jobs`,
@@ -19,6 +20,7 @@ package struct Subscriptions: Sendable {
     package init(service: String, handled: [String], optional: Set<String>, isJobsMode: Bool = false) {
         self.service = service
         self.handled = handled.sorted()
+        self.isJobsMode = isJobsMode
         awaited = self.handled.filter { type in
             let isOwn = isJobsMode ? type == EndpointMode.timerType(of: service) : type.hasPrefix("\(service).")
             return !OrderEvents.builtInTypes.contains(type) && type != EventHandler.anyType && !optional.contains(type)
@@ -46,6 +48,7 @@ package struct Subscriptions: Sendable {
                 json.member("handled", JSONValue.array(handled.map { .string($0) }))
                 json.member("awaited", JSONValue.array(awaited.map { .string($0) }))
                 json.member("since", JSONValue.object(JSONObject(members: rows.map { ($0, .string($1.text)) })))
+                if isJobsMode { json.member("is_jobs_mode", true) }
                 json.member("permits_repeats", permitsRepeats)
                 json.member("has_filter", hasFilter)
                 json.member("without_receipts", JSONValue.array(withoutReceipts.map { .string($0) }))

@@ -7,13 +7,23 @@ package struct ServiceRecord: Hashable, Sendable, JSONWritable {
     /// The version of the libraries with which the worker was built.
     package var version: String
     package var types: [String]
-    /// Those that the order service's setting `event.types` must list.
+    /// Those that the order service must accept.
     package var awaited: [String]
     package var hasTimers: Bool
     package var hasErasure: Bool
     /// Whether its `endpoint.mode` is `jobs`.
     package var isJobsMode: Bool = false
     package var announcedAt: Timestamp = .now
+    /// When a worker in the mode `jobs` last announced each awaited type. Only the order service sets it.
+    package var announcedTypes: [String: Timestamp] = [:]
+
+    /// Whether an announcement is enough to let clients post this type. The others have a meaning for the order service.
+    package static func isAnnounceable(_ type: String) -> Bool {
+        !OrderEvents.builtInTypes.contains(type) && !PaymentEvent.types.contains(type)
+            && ![Order.Reserved.eventType, OutcomeBatch.eventType].contains(type)
+    }
+
+    package func handles(_ type: String) -> Bool { types.contains(type) || types.contains(EventHandler.anyType) }
 
     package func writeJSON(to writer: inout JSONWriter) {
         writer.object { json in
@@ -24,6 +34,9 @@ package struct ServiceRecord: Hashable, Sendable, JSONWritable {
             json.member("has_erasure", hasErasure)
             if isJobsMode { json.member("is_jobs_mode", true) }
             json.member("announced_at", announcedAt)
+            guard !announcedTypes.isEmpty else { return }
+            let times = JSONObject(members: announcedTypes.sorted(by: <).map { ($0.key, .string($0.value.text)) })
+            json.member("announced_types", JSONValue.object(times))
         }
     }
 }
@@ -45,5 +58,10 @@ extension ServiceRecord {
             isJobsMode: fields["is_jobs_mode"] == .bool(true),
             announcedAt: time
         )
+        // A record of 1.10.0 has only the types of its own announcement.
+        for type in awaited where isJobsMode { announcedTypes[type] = time }
+        for (type, value) in fields["announced_types"]?.object?.members ?? [] {
+            announcedTypes[type] = value.string.flatMap { Timestamp($0) }
+        }
     }
 }

@@ -4,8 +4,10 @@ import ServiceKit
 
 /// A response to `GET /event-types`. A member is nil if the program does not report it, as in earlier releases.
 struct EventTypesReport: Decodable, Sendable {
-    /// The order service's setting `event.types`. Only workers have the other members.
+    /// The order service's setting `event.types`, and all types that clients can post. Only workers have the other members.
     var listed: [String]?
+    var accepted: [String]?
+    var isJobsMode: Bool?
     var awaited: [String]?
     var since: [String: Timestamp]?
     var permitsRepeats: Bool?

@@ -4,10 +4,20 @@ import RabbitMQ
 import ServiceKit
 
 extension AwaitedTypes {
-    /// Names each of these services whose workers wait for a type that the order service does not list.
+    /// Names each of these services whose workers wait for a type that the order service does not accept. It waits up to 10 s
+    /// for the announcement of a new worker.
     package func findings(for services: [String]) async -> [Finding] {
-        await findings(for: services, records: [:], consumers: [])
+        let deadline: ContinuousClock.Instant = .now + .seconds(10)
+        while true {
+            let findings: [Finding] = await findings(for: services, records: [:], consumers: [])
+            guard findings.contains(where: { $0.remedy == Self.remedyForAnnouncement }), .now < deadline,
+                (try? await Task.sleep(for: .milliseconds(200))) != nil
+            else { return findings }
+        }
     }
+
+    private static let remedyForAnnouncement: String =
+        "orderctl doctor  # after the worker and the order service have connected to the broker"
 
     /// - Parameter consumers: They add the workers of earlier releases whose admin address is unknown.
     func findings(
@@ -16,23 +26,41 @@ extension AwaitedTypes {
         consumers: [BrokerFacts.Consumer]
     ) async -> [Finding] {
         var awaited: [String: Set<String>] = records.mapValues { Set($0.awaited) }
+        var httpServices = Set(records.filter(\.value.isJobsMode).keys)
         for consumer in consumers { awaited[consumer.queue, default: []].formUnion(consumer.awaitedTypes) }
         for service in services {
             for address in client.addresses(of: service) {
-                awaited[service, default: []].formUnion(await ofWorker(at: address) ?? [])
+                for report in await reports(at: address) ?? [] {
+                    awaited[service, default: []].formUnion(report.awaited ?? [])
+                    if report.isJobsMode == true { httpServices.insert(service) }
+                }
             }
         }
         awaited = awaited.mapValues { $0.filter(Self.isListable) }.filter { !$0.value.isEmpty }
         guard !awaited.isEmpty else { return [] }
-        let listed: [String]
+        let report: EventTypesReport
         do {
-            listed = try await client.eventTypes(of: OrderEvents.orderService, timeout: .seconds(5)).listed ?? []
+            report = try await client.eventTypes(of: OrderEvents.orderService, timeout: .seconds(5))
         } catch {
             // Another check reports an order service that does not respond.
             guard error.cause != .unavailable else { return [] }
             let detail = "not compared with the workers' types: \(error)"
             return [.warning("event.types", detail, "export ORDER_SERVICE_KEY=…  # a key with the scope admin")]
         }
+        var findings: [Finding] = []
+        // An order service before 1.11.0 accepts only the listed types.
+        for service in httpServices.sorted() where report.accepted != nil {
+            let announced: Set<String> = awaited[service, default: []].filter(ServiceRecord.isAnnounceable)
+            awaited[service]?.subtract(announced)
+            let missing: [String] = announced.subtracting((report.accepted ?? []) + (report.listed ?? [])).sorted()
+            guard !missing.isEmpty else { continue }
+            let detail = "waits for \(missing.joined(separator: ", ")), which the order service does not accept yet"
+            findings.append(.warning(service, detail, Self.remedyForAnnouncement))
+        }
+        return findings + unlisted(awaited, listed: report.listed ?? [])
+    }
+
+    private func unlisted(_ awaited: [String: Set<String>], listed: [String]) -> [Finding] {
         let all = awaited.values.reduce(Set(listed)) { $0.union($1) }.sorted().joined(separator: ",")
         let remedy: String = remedy(listing: all)
         return awaited.sorted { $0.key < $1.key }

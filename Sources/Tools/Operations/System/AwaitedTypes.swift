@@ -17,10 +17,14 @@ package struct AwaitedTypes: Sendable {
 
     /// The types of the worker with this admin address; nil if it does not respond. Earlier releases report none.
     package func ofWorker(at address: String) async -> [String]? {
+        await reports(at: address)?.flatMap { $0.awaited ?? [] }.filter(Self.isListable)
+    }
+
+    func reports(at address: String) async -> [EventTypesReport]? {
         guard let workers = try? await client.eventTypes(of: "a worker", behind: [address], timeout: .seconds(5)) else {
             return []
         }
-        return workers.isEmpty ? nil : workers.flatMap { $0.report.awaited ?? [] }.filter(Self.isListable)
+        return workers.isEmpty ? nil : workers.map(\.report)
     }
 
     /// Workers can exchange events with other names, but an order service with such a setting does not start.

@@ -23,7 +23,9 @@ package struct UnhandledTypes: Sendable {
         let usedByOrderService: [String] = PaymentEvent.types + [Order.Reserved.eventType]
         var handled = Set(usedByOrderService + known.records.values.flatMap(\.types))
         var posted: [String] = []
-        for type in listed where !handled.contains(type) && !handled.contains(HandledTypes.wildcard) {
+        // An HTTP service's type is still accepted for some minutes after it was removed.
+        for type in Set(listed + known.records.values.flatMap(\.announcedTypes.keys)).sorted()
+        where !handled.contains(type) && !handled.contains(HandledTypes.wildcard) {
             if await wasPosted(type) { posted.append(type) }
         }
         guard !posted.isEmpty, await hasRecordOfEachSubscriber(known) else { return [] }

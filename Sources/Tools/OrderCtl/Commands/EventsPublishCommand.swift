@@ -7,7 +7,8 @@ struct EventsPublishCommand: AsyncParsableCommand {
     static let configuration: CommandConfiguration = CommandConfiguration(
         commandName: "publish",
         abstract: "Stores an event and publishes it to all services.",
-        discussion: "The order service's setting event.types must list the type."
+        discussion:
+            "The type must be in endpoint.events of an HTTP service, or in the order service's setting event.types."
     )
 
     @Argument(help: "The type, such as payment.completed.", transform: textArgument) var type: String
