@@ -10,6 +10,7 @@ import ServiceLifecycle
 ///
 ///     POST /orders ──▶ OrderRoutes ──▶ OrderStore ──▶ Outbox ──▶ orders.events
 ///     POST /events ──▶ ExternalEventRoutes ──▶ ExternalEvents ──▶ Outbox ──▶ orders.events
+///                                                    └──▶ DelayedEvents ──▶ DelayedEventRelay ──▶ Outbox
 ///     GET /orders/{id} ◀── JourneyStore ◀── OutcomeConsumer ◀── orders.outcomes ◀── workers
 @main
 enum OrderService {
@@ -116,6 +117,14 @@ enum OrderService {
                 database,
                 tables: [OrderSchema.expiringOrders],
                 period: settings.dataRetention,
+                metrics: context.metrics,
+                logger: logger
+            ),
+            DelayedEventRelay(
+                database: database,
+                outbox: outbox,
+                outboxLimit: settings.outboxLimit,
+                journeys: journeys,
                 metrics: context.metrics,
                 logger: logger
             ),

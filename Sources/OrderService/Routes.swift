@@ -34,6 +34,7 @@ extension Router where Context == ServiceRequestContext {
         .add(to: router)
         EventRoutes(log: EventLog(database: database), types: orders.eventTypes).add(to: router)
         EventStateRoute(log: EventLog(database: database), types: orders.eventTypes).add(to: router)
+        DelayedEventRoutes(log: EventLog(database: database), types: orders.eventTypes).add(to: router)
         JobRoutes(database: database).add(to: router)
         ErasureRoutes(database: database).add(to: router)
         ServiceRecords.addRoutes(to: router, database: database)
@@ -60,10 +61,11 @@ extension RouteAccess {
         case _ where route.hasPrefix("/orders"): .scope(method == .get ? .readOrders : .writeOrders)
         case "/health/accepting", "/openapi.yaml", "/asyncapi.yaml": .everyone
         case "/events" where method == .post: .scope(.writeEvents)
+        case "/events/{id}" where method == .delete: .scope(.writeEvents)
         case EventStateRoute.path: .key(.writeEvents)
         // Events contain the addresses of customers.
         case _
-        where ["/events", "/event-types", "/replays", "/erasures", "/services/", "/jobs"]
+        where ["/events", "/event-types", "/delayed-events", "/replays", "/erasures", "/services/", "/jobs"]
             .contains(where: route.hasPrefix):
             .strict
         default: standard(method, route: route)

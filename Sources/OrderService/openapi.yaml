@@ -300,7 +300,8 @@ paths:
           in: header
           description: >-
             Required, except for a CloudEvent, whose `source` and `id` are the key. A repeated request gets the
-            first response again; with another type, subject or data, it gets 422.
+            first response again; with another type, subject or data, it gets 422. A delayed event keeps its first due time,
+            and stays canceled; the response has its current `time` and `state`.
           schema: { type: string, minLength: 1, maxLength: 255, pattern: '^[!-~]+$' }
         - name: traceparent
           in: header
@@ -333,7 +334,8 @@ paths:
                       id: { $ref: '#/components/schemas/ID' }
                       type: { type: string }
                       subject: { type: string, description: Empty if the event has none. }
-                      time: { type: string, format: date-time }
+                      time: { type: string, format: date-time, description: 'For a delayed event that is not published, when it is due.' }
+                      state: { type: string, enum: [scheduled, canceled], description: Only for such an event. }
         '400': { $ref: '#/components/responses/Problem' }
         '401': { $ref: '#/components/responses/Unauthorized' }
         '403': { $ref: '#/components/responses/Problem' }
@@ -402,6 +404,19 @@ paths:
         '404': { $ref: '#/components/responses/Problem' }
         '429': { $ref: '#/components/responses/TryLater' }
         '503': { $ref: '#/components/responses/TryLater' }
+    delete:
+      operationId: cancelEvent
+      summary: Cancels a delayed event that is not due yet. Needs the scope `events:write`.
+      parameters:
+        - { name: id, in: path, required: true, schema: { type: string } }
+      responses:
+        '204': { description: 'The event is canceled, now or since an earlier request. It is never published.' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Problem' }
+        '404': { $ref: '#/components/responses/Problem' }
+        '409': { $ref: '#/components/responses/Problem' }
+        '429': { $ref: '#/components/responses/TryLater' }
+        '503': { $ref: '#/components/responses/TryLater' }
   /events/{id}/state:
     get:
       operationId: showEventState
@@ -427,7 +442,13 @@ paths:
                 properties:
                   id: { type: string }
                   type: { type: string }
-                  finished: { type: boolean, description: 'True if at least one service is listed, and none is pending or retrying.' }
+                  state: { type: string, enum: [scheduled, canceled], description: Only for a delayed event that is not published. }
+                  due_at: { type: string, format: date-time, description: Only while it is scheduled. }
+                  finished:
+                    type: boolean
+                    description: >-
+                      True if at least one service is listed, and none is scheduled, pending or retrying. Also true for a
+                      canceled event, which is `rejected` at each service.
                   services:
                     type: array
                     items:
@@ -435,13 +456,67 @@ paths:
                       required: [service, state, attempt]
                       properties:
                         service: { type: string }
-                        state: { type: string, enum: [pending, retrying, done, rejected, dead-lettered, skipped] }
+                        state: { type: string, enum: [pending, retrying, done, rejected, dead-lettered, skipped, scheduled] }
                         attempt: { type: integer, description: The attempt that has ended in this state; 0 while it is pending. }
                         detail: { type: string, description: 'Only for done and rejected, with addresses masked.' }
         '401': { $ref: '#/components/responses/Unauthorized' }
         '403': { $ref: '#/components/responses/Problem' }
         '404': { $ref: '#/components/responses/Problem' }
         '422': { $ref: '#/components/responses/Invalid' }
+        '429': { $ref: '#/components/responses/TryLater' }
+        '503': { $ref: '#/components/responses/TryLater' }
+  /delayed-events:
+    get:
+      operationId: listDelayedEvents
+      security: [{ key: [] }]
+      summary: Lists the delayed events that are due first. Always requires a key with the scope `admin`.
+      parameters:
+        - { name: limit, in: query, schema: { type: integer, minimum: 1, maximum: 100001, default: 50 } }
+        - name: service
+          in: query
+          description: Only those that this service handles. With `order-service`, those that no service handles.
+          schema: { type: string }
+        - { name: id, in: query, schema: { type: string } }
+        - { name: type, in: query, schema: { type: string } }
+        - { name: subject, in: query, schema: { type: string } }
+      responses:
+        '200':
+          description: The events, without their data.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [events]
+                properties:
+                  events:
+                    type: array
+                    items:
+                      type: object
+                      required: [id, type, subject, due_at, services]
+                      properties:
+                        id: { type: string }
+                        type: { type: string }
+                        subject: { type: string }
+                        due_at: { type: string, format: date-time }
+                        services: { type: array, items: { type: string }, description: Those that handle its type. }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Problem' }
+        '422': { $ref: '#/components/responses/Invalid' }
+        '429': { $ref: '#/components/responses/TryLater' }
+        '503': { $ref: '#/components/responses/TryLater' }
+  /delayed-events/{id}/run:
+    post:
+      operationId: runDelayedEvent
+      security: [{ key: [] }]
+      summary: Makes a delayed event due now; it keeps its id. Always requires a key with the scope `admin`.
+      parameters:
+        - { name: id, in: path, required: true, schema: { type: string } }
+      responses:
+        '204': { description: The event is due or published. }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Problem' }
+        '404': { $ref: '#/components/responses/Problem' }
+        '409': { $ref: '#/components/responses/Problem' }
         '429': { $ref: '#/components/responses/TryLater' }
         '503': { $ref: '#/components/responses/TryLater' }
   /jobs/{service}/retrying:
@@ -1126,6 +1201,11 @@ components:
         data:
           description: The body, nested at most 28 levels deep; `{}` by default. Personal data belongs under `metadata`.
           anyOf: [{ type: object }, { enum: [null, ''] }]
+        after:
+          description: >-
+            Delays the event by up to 3,650 days: a string such as `10m`, `1h30m` or `P3D`. Not for payments and refunds,
+            and not together with `at`. A CloudEvent ignores both.
+        at: { description: 'Delays the event until a time with an offset, such as `2030-01-31T09:00:00Z`. A past time means now.' }
     CloudEvent:
       description: The event gets a new id, source and time. Other attributes are ignored.
       allOf:
@@ -1148,7 +1228,10 @@ components:
         subject: { type: string, description: 'The id of the order, other text, or empty.' }
         time: { type: string, format: date-time }
         traceparent: { type: string }
-        state: { enum: [pending, published] }
+        state:
+          description: Only a single event can be `scheduled` or `canceled`, because the log does not have it then.
+          enum: [pending, published, scheduled, canceled]
+        due_at: { type: string, format: date-time, description: Only while it is scheduled. }
         order_status: { type: string, description: The current status of the order. }
         data: { type: object, description: The body of the event. }
         journey:

@@ -15,11 +15,28 @@ extension Erasure {
         let isOwn =
             try StoredOrder.find(subject, in: tx).map { try apply(to: $0, in: tx) } ?? (erasedSubject != subject)
         try applyToJourney(of: subject, isOwn: isOwn, in: tx)
+        let tables: [ErasureSearch.Table] =
+            try DelayedEvents.isPermitted(in: tx) ? [.delayedEvents, .events] : [.events]
+        var count = 0
+        for table in tables {
+            count += try apply(toEventsOf: subject, in: table, isOwn: isOwn, retrying: &retrying, tx)
+        }
+        return count
+    }
+
+    private func apply(
+        toEventsOf subject: String,
+        in table: ErasureSearch.Table,
+        isOwn: Bool,
+        retrying: inout [RetryingJob],
+        _ tx: Transaction
+    ) throws -> Int {
+        let erasedSubject = redacted(subject)
         // Any number of events can share a subject that is not an order, such as the empty one.
         let rows =
             try UUIDv7(subject) == nil
-            ? ErasureSearch.events(withSubject: subject, self, in: tx)
-            : tx.query(sql: "SELECT id, body FROM events WHERE subject = \(subject)")
+            ? ErasureSearch.events(withSubject: subject, of: table, self, in: tx)
+            : tx.query(sql: "SELECT id, body FROM \(unescaped: table.rawValue) WHERE subject = \(subject)")
         var count = 0
         for row in rows {
             guard let body = try row.json("body"),
@@ -28,7 +45,9 @@ extension Erasure {
             else { continue }
             let text: String = String(decoding: erased.bytes, as: UTF8.self)
             let (id, subject): (String, String) = (try row.text("id"), erasedSubject.singleLine(limit: 255))
-            try tx.enqueue(sql: "UPDATE events SET body = \(text), subject = \(subject) WHERE id = \(id)")
+            try tx.enqueue(
+                sql: "UPDATE \(unescaped: table.rawValue) SET body = \(text), subject = \(subject) WHERE id = \(id)"
+            )
             try tx.enqueue(sql: "UPDATE event_keys SET is_erased = 1 WHERE event_id = \(id)")
             retrying += try apply(toJob: id, isLinked: true, in: tx)
             count += 1

@@ -68,7 +68,9 @@ struct ErasureRoutes: Sendable {
     /// PostgreSQL shows samples of each column in `pg_stats`.
     private func replaceStatistics() async throws {
         guard case .postgres = database.location else { return }
-        for table in ["orders", "events", "journey", "job_outcomes", "idempotency_keys", "pending_erasures"] {
+        for table in [
+            "orders", "events", "journey", "job_outcomes", "idempotency_keys", "pending_erasures", "event_timers",
+        ] {
             try await database.write(lock: .none, timeout: Self.timeout) {
                 try $0.enqueue(sql: "ANALYZE \(unescaped: table)")
             }

@@ -1,13 +1,16 @@
 import OrderEvents
 import ServiceKit
 
-/// One step of the search for a person's data in the orders, the event log and the outcomes.
+/// One step of the search for a person's data in the orders, the delayed events, the event log and the outcomes.
 ///
 /// It reads whole tables, because an index on addresses would slow down every order, and would miss mentions. `LIKE`
 /// selects candidates, and ``Erasure`` decides.
 struct ErasureSearch: Sendable {
     enum Table: String, CaseIterable, Sendable {
-        case orders, events, journey
+        case orders
+        /// Before the log, to which an event can move during the search.
+        case delayedEvents = "event_timers"
+        case events, journey
         case jobs = "job_outcomes"
     }
 
@@ -34,6 +37,10 @@ struct ErasureSearch: Sendable {
     private(set) var next: Position?
 
     init(_ erasure: Erasure, after position: Position, in tx: Transaction) throws {
+        var position = position
+        if position.table == .delayedEvents, try !Self.mayHaveDelayedEvents(in: tx) {
+            position = Position(table: .events)
+        }
         let table = position.table
         let key = table == .journey ? "order_id" : table == .jobs ? "event_id" : "id"
         let end = try tx.queryOne(
@@ -60,11 +67,23 @@ struct ErasureSearch: Sendable {
             ?? Table.allCases.drop { $0 != table }.dropFirst().first.map { Position(table: $0) }
     }
 
+    /// A login without the privileges has stored none, but another one may have, and the search must then fail.
+    private static func mayHaveDelayedEvents(in tx: Transaction) throws -> Bool {
+        let unlogged: SQLStatement =
+            "SELECT 1 FROM event_keys WHERE NOT EXISTS (SELECT 1 FROM events WHERE id = event_id) LIMIT 1"
+        return try DelayedEvents.isPermitted(in: tx) || tx.queryOne(sql: unlogged) != nil
+    }
+
     /// The events with a subject that may contain data of the person.
-    static func events(withSubject subject: String, _ erasure: Erasure, in tx: Transaction) throws -> [Row] {
+    static func events(
+        withSubject subject: String,
+        of table: Table,
+        _ erasure: Erasure,
+        in tx: Transaction
+    ) throws -> [Row] {
         try candidates(
             erasure,
-            in: Position(table: .events),
+            in: Position(table: table),
             subject: subject,
             key: "id",
             through: nil,
@@ -86,7 +105,8 @@ struct ErasureSearch: Sendable {
             switch position.table {
             case .orders:
                 (StoredOrder.select, StoredOrder.textColumns.map { "\(unescaped: $0.name)" } + ["status_reason"])
-            case .events: ("SELECT id, subject, body FROM events", ["subject", "body"])
+            case .events, .delayedEvents:
+                ("SELECT id, subject, body FROM \(unescaped: position.table.rawValue)", ["subject", "body"])
             case .journey: ("SELECT order_id, detail FROM journey", ["detail"])
             case .jobs: ("SELECT event_id, subject, detail FROM job_outcomes", ["subject", "detail"])
             }
@@ -95,7 +115,7 @@ struct ErasureSearch: Sendable {
         if let id = erasure.customerID, position.table == .orders { matches.append("customer_id = \(id)") }
         if let id = erasure.customerID, position.table == .jobs { matches.append("subject = \(id)") }
         if position.table == .jobs { matches += columns.flatMap { erasure.conditionsForOtherAddresses(in: $0, tx) } }
-        if position.table == .events {
+        if [.events, .delayedEvents].contains(position.table) {
             matches += erasure.customerPatterns.map { "body LIKE \($0)" }
             matches += Erasure.orderMembers.map { namesOrder(of: erasure, in: $0, tx) }
         }
@@ -132,7 +152,7 @@ struct ErasureSearch: Sendable {
     private mutating func add(_ row: Row, of table: Table, _ erasure: Erasure, in tx: Transaction) throws {
         switch table {
         case .orders: try add(StoredOrder(row: row), erasure)
-        case .events:
+        case .events, .delayedEvents:
             let (subject, body) = (try row.text("subject"), try row.json("body") ?? .null)
             let isOwn: Bool = try erasure.owns(body) || erasure.ownsOrder(namedIn: body, in: tx)
             if erasure.applied(to: body, isOwn: isOwn) != body || erasure.redacted(subject) != subject {

@@ -19,11 +19,20 @@ struct EventLog: Sendable {
     }
 
     struct Entry: Hashable, Sendable {
+        enum State: String {
+            /// Only a delayed event has these two states. Its time is then the one at which it is due.
+            case scheduled, canceled
+            /// It is in the outbox.
+            case pending
+            case published
+        }
+
         let event: StoredEvent
-        /// False while the event is in the outbox.
-        let isPublished: Bool
+        let state: State
         /// The current status of the order that the event concerns.
-        let orderStatus: String?
+        var orderStatus: String?
+
+        var isLogged: Bool { state == .pending || state == .published }
     }
 
     let database: Database
@@ -49,11 +58,19 @@ struct EventLog: Sendable {
         return try tx.query(sql: "\(sql: sql) ORDER BY id \(sql: order) LIMIT \(count)")
     }
 
+    /// Also finds a delayed event that is not in the log yet.
     func event(_ id: String) async throws -> Entry? {
         try await database.read { tx in
-            try tx.queryOne(sql: "\(sql: Self.select(withData: true)) WHERE id IN (\(id), LOWER(\(id)))")
-                .map { try Entry(row: $0) }
+            if let entry = try Self.loggedEvent(id, in: tx) { return entry }
+            guard try Self.isPosted(id, in: tx) else { return nil }
+            // It can move to the log between the reads.
+            return try DelayedEvents.find(id, in: tx) ?? Self.loggedEvent(id, in: tx)
         }
+    }
+
+    private static func loggedEvent(_ id: String, in tx: Transaction) throws -> Entry? {
+        try tx.queryOne(sql: "\(sql: select(withData: true)) WHERE id IN (\(id), LOWER(\(id)))")
+            .map { try Entry(row: $0) }
     }
 
     /// An event that a key with the scope `events:write` may see: a posted one, or one of a listed type.
@@ -154,7 +171,7 @@ struct EventLog: Sendable {
 extension EventLog.Entry {
     fileprivate init(row: Row) throws(DatabaseError) {
         event = try StoredEvent(row: row)
-        isPublished = try row.textIfPresent("unpublished") == nil
+        state = try row.textIfPresent("unpublished") == nil ? .published : .pending
         orderStatus = try row.textIfPresent("order_status")
     }
 }

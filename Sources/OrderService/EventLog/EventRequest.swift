@@ -19,6 +19,8 @@ struct EventRequest: Sendable {
     let requiresOrder: Bool
     let data: JSONValue
     private(set) var version: Int = 1
+    /// Nil unless the event is delayed. It is not in the past.
+    private(set) var due: Timestamp?
     /// A digest, because a key can be long, and can contain an email address that an erasure would have to delete.
     let key: String
     /// Where the client has put the key.
@@ -58,6 +60,7 @@ struct EventRequest: Sendable {
             try reader.finish()
         } else {
             if subject != nil { _ = reader.text("reference", "cannot be combined with subject") { _ in false } }
+            due = Self.due(of: type, &reader)
             reader.rejectUnknownMembers()
             keyName = "Idempotency-Key"
             keyParts = [try reader.finish(requiringIdempotencyKeyOf: request)]
@@ -66,6 +69,24 @@ struct EventRequest: Sendable {
         self.subject = StoredEvent.normalized(subject: subject ?? "")
         self.data = data ?? .object(JSONObject())
         key = Hex.text(Digest.sha256(JSONValue.array(keyParts.map { .string($0) }).bytes))
+    }
+
+    private static func due(of type: String?, _ reader: inout FieldReader) -> Timestamp? {
+        let now = Timestamp.now
+        var due: Timestamp?
+        for name in ["after", "at"] {
+            guard let value = reader.value(name, "", { $0 }) else { continue }
+            do throws(InvalidValue) {
+                guard !PaymentEvent.types.contains(type ?? "") else {
+                    throw InvalidValue("cannot delay a payment or refund")
+                }
+                guard due == nil else { throw InvalidValue("cannot be combined with after") }
+                due = try name == "after" ? DueTime.after(value, from: now) : DueTime.at(value, from: now)
+            } catch {
+                reader.reject(name, error.rule)
+            }
+        }
+        return due.map { max($0, now) }
     }
 
     /// An event in binary mode as the members of the structured mode.

@@ -98,7 +98,8 @@ extension JSONWriter {
         member("subject", event.subject)
         member("time", event.at)
         member("traceparent", event.traceparent)
-        member("state", entry.isPublished ? "published" : "pending")
+        member("state", entry.state.rawValue)
+        if entry.state == .scheduled { member("due_at", event.at) }
         member("order_status", entry.orderStatus)
         member("data", json: event.body)
     }

@@ -30,23 +30,37 @@ struct EventStateRoute: Sendable {
             let service: String? = query.text("service")
             try query.finish()
             let id: String = (try? context.pathParameter("id")) ?? ""
-            let event: StoredEvent = try await log.postedEvent(id, types).event
+            let entry: EventLog.Entry = try await log.postedEvent(id, types)
+            let event: StoredEvent = entry.event
             let results: [Result] = try await log.database.read(timeout: .seconds(10)) {
                 try Self.results(of: event, at: service, in: $0)
             }
             return Response.json { json in
                 json.member("id", event.id)
                 json.member("type", event.type)
-                json.member("finished", !results.isEmpty && results.allSatisfy(\.isFinished))
+                if !entry.isLogged { json.member("state", entry.state.rawValue) }
+                if entry.state == .scheduled { json.member("due_at", event.at) }
+                json.member(
+                    "finished",
+                    entry.state == .canceled || !results.isEmpty && results.allSatisfy(\.isFinished)
+                )
                 json.member("services", objects: results) { json, result in
                     json.member("service", result.service)
-                    json.member("state", result.last?.state.rawValue ?? "pending")
+                    json.member("state", result.last?.state.rawValue ?? Self.stateWithoutResult(entry))
                     json.member("attempt", result.last?.attempt ?? 0)
                     // An error can quote anything.
                     guard let last = result.last, last.state.isFinal else { return }
                     json.member("detail", last.detail.map(PersonalData.withoutAddresses))
                 }
             }
+        }
+    }
+
+    private static func stateWithoutResult(_ entry: EventLog.Entry) -> String {
+        switch entry.state {
+        case .scheduled: JobState.scheduled.rawValue
+        case .canceled: JobState.rejected.rawValue
+        case .pending, .published: "pending"
         }
     }
 

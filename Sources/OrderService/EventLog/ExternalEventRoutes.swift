@@ -65,6 +65,11 @@ struct ExternalEventRoutes: Sendable {
         case .keyTaken: throw HTTPProblem.invalid(posted.keyName, "was already used for a different event")
         case .unresolved(let reason): throw HTTPProblem.invalid("reference", reason)
         case .refusedType(let reason): throw HTTPProblem.invalid("type", reason)
+        case .cannotDelay:
+            throw HTTPProblem.unavailable(
+                "The database login lacks the privileges for delayed events; the order service logs the GRANT.",
+                retryAfter: 60
+            )
         case .outboxFull: throw HTTPProblem.outboxFull("The event was not accepted.")
         }
     }
@@ -81,7 +86,8 @@ struct ExternalEventRoutes: Sendable {
         try? await database.read(timeout: .seconds(1)) { try ServiceRecords.current(in: $0) }
     }
 
-    private func created(_ event: StoredEvent) -> Response {
+    private func created(_ entry: EventLog.Entry) -> Response {
+        let event: StoredEvent = entry.event
         var response = Response.json { writer in
             writer.member(
                 "event",
@@ -90,6 +96,7 @@ struct ExternalEventRoutes: Sendable {
                     writer.member("type", event.type)
                     writer.member("subject", event.subject)
                     writer.member("time", event.at)
+                    if !entry.isLogged { writer.member("state", entry.state.rawValue) }
                 }
             )
         }

@@ -7,9 +7,9 @@ import ServiceKit
 struct ExternalEvents: Sendable {
     enum Result: Sendable {
         /// A new event; it is on disk together with its key.
-        case accepted(StoredEvent)
+        case accepted(EventLog.Entry)
         /// The event that was created earlier with the same key and the same content.
-        case replayed(StoredEvent)
+        case replayed(EventLog.Entry)
         /// The key belongs to an event with other content. Nothing was stored.
         case keyTaken
         /// The reference does not identify one order, for this reason. Nothing was stored.
@@ -18,6 +18,8 @@ struct ExternalEvents: Sendable {
         case refusedType(String)
         /// The outbox is full. Nothing was stored.
         case outboxFull
+        /// The database login lacks the privileges for delayed events. Nothing was stored.
+        case cannotDelay
     }
 
     private typealias Post = (request: EventRequest, bytes: [UInt8], hasPlace: Bool)
@@ -35,11 +37,11 @@ struct ExternalEvents: Sendable {
         deliveries = BatchedWrite(database, size: { $0.body.count }) { try Self.keep($0, journeys, in: $1) }
     }
 
-    /// Stores an event and publishes it, unless its key was used before.
+    /// Stores an event, and publishes it now or when it is due, unless its key was used before.
     ///
     /// - Throws: `DatabaseError`. Nothing was stored, unless the error is `outcomeUnknown`. Repeating the call is safe.
     func post(_ request: EventRequest) async throws -> Result {
-        let hasPlace = outbox.reserve()
+        let hasPlace = request.due == nil && outbox.reserve()
         var isStored = false
         defer { if hasPlace { outbox.endReservation(isStored: isStored) } }
         let result = try await posts.write((request, request.data.bytes, hasPlace), timeout: .seconds(10))
@@ -54,18 +56,15 @@ struct ExternalEvents: Sendable {
         _ journeys: JourneyStore,
         in tx: Transaction
     ) throws -> [Result] {
-        let select: SQLStatement = """
-            SELECT key, is_erased, events.* FROM event_keys JOIN events ON events.id = event_id
-            WHERE key \(in: posts.map(\.request.key))
-            """
-        var keyed: [ExactText: (StoredEvent, isErased: Bool)] = try tx.query(sql: select)
-            .keyed(by: "key") { (try StoredEvent(row: $0), try $0.integer("is_erased") != 0) }
+        var keyed = try earlierEvents(withKeys: posts.map(\.request.key), in: tx)
         let needsRecords = posts.contains { types.needsRecords(for: $0.request.type) }
         let records: [String: ServiceRecord] = try needsRecords ? ServiceRecords.current(in: tx) : [:]
-        var accepted: [StoredEvent] = []
+        let mayDelay = try posts.contains { $0.request.due != nil } && DelayedEvents.isPermitted(in: tx)
+        var published: [StoredEvent] = []
         let results: [Result] = try posts.map { request, bytes, hasPlace in
             if let (earlier, isErased) = keyed[request.key] {
-                return try request.isRepeat(of: earlier, isErased: isErased, in: tx) ? .replayed(earlier) : .keyTaken
+                return try request.isRepeat(of: earlier.event, isErased: isErased, in: tx)
+                    ? .replayed(earlier) : .keyTaken
             }
             if let reason = types.refusal(of: request.type, records) { return .refusedType(reason) }
             var subject: String = request.subject
@@ -81,25 +80,54 @@ struct ExternalEvents: Sendable {
                     return .unresolved("matches several orders; send the order's id as the subject")
                 }
             }
-            guard hasPlace else { return .outboxFull }
+            guard request.due == nil ? hasPlace : mayDelay else {
+                return request.due == nil ? .outboxFull : .cannotDelay
+            }
             let event = StoredEvent(
-                id: UUIDv7.next().description,
+                // Retention and the checks judge an event by the time in its id.
+                id: (request.due.map { UUIDv7(at: $0) } ?? UUIDv7.next()).description,
                 type: request.type,
                 version: request.version,
                 source: OrderEvents.source,
                 subject: subject,
-                at: .now,
+                at: request.due ?? .now,
                 traceparent: request.traceParent,
                 body: bytes
             )
-            try outbox.append(event, in: tx)
+            let entry = EventLog.Entry(event: event, state: request.due == nil ? .pending : .scheduled)
+            if entry.isLogged {
+                try outbox.append(event, in: tx)
+                published.append(event)
+            } else {
+                try DelayedEvents.add(event, in: tx)
+            }
             try tx.enqueueInsert(sql: "INSERT INTO event_keys (key, event_id) \(rows: [[request.key, event.id]])")
-            keyed[request.key] = (event, false)
-            accepted.append(event)
-            return .accepted(event)
+            keyed[request.key] = (entry, false)
+            return .accepted(entry)
         }
-        try journeys.recordArrival(of: accepted, uncounted: Payments.count(accepted, in: tx), in: tx)
+        try journeys.recordArrival(of: published, uncounted: Payments.count(published, in: tx), in: tx)
         return results
+    }
+
+    /// By key. A canceled event counts as erased, because it has neither its subject nor its data.
+    private static func earlierEvents(
+        withKeys keys: [String],
+        in tx: Transaction
+    ) throws -> [ExactText: (EventLog.Entry, isErased: Bool)] {
+        let select: SQLStatement = """
+            SELECT key, is_erased, event_id, events.* FROM event_keys LEFT JOIN events ON events.id = event_id
+            WHERE key \(in: keys)
+            """
+        var keyed: [ExactText: (EventLog.Entry, isErased: Bool)] = [:]
+        for row in try tx.query(sql: select) {
+            let entry: EventLog.Entry? =
+                try row.textIfPresent("id") == nil
+                ? DelayedEvents.find(row.text("event_id"), in: tx)
+                : EventLog.Entry(event: StoredEvent(row: row), state: .published)
+            guard let entry else { continue }
+            keyed[try row.text("key")] = (entry, try row.integer("is_erased") != 0 || entry.state == .canceled)
+        }
+        return keyed
     }
 
     /// Up to two ids. Canceled and rejected orders count only if there is no other.

@@ -37,7 +37,12 @@ struct Retention: Service {
             let entries = try await journeys.prune(before: time, limit: Self.batchSize, from: &position)
             let jobs: Int = try await JobOutcomes.prune(before: time, limit: Self.batchSize, in: journeys.database)
             prunedEntries.increment(by: entries + jobs)
-            guard max(events, entries, jobs) == Self.batchSize else { return }
+            let markers = try await DelayedEvents.pruneMarkers(
+                before: time,
+                limit: Self.batchSize,
+                in: journeys.database
+            )
+            guard max(events, entries, jobs, markers) == Self.batchSize else { return }
             try await Task.sleep(for: .milliseconds(50))
         }
     }

@@ -188,6 +188,8 @@ enum OrderSchema {
             PendingErasure.migration,
             UnclearPayments.migration,
             JobOutcomes.migration,
+            DelayedEvents.migration,
+            .comparingBytes("delayed-events-2", in: ["event_timers"]),
         ]
 
     /// What `data.retention` deletes. An order stays until its event is published.

@@ -51,16 +51,21 @@ extension Database {
             throw StartError(error.exitCode, error.explainingLock(storing: change))
         } catch let error as DatabaseError where error.hasSQLState("42501") {
             // The server's message names only the first table, and no privilege.
-            let grants: [String]? = try? await read(timeout: .seconds(10)) {
-                try $0.query(sql: Self.missingGrants, as: String.self)
-            }
-            guard let grants, !grants.isEmpty else { throw error }
-            let remedy = "the login lacks privileges; as the owner of the tables, run: \(grants.joined(separator: " "))"
+            guard let remedy = await missingGrants() else { throw error }
             throw StartError(error.exitCode, "\(error); \(remedy)")
         }
     }
 
-    private static let missingGrants: SQLStatement = """
+    /// Says which privileges a PostgreSQL login needs; nil if it lacks none, or if that is unknown.
+    package func missingGrants() async -> String? {
+        let grants: [String]? = try? await read(timeout: .seconds(10)) {
+            try $0.query(sql: Self.selectGrants, as: String.self)
+        }
+        guard let grants, !grants.isEmpty else { return nil }
+        return "the login lacks privileges; as the owner of the tables, run: \(grants.joined(separator: " "))"
+    }
+
+    private static let selectGrants: SQLStatement = """
         SELECT format('GRANT %s ON %I.%I TO %I;', string_agg(privilege, ', '), current_schema(), relname, current_user)
         FROM pg_class, unnest(ARRAY['SELECT', 'INSERT', 'UPDATE', 'DELETE']) AS privilege
         WHERE relnamespace = to_regnamespace(quote_ident(current_schema())) AND relkind = 'r'

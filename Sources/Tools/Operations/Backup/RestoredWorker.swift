@@ -67,8 +67,9 @@ struct RestoredWorker: Sendable {
             SELECT COALESCE((SELECT MIN(event_id) \(sql: older) AND handled_at >= \(start)),
                 (SELECT MAX(event_id) \(sql: older)), '')
             """
+        // A delayed event that was run early has a newer id, too.
         let newer: SQLStatement =
-            "SELECT event_id FROM event_receipts WHERE event_id >= \(last) ORDER BY event_id LIMIT 1000"
+            "SELECT event_id FROM event_receipts WHERE event_id >= \(last) AND handled_at >= \(start) ORDER BY event_id LIMIT 1000"
         let (id, ids) = try await database.read {
             (try $0.queryOne(sql: position, as: String.self), try $0.query(sql: newer, as: String.self))
         }
