@@ -99,6 +99,7 @@ struct JobSummary {
     let link: String
     let hasActions: Bool
     let isRetrying: Bool
+    let isDelayedEvent: Bool
     /// For a scheduled job, what running it now would do.
     let earlyRun: String?
     let mayStop: Bool
@@ -140,8 +141,9 @@ struct JobSummary {
             address.mayChange && hasNotBegun && job?.isRepeating != true
             && JobCancellation.refusal(of: details.type, at: service) == nil
         link = PageAddress.job(id, at: service, subject: details.subject)
-        eventLink = details.data != nil ? "jobs" + PageAddress.query(["id": id]) : nil
+        eventLink = details.isEvent ? "jobs" + PageAddress.query(["id": id]) : nil
         hasActions = address.mayChange && job != nil
+        isDelayedEvent = job?.isDelayedEvent == true
         isRetrying = job?.state == .retrying
         earlyRun = job?.state == .scheduled ? job?.effectOfEarlyRun(at: now) : nil
         mayStop = job?.canStop == true

@@ -29,7 +29,8 @@ extension DashboardPages {
         let selection = JobList.Selection(
             subject: subject,
             offset: (page - 1) * Self.jobsPerPage,
-            limit: Self.jobsPerPage
+            limit: Self.jobsPerPage,
+            isOfAllServices: selected == nil
         )
         var lists: [JobTables.List] = []
         let named: [JobState] = JobState.listed.filter { $0.rawValue == address.query["state"] }

@@ -71,7 +71,8 @@ struct Problems {
         if let lost = state.missingEvents.lostDecisions {
             problems.append(Problem("\(lost.detail). `\(doctor)` prints the repair.", isError: false))
         }
-        problems += state.unhandledTypes.map { Problem("\($0.check): \($0.detail)", isError: false) }
+        let warnings: [Finding] = state.unhandledTypes + [Finding.overdueEvents(in: state.orders)].compactMap(\.self)
+        problems += warnings.map { Problem("\($0.check): \($0.detail)", isError: false) }
         for difference in state.settingDifferences {
             problems.append(Problem("\(difference.service): \(difference.text)", isError: false))
         }

@@ -126,7 +126,9 @@ package struct Audit {
                 for (index, service) in scope.services.enumerated() {
                     let (state, before) = try await readers[index].receipt(for: event.id)
                     if scope.since == nil {
-                        unmatched.add(before, of: service, isBetweenEvents: previous != start, scope)
+                        // A delayed event that was run early has an id in the future, after those of the newer orders.
+                        let isBetweenEvents = previous != start && event.id < scope.period.endID
+                        unmatched.add(before, of: service, isBetweenEvents: isBetweenEvents, scope)
                     }
                     guard scope.handledTypes[service]?.start(of: event.type) != nil else { continue }
                     if state == nil, service == StandardService.analytics.name, event.type == Order.Rejected.eventType,

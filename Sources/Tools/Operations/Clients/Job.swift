@@ -1,7 +1,7 @@
 package import OrderEvents
 package import ServiceKit
 
-/// One event at one service, while it is running, waits for a retry, or is a timer that is not due yet.
+/// One event at one service, while it is running, waits for a retry, or is a timer or a delayed event that is not due yet.
 package struct Job: Codable, Sendable {
     package var service: String
     /// One of `JobState.listed`.
@@ -27,6 +27,8 @@ package struct Job: Codable, Sendable {
     package var dueAt: Timestamp?
     package var error: String?
     package var isRepeating: Bool?
+    /// True if it waits in the order service, for all services that handle its type.
+    package var isDelayedEvent: Bool?
     package var lastResult: Journey.Entry?
 
     /// The subject, if it can be the id of an order.
@@ -53,11 +55,12 @@ package struct Job: Codable, Sendable {
 
     /// What happens if a scheduled job is run now.
     package func effectOfEarlyRun(at now: Timestamp) -> String {
-        guard let due = dueAt, due > now else { return "The timer is due already." }
+        let name = isDelayedEvent == true ? "The event" : "The timer"
+        guard let due = dueAt, due > now else { return "\(name) is due already." }
         let early: String = Duration.milliseconds(due.milliseconds - now.milliseconds).shortText
         let effect = "would run \(early) early, and its handler acts as if the time had come."
         return isRepeating == true
-            ? "The timer \(effect) This is an extra run, so the regular one stays scheduled." : "The timer \(effect)"
+            ? "\(name) \(effect) This is an extra run, so the regular one stays scheduled." : "\(name) \(effect)"
     }
 
     /// `72 s`, `3 min 5 s`

@@ -19,13 +19,15 @@ package struct LoggedEvent: Encodable, Sendable {
     var source: String
     package var subject: String
     package var time: String
-    /// `pending` or `published`.
+    /// `pending` or `published`. A delayed event that is requested by its id can be `scheduled` or `canceled`.
     package var state: String
     var traceparent: String?
     var orderStatus: OrderStatus?
     package var data: JSONValue
 
     var isPending: Bool { state == "pending" }
+    package var isScheduled: Bool { state == "scheduled" }
+    var isCanceled: Bool { state == "canceled" }
     /// In `order.reserved`, the id of the order's `order.created`.
     var createdEventID: String? { data.object?["created_event_id"]?.string }
 
@@ -129,6 +131,7 @@ extension ServiceClient {
         subject: String?,
         reference: String?,
         data: JSONValue,
+        after: String?,
         key: String?
     ) async throws(CommandError) -> (id: String, json: [UInt8]) {
         let body = JSONWriter.object { writer in
@@ -136,6 +139,7 @@ extension ServiceClient {
             writer.member("subject", subject)
             writer.member("reference", reference)
             writer.member("data", data)
+            writer.member("after", after)
         }
         let response = try await post(body, "/events", key: key ?? UUIDv7.next().description)
         guard response.status == 201, let id = (try? JSONValue(response.body))?.object?["event"]?.object?["id"]?.string

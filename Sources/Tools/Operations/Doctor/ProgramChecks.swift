@@ -126,8 +126,9 @@ struct ProgramChecks {
             return [.warning(check, detail, "curl \(address)/metrics  # if it requires a key, set ORDER_SERVICE_KEY")]
         }
         let log = log(of: service, instance: instance)
-        let refusal: [Finding] = [Finding.refusedOrders(in: metrics, log: log)].compactMap(\.self)
-        return Finding.databaseErrors(in: metrics, of: instance, log: log, check: check) + refusal
+        let ofRequests: [Finding] = [Finding.refusedOrders(in: metrics, log: log), Finding.overdueEvents(in: metrics)]
+            .compactMap(\.self)
+        return Finding.databaseErrors(in: metrics, of: instance, log: log, check: check) + ofRequests
             + Finding.oversizedEvents(in: metrics, of: instance, check: check) + Finding.payments(in: metrics)
             + Finding.heldOutbox(in: metrics, of: instance, check: check)
     }

@@ -34,6 +34,14 @@ struct CancellationPlan {
         report = CancellationReport(service: service)
     }
 
+    init(_ event: DelayedEvent, at service: String) {
+        self.init(service: service)
+        open = [Candidate(id: event.id, type: event.type, subject: event.subject)]
+        report.count = 1
+        report.add(subject: event.subject)
+        report.notes = [event.note(at: service).withoutOuterSpaces].filter { !$0.isEmpty }
+    }
+
     /// Throws if jobs of this type cannot be canceled.
     func check(_ type: String, isTimer: Bool, _ stored: JobCancellation.Candidates) throws(CommandError) {
         if let refusal = JobCancellation.refusal(of: type, at: service) { throw .negativeResult(refusal) }

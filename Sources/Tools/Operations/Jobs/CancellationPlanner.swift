@@ -68,7 +68,11 @@ struct CancellationPlanner {
     }
 
     private mutating func select(_ id: String, timer: Candidate?, _ stored: JobCancellation.Candidates) async throws {
-        let job: Candidate? = if let timer { timer } else { try await client.event(id).map(candidate) }
+        let event: LoggedEvent? = if timer == nil { try await client.event(id) } else { nil }
+        guard event?.isCanceled != true else {
+            throw CommandError.negativeResult("Job \(id) of \(service) is rejected, because it was canceled already.")
+        }
+        let job: Candidate? = timer ?? event.map(candidate)
         if let job { try plan.check(job.type, isTimer: timer != nil, stored) }
         let receipt = try await receipts.perform([job?.id ?? id], isDryRun: true).first
         plan.refuseIfEnded(id, job, receipt: receipt ?? .absent)
@@ -88,6 +92,11 @@ struct CancellationPlanner {
             plan.report.notes.append(
                 "The time of a timer is the one at which it is due, so --since selects all that are not due yet."
             )
+        }
+        if try await !client.delayedEvents(of: service, type: selection.type, subject: selection.subject, limit: 1)
+            .isEmpty
+        {
+            plan.report.notes.append(CancellationReport.delayedEventsNote)
         }
         try await addUnfinished(timers)
         let query = EventQuery(

@@ -3,6 +3,8 @@ import ServiceKit
 
 /// The result of `orderctl jobs cancel`. Addresses in subjects are masked.
 package struct CancellationReport: Encodable, Sendable {
+    static let delayedEventsNote: String =
+        "Delayed events that are not due yet are left alone. `jobs list` shows them; cancel each with --id."
     private static let maxNamed: Int = 10
 
     let service: String
@@ -56,7 +58,10 @@ package struct CancellationReport: Encodable, Sendable {
     }
 
     package var lines: [String] {
-        guard !isEmpty else { return ["No job matches at \(service), so nothing was canceled."] }
+        guard !isEmpty else {
+            return ["No job matches at \(service), so nothing was canceled."]
+                + notes.filter { $0 == Self.delayedEventsNote }
+        }
         let selection: String = dryRun ? timers.map { ": \($0)" } ?? "" : ""
         var lines: [String] = [
             "\(dryRun ? "Would cancel" : "Canceled") \(counted(count, "job")) of \(service)\(selection). "

@@ -8,7 +8,7 @@ import ServiceKit
 /// | --- | --- | --- |
 /// | running | Refused | Its worker stops it |
 /// | retrying | Its message moves to the service's queue | Its message moves to the dead letters |
-/// | scheduled | A worker makes its timer due | Refused |
+/// | scheduled | A worker makes its timer due, or the order service its delayed event | Refused |
 package struct JobActions: Sendable {
     package struct Result: Encodable, Sendable {
         package let dryRun: Bool
@@ -40,6 +40,7 @@ package struct JobActions: Sendable {
 
     package func run(_ id: String) async throws -> Result {
         let lookup: JobLookup = await client.lookUp(job: id, at: service)
+        if let (job, event) = lookup.delayed { return try await run(job, of: event) }
         if lookup.state == .scheduled, let timer = lookup.timer { return try await run(timer) }
         let rule = "Only a retrying or scheduled job can be run now."
         try await replaceRetry(id, lookup, rule: rule, with: copyForQueue)
@@ -47,6 +48,15 @@ package struct JobActions: Sendable {
         var message = "Job \(id) is in the queue of \(service) now."
         if let last = lookup.retry, await !reporter.reportAsDue([last]) { message += Self.staleListNote }
         return result(id, message)
+    }
+
+    private func run(_ job: Job, of event: DelayedEvent) async throws -> Result {
+        let note = event.note(at: service)
+        guard !isDryRun else {
+            return result(job.id, "Would run the scheduled job \(job.id) now. \(job.effectOfEarlyRun(at: .now))\(note)")
+        }
+        try await client.run(event)
+        return result(job.id, "Job \(job.id) is due now.\(note)")
     }
 
     private func run(_ timer: Job) async throws -> Result {

@@ -12,6 +12,8 @@ package struct JobCanceler {
     private let client: ServiceClient
     private let receipts: ServiceReceipts
     private let plan: CancellationPlan
+    /// Set if the selected job still waits in the order service, which then cancels it for all services.
+    private let delayed: DelayedEvent?
 
     private var service: String { plan.service }
     /// The number of jobs that ``cancel()`` tries to cancel.
@@ -26,7 +28,12 @@ package struct JobCanceler {
         }
         let known = await KnownServices(client, timeout: .seconds(5))
         if let error = known.errors.records { throw error }
-        guard known.warning != nil || known.names.contains(service) else {
+        if let id = selection.id {
+            delayed = try await client.delayedEvent(id, at: service)
+        } else {
+            delayed = nil
+        }
+        guard known.warning != nil || known.names.contains(service) || delayed != nil else {
             throw CommandError.negativeResult(
                 "There is no service \(service); see `\(Installation.current.orderctl) services`."
                     + serviceSuggestion(for: service, among: known.names)
@@ -34,7 +41,11 @@ package struct JobCanceler {
         }
         self.client = client
         receipts = ServiceReceipts(of: service, isRegistered: known.records[service] != nil, client)
-        plan = try await CancellationPlanner(selection, at: service, receipts, client).plan
+        if let delayed {
+            plan = CancellationPlan(delayed, at: service)
+        } else {
+            plan = try await CancellationPlanner(selection, at: service, receipts, client).plan
+        }
     }
 
     /// The result of a dry run. An order that cannot be read is named by its id.
@@ -54,6 +65,12 @@ package struct JobCanceler {
         if let refusal = plan.refusal {
             _ = await reportOutcomes(of: plan.canceledEarlier, retries: [:])
             throw refusal
+        }
+        if let delayed {
+            try await client.cancel(delayed)
+            var report = plan.report
+            report.dryRun = false
+            return report
         }
         // Without them, only the numbers of the attempts are wrong.
         let failures: [Journey.Entry] =

@@ -11,6 +11,9 @@ package struct JobDetails: Sendable {
     package private(set) var subject: String?
     /// The body of its event, with personal data. Nil unless the event log has it.
     package private(set) var data: JSONValue?
+    /// Whether it is an event for all services, and not a timer.
+    package private(set) var isEvent: Bool = false
+    private var isCanceledEvent: Bool = false
     /// The outcomes of its attempts, oldest first.
     package private(set) var results: [Journey.Entry] = []
     /// What could not be found out, and why.
@@ -61,7 +64,8 @@ package struct JobDetails: Sendable {
                 )
             )
         }
-        state = lookup.state
+        state = isCanceledEvent ? .rejected : lookup.state
+        if isCanceledEvent { notes.append("This delayed event was canceled.") }
         job = lookup.job?.masked
         guard state == .unknown else { return }
         notes.append(lookup.reasonForUnknownState(of: "This job").message)
@@ -73,6 +77,8 @@ package struct JobDetails: Sendable {
         if let (event, journey) = try await client.eventWithJourney(id) {
             results = journey.entries.filter { $0.service == service }
             data = event?.data
+            isEvent = event != nil
+            isCanceledEvent = event?.isCanceled == true
             subject = event?.subject ?? subject
             type = event?.type ?? type
         } else if let order = order.flatMap({ UUIDv7($0) }), let stored = try await client.order(order) {

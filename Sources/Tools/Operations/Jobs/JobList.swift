@@ -38,10 +38,13 @@ package struct JobList: Sendable {
         let subject: String?
         let offset: Int
         let limit: Int
+        /// Adds the delayed events that no service handles.
+        let isOfAllServices: Bool
 
         var end: Int { offset + limit }
 
-        package init(subject: String?, offset: Int = 0, limit: Int) {
+        package init(subject: String?, offset: Int = 0, limit: Int, isOfAllServices: Bool = false) {
+            self.isOfAllServices = isOfAllServices
             self.subject = subject
             self.offset = offset
             self.limit = limit
@@ -83,9 +86,13 @@ package struct JobList: Sendable {
         var list = JobList(state: state)
         var count: Int = 0
         let selections: [Selection] = await [selection] + list.ordersNamed(by: selection, client)
+        var sources: [Service] = services
+        if state == .scheduled, selection.isOfAllServices {
+            sources.append(Service(OrderEvents.orderService, workers: nil, retrying: nil, hasTimers: false))
+        }
         await withTaskGroup(of: (JobList, Int).self) { group in
             for selection in selections {
-                for service in services {
+                for service in sources {
                     group.addTask {
                         var part = JobList(state: state)
                         let count: Int = await part.read(service, selection, client)
@@ -141,7 +148,9 @@ package struct JobList: Sendable {
         switch state {
         case .running: await readRunning(of: service, subject: selection.subject, client)
         case .retrying: return await readRetries(of: service, selection, client)
-        default: await readTimers(of: service, selection, client)
+        default:
+            if service.name != OrderEvents.orderService { await readTimers(of: service, selection, client) }
+            await readDelayedEvents(of: service.name, selection, client)
         }
         return jobs.count
     }
@@ -217,6 +226,17 @@ package struct JobList: Sendable {
                 notes.append("\(name): the last result of \(job.type) is unknown. \(error)")
             }
         }
+    }
+
+    private mutating func readDelayedEvents(of service: String, _ selection: Selection, _ client: ServiceClient) async {
+        do {
+            jobs += try await client.delayedEvents(of: service, subject: selection.subject, limit: selection.end + 1)
+                .map { $0.job(at: service) }
+        } catch {
+            notes.append("Delayed events are unknown. \(error)")
+        }
+        guard service == OrderEvents.orderService, !jobs.isEmpty else { return }
+        notes.append("No service handles the delayed events that are listed under \(service).")
     }
 
     private mutating func noteNoSearch(in service: String, by program: String) {

@@ -14,6 +14,8 @@ struct JobLookup {
     var outcomeError: CommandError?
     /// Nil if no worker has responded.
     var stored: StoredJobs?
+    /// The job, if its event still waits in the order service.
+    var delayed: (job: Job, event: DelayedEvent)?
 
     var state: JobState {
         if running != nil { return .running }
@@ -29,7 +31,7 @@ struct JobLookup {
         return lastOutcome
     }
 
-    var timer: Job? { stored?.jobs.first }
+    var timer: Job? { stored?.jobs.first ?? delayed?.job }
 
     /// Nil unless it is running, retrying or scheduled.
     var job: Job? { running?.job ?? retry.map(Job.init(retrying:)) ?? timer }
@@ -65,6 +67,9 @@ extension ServiceClient {
             lookup.outcomeError = error
         }
         lookup.time = .now
+        if lookup.lastOutcome == nil, lookup.outcomeError == nil, let event = try? await delayedEvent(id, at: service) {
+            return JobLookup(delayed: (event.job(at: service), event))
+        }
         guard lookup.retry == nil, let worker = running.workers.first?.address else { return lookup }
         lookup.stored = await storedJob(id, at: worker)
         return lookup

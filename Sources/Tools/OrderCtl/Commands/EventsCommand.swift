@@ -101,6 +101,7 @@ struct EventsCommand: AsyncParsableCommand {
             guard let event, let message else { return Console.line(journey.text) }
             var table = Table("FIELD", "VALUE")
             table.add("state", event.state)
+            if event.isScheduled { table.add("due", event.time) }
             message.add(to: &table)
             // The body stays last, where scripts expect it.
             Console.line([table.text, journey.text, message.body].joined(separator: "\n\n"))

@@ -15,6 +15,7 @@ struct EventsPublishCommand: AsyncParsableCommand {
     @Option(help: "What the event concerns, such as the id of an order.") var subject: String?
     @Option(help: "The reference of the order, instead of --subject.", transform: textArgument) var reference: String?
     @Option(help: "The body, a JSON object.") var data: String = "{}"
+    @Option(help: "Publish the event after this delay, such as 10m or 3d.", transform: textArgument) var after: String?
     @Option(help: "The idempotency key. A second run with the same key publishes nothing. The default is a new key.")
     var key: String?
     @OptionGroup var location: LocationOptions
@@ -22,6 +23,11 @@ struct EventsPublishCommand: AsyncParsableCommand {
     func validate() throws {
         guard (try? JSONValue(Array(data.utf8)))?.object != nil else {
             throw ValidationError("--data must be a JSON object")
+        }
+        if let after {
+            do { _ = try DueTime.after(.string(after), from: .now) } catch {
+                throw ValidationError("--after \(error.rule)")
+            }
         }
         if let key, IdempotencyKey(key) == nil {
             throw ValidationError("--key must be 1 to 255 visible ASCII characters")
@@ -36,6 +42,7 @@ struct EventsPublishCommand: AsyncParsableCommand {
             subject: subject,
             reference: reference,
             data: JSONValue(Array(data.utf8)),
+            after: after,
             key: key
         )
         Console.line(location.json ? LogText.escapedJSON(json) : "Event \(id) is stored.")

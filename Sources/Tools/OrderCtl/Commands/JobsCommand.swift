@@ -44,7 +44,7 @@ struct JobsCommand: AsyncParsableCommand {
         func run() async throws {
             let client = ServiceClient(try await location.locate(), connections: 8)
             let (services, warning): ([JobList.Service], String?) = try await JobList.Service.read(service, client)
-            let selection = JobList.Selection(subject: subject, limit: limit)
+            let selection = JobList.Selection(subject: subject, limit: limit, isOfAllServices: service == nil)
             var lists: [JobList] = []
             for state in state.map({ [$0] }) ?? JobState.listed {
                 lists.append(await JobList.read(state, of: services, selection, client))

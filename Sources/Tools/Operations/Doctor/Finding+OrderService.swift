@@ -1,4 +1,15 @@
+/// What the metrics of the order service show about orders and posted events. The dashboard shows these, too.
 extension Finding {
+    /// Nil unless a delayed event is over a minute overdue.
+    package static func overdueEvents(in metrics: MetricSamples) -> Finding? {
+        guard let seconds = metrics.max("events_overdue_seconds"), seconds > 60 else { return nil }
+        return .warning(
+            "delayed events",
+            "one has been due for \(Duration.seconds(seconds).shortText); they wait while the outbox has a backlog, or the database fails",
+            "orderctl jobs list --state scheduled"
+        )
+    }
+
     /// Nil unless the order service has refused all recent orders.
     ///
     /// - Parameter log: Names the log of the order service.
