@@ -26,6 +26,7 @@ struct EndpointSettings: Sendable {
     let keys: [[UInt8]]
     /// Nil for all types.
     let events: [String]?
+    let schedule: EndpointSchedule
     let sendsPersonalData: Bool
     let personalData: PersonalData
     /// The paths of members that are sent although their names are those of personal data.
@@ -74,7 +75,19 @@ struct EndpointSettings: Sendable {
             }
             return types
         }
-        if mode == .jobs, events == nil {
+        schedule =
+            reader.optional(
+                "endpoint.schedule",
+                "periodic jobs: type=1h,type=03:30, in the mode jobs",
+                parse: EndpointSchedule.init(_:)
+            ) ?? EndpointSchedule()
+        for type in schedule.types where mode == .jobs && events?.contains(type) == true {
+            reader.refuse(
+                "endpoint.schedule",
+                because: "has \(type), which is also in endpoint.events; a type can be in only one of them"
+            )
+        }
+        if mode == .jobs, events == nil, schedule.types.isEmpty || reader.isSet("endpoint.events") {
             reader.refuseMissing("endpoint.events", because: "must list the types of the jobs, such as order.created")
         }
         // Only `orderctl` can compare other names with `event.types`.
@@ -98,7 +111,7 @@ struct EndpointSettings: Sendable {
         rate = reader.rate("endpoint.rate", upTo: 10_000, "calls per second of all workers together, in the mode jobs")
         guard mode != .jobs else { return }
         let jobSettings: KeyValuePairs = [
-            "endpoint.rate": rate != nil, "endpoint.strict": isStrict,
+            "endpoint.rate": rate != nil, "endpoint.strict": isStrict, "endpoint.schedule": !schedule.types.isEmpty,
             "endpoint.prefetch": EndpointMode.prefetch(reading: &reader) != nil,
         ]
         for (key, isSet) in jobSettings where isSet {

@@ -13,24 +13,28 @@ struct JobHandler: Sendable {
     private let client: HTTPClient
     private let warnings: ResponseWarnings
     private let recentCalls: RecentCalls?
+    private let supersession: Supersession
 
     static func register(_ settings: EndpointSettings, of service: String, in worker: WorkerSetup) {
         // A job cannot be the cause of a failed connection, so one failure shows an outage.
         let policy = BreakerPolicy(failures: 1, pause: .seconds(1), maxPause: .seconds(30))
+        let breaker = worker.circuitBreaker("endpoint", policy: policy)
         let handler = JobHandler(
             settings: settings,
             timerType: EndpointMode.timerType(of: service),
             retry: worker.workerSettings.retry,
-            breaker: worker.circuitBreaker("endpoint", policy: policy),
+            breaker: breaker,
             client: HTTPClient(connections: worker.workerSettings.concurrency, authorities: settings.authorities),
             warnings: ResponseWarnings(logger: worker.logger),
-            recentCalls: worker.recentCalls
+            recentCalls: worker.recentCalls,
+            supersession: worker.schedule(settings.schedule, breaker: breaker)
         )
         worker.onAnyExternal(
-            types: (settings.events ?? []) + [handler.timerType],
+            types: (settings.events ?? []) + settings.schedule.types + [handler.timerType],
             timeout: settings.timeout + .seconds(5),
             breaker: handler.breaker,
-            limit: settings.rate.map { worker.rateLimit("endpoint.rate", perSecond: $0) }
+            limit: settings.rate.map { worker.rateLimit("endpoint.rate", perSecond: $0) },
+            supersession: handler.supersession
         ) { try await handler.run($0) }
     }
 
@@ -80,7 +84,10 @@ struct JobHandler: Sendable {
         // The additional byte shows that a body is too large.
         request.responseLimit = .truncate(at: JobResult.maxBodySize + 1)
         // After an outage, the first job can take minutes. The others need not wait for its response.
-        request.jobRules = HTTPClient.Request.JobRules { breaker.close() }
+        request.jobRules = HTTPClient.Request.JobRules {
+            supersession.noteOutageIfAny()
+            breaker.close()
+        }
         return request
     }
 

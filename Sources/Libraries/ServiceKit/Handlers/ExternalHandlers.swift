@@ -9,6 +9,7 @@ internal import Synchronization
 struct ExternalHandlers: Sendable {
     let transactional: TransactionalHandlers
     let attempts: RunningAttempts
+    var supersession: Supersession?
 
     func handler<Event: EventPayload>(
         _ type: Event.Type,
@@ -28,6 +29,9 @@ struct ExternalHandlers: Sendable {
                 if result.keepsEffect { await Timers.remove(context.envelope, from: transactional.database) }
                 return HandlerReport(result)
             }
+            if let result = await supersession?.result(of: context.envelope) {
+                return HandlerReport(await store(result, of: event, ExternalContext(context)))
+            }
             let call: GuardedResult<(HandlerResult, ExternalContext)>? = await attempt.unlessStopped {
                 await server.breaker.call(for: context, limits: rates) { hasWaited in
                     // Each call gets a new context, because an earlier call that exceeded its timeout may still add writes.
@@ -35,6 +39,9 @@ struct ExternalHandlers: Sendable {
                     if Task.isShuttingDownGracefully || Task.isCancelled { return .inconclusive((.release, external)) }
                     // The job may have been canceled during the wait.
                     if hasWaited || context.envelope.isTimer, let result = await resultWithoutRunning(event, context) {
+                        return .inconclusive((result, external))
+                    }
+                    if hasWaited, let result = await supersession?.result(of: context.envelope) {
                         return .inconclusive((result, external))
                     }
                     let outcome: CallOutcome<HandlerResult> = await server.run(for: context, within: timeout) {

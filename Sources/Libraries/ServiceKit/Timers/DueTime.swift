@@ -4,7 +4,7 @@ package import OrderEvents
 package enum DueTime {
     /// A number is refused, because it could be seconds or milliseconds.
     package static func after(_ value: JSONValue, from now: Timestamp) throws(InvalidValue) -> Timestamp {
-        guard let text = value.string, let delay = Duration(text: text) ?? duration(text) else {
+        guard let delay = value.string.flatMap(delay) else {
             throw InvalidValue("must be a string such as 90s, 1h30m, 3d or P3DT12H")
         }
         guard delay <= Timers.maxDelay else { throw InvalidValue("is more than 3,650 days") }
@@ -19,8 +19,9 @@ package enum DueTime {
         return time
     }
 
-    /// Reads `1h30m`, or ISO 8601 without months and years, whose lengths vary.
-    private static func duration(_ text: String) -> Duration? {
+    /// Reads `90m`, `1h30m`, or ISO 8601 without months and years, whose lengths vary.
+    static func delay(_ text: String) -> Duration? {
+        if let simple = Duration(text: text) { return simple }
         guard text.utf8.count <= 64 else { return nil }
         let minute = 60.0
         let hour = 60 * minute

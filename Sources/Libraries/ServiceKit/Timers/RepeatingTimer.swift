@@ -12,11 +12,38 @@ package struct RepeatingTimer: Sendable {
     /// How long before its time an occurrence is stored again. It allows for a slow database, and for clocks that differ.
     static let leadTime: Duration = .seconds(30)
 
+    let type: String
     let event: any EventPayload
     /// The first occurrence after a time.
     let next: @Sendable (Timestamp) -> Timestamp
 
-    var type: String { Swift.type(of: event).eventType }
+    /// - Parameter type: By default, that of the event.
+    init(event: any EventPayload, type: String? = nil, next: @escaping @Sendable (Timestamp) -> Timestamp) {
+        self.type = type ?? Swift.type(of: event).eventType
+        self.event = event
+        self.next = next
+    }
+
+    /// Whether the event is a regular occurrence that has not ended. An extra run and a replayed dead letter are not.
+    static func isOccurrence(_ id: String, in tx: Transaction) throws -> Bool {
+        try tx.queryOne(sql: "SELECT 1 FROM event_timers WHERE id = \(id) AND key LIKE \(keyPrefix + "%")") != nil
+    }
+
+    static func removeWaiting(of type: String, in tx: Transaction) throws {
+        try tx.enqueue(
+            sql: "DELETE FROM event_timers WHERE type = \(type) AND key LIKE \(keyPrefix + "%") AND send_ms = due_ms"
+        )
+    }
+
+    /// Whether a later occurrence is due, or has ended. The clock alone does not show that, because downtime skips some.
+    func hasSuccessor(of due: Timestamp, in tx: Transaction) throws -> Bool {
+        let later: SQLStatement = """
+            SELECT 1 FROM event_timers WHERE type = \(type) AND key LIKE \(Self.keyPrefix + "%")
+                AND due_ms > \(due) AND due_ms <= \(Timestamp.now) LIMIT 1
+            """
+        return try tx.queryOne(sql: later) != nil
+            || !EventReceipts.results(of: [id(at: next(due)).description], in: tx).isEmpty
+    }
 
     /// Also removes the waiting occurrence of another schedule, unless it is due soon.
     ///

@@ -21,6 +21,8 @@ struct TimerRelay: Sendable {
     let repeating: [RepeatingTimer]
     /// By the type of the timers that need them.
     let servers: [String: CircuitBreaker]
+    /// Set if the schedule is a setting. Returns whether a worker of the service handles a type; nil if that is unknown.
+    let isHandled: (@Sendable (_ type: String) async -> Bool?)?
     let database: Database
     let publisher: Publisher
     let metrics: PrometheusRegistry
@@ -32,6 +34,7 @@ struct TimerRelay: Sendable {
             await withTaskGroup { group in
                 group.addTask { await sendRegularly() }
                 group.addTask { await countRegularly() }
+                if let isHandled { group.addTask { await removeOtherSchedules(unless: isHandled) } }
             }
         }
     }
@@ -85,6 +88,22 @@ struct TimerRelay: Sendable {
                 try await database.write(timeout: Self.timeout) { try timer.storeAgain(time, in: $0) }
             }
         }
+    }
+
+    /// Removes the waiting runs of the entries that this worker's schedule lacks: at its start, and again if no worker has the
+    /// entry any longer, because an old one may have stored its run in the meantime.
+    private func removeOtherSchedules(unless isHandled: (String) async -> Bool?) async {
+        let own: [String] = repeating.map(\.type) + [EndpointMode.timerType(of: service)]
+        var isFirst = true
+        repeat {
+            // The health checks report a database that fails.
+            let types: [String]? = try? await database.read(timeout: Self.timeout) { try Timers.types(in: $0) }
+            for type in types ?? [] where !own.contains(type) {
+                if !isFirst, await isHandled(type) != false { continue }
+                try? await database.write(timeout: Self.timeout) { try RepeatingTimer.removeWaiting(of: type, in: $0) }
+            }
+            isFirst = false
+        } while (try? await Task.sleep(for: .seconds(5))) != nil
     }
 
     /// The room of a server does not reflect the timers that are on their way, so more are sent only as calls end.

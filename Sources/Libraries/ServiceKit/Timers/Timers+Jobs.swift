@@ -13,8 +13,7 @@ extension Timers {
 
     /// The next timers of each type.
     static func scheduled(limit: Int, in transaction: Transaction) throws -> [Scheduled] {
-        let types: SQLStatement = "\(sql: withTypes) SELECT name FROM types WHERE name IS NOT NULL"
-        return try transaction.query(sql: types, as: String.self)
+        try types(in: transaction)
             .flatMap { try scheduled(where: "type = \($0) ORDER BY send_ms LIMIT \(limit)", in: transaction) }
     }
 

@@ -54,6 +54,10 @@ package enum Timers {
         )
         """
 
+    static func types(in transaction: Transaction) throws -> [String] {
+        try transaction.query(sql: "\(sql: withTypes) SELECT name FROM types WHERE name IS NOT NULL", as: String.self)
+    }
+
     package static func isValidKey(_ key: String) -> Bool { EventEnvelope.checked(key) != nil }
 
     package static func isReservedKey(_ key: String) -> Bool { key.hasPrefix(RepeatingTimer.keyPrefix) }

@@ -50,6 +50,7 @@ extension Worker {
             repeating: definition.repeatingTimers,
             // In the mode `jobs`, a backlog occupies all handlers, so timers that wait for room would never be sent.
             servers: settings.isJobsMode ? [:] : servers,
+            isHandled: settings.isJobsMode ? definition.isHandledElsewhere : nil,
             database: database,
             publisher: publisher,
             metrics: registry,

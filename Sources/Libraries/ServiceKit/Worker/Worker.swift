@@ -90,7 +90,9 @@ package struct Worker: Service {
         CrashPoint.reached(.deliveryReceived)
         guard let handler = definition.handlers[event.type] ?? definition.handlers[EventHandler.anyType] else {
             // During an upgrade, another instance may have the handler.
-            if event.isTimer { return .returned(.retry("the worker has no handler for \(event.type)")) }
+            if event.isTimer, await !isPeriodicJob(event) {
+                return .returned(.retry("the worker has no handler for \(event.type)"))
+            }
             return await definition.isHandledElsewhere(event.type) == false ? resultWithoutHandler(event) : .otherWorker
         }
         let start = ContinuousClock.now
@@ -103,6 +105,13 @@ package struct Worker: Service {
         } catch {
             return .undecodable(error.description)
         }
+    }
+
+    /// A run of `endpoint.schedule` ends with its entry, like an event whose type was removed.
+    private func isPeriodicJob(_ event: EventEnvelope) async -> Bool {
+        guard settings.isJobsMode else { return false }
+        return (try? await database.read(timeout: .seconds(5)) { try RepeatingTimer.isOccurrence(event.id, in: $0) })
+            == true
     }
 
     /// A job that is shown as retrying or replayed must not disappear with its handler.
@@ -143,6 +152,7 @@ package struct Worker: Service {
             metrics.recordIgnored(delivery)
             reporter?.report(event, .skipped)
         case .ignore:
+            await Timers.remove(event, from: database)
             consumer.settle(delivery.tag, .acknowledge)
             metrics.count(.unknownType)
             metrics.recordIgnored(delivery)

@@ -9,11 +9,17 @@ extension WorkerSetup {
     ///   - event: A type can have one schedule.
     ///   - interval: 1 second to 3,650 days.
     public func schedule(_ event: some EventPayload, every interval: Duration) {
+        schedule(event, as: nil, every: interval)
+    }
+
+    private func schedule(_ event: some EventPayload, as type: String?, every interval: Duration) {
         guard (.seconds(1)...Timers.maxDelay).contains(interval) else {
             return mistakes.append("the interval of a repeating timer must be 1 second to 3,650 days")
         }
         let step: Int64 = interval.milliseconds
-        let timer = RepeatingTimer(event: event) { Timestamp(milliseconds: ($0.milliseconds / step + 1) * step) }
+        let timer = RepeatingTimer(event: event, type: type) {
+            Timestamp(milliseconds: ($0.milliseconds / step + 1) * step)
+        }
         add(timer, schedule: "every \(step) ms")
     }
 
@@ -21,10 +27,26 @@ extension WorkerSetup {
     ///
     /// If daylight saving time skips that time, the event follows right after the change.
     public func schedule(_ event: some EventPayload, dailyAt time: String) {
-        guard let match = time.wholeMatch(of: /([01]?[0-9]|2[0-3]):([0-5][0-9])/), let hour = Int64(match.1),
+        schedule(event, as: nil, dailyAt: time)
+    }
+
+    /// Adds the entries of `endpoint.schedule`. The order service need not accept a type that is only in the schedule.
+    package func schedule(_ schedule: EndpointSchedule, breaker: CircuitBreaker) -> Supersession {
+        for (type, time) in schedule.entries {
+            markOptional(type: type)
+            switch time {
+            case .every(let interval): self.schedule(EmptyEvent(), as: type, every: interval)
+            case .dailyAt(let time): self.schedule(EmptyEvent(), as: type, dailyAt: time)
+            }
+        }
+        return Supersession(timers: repeatingTimers, breaker: breaker, database: database)
+    }
+
+    private func schedule(_ event: some EventPayload, as type: String?, dailyAt time: String) {
+        guard let match = time.wholeMatch(of: EndpointSchedule.timeOfDay), let hour = Int64(match.1),
             let minute = Int64(match.2)
         else { return mistakes.append("the time of a daily timer must be 00:00 to 23:59") }
-        let timer: RepeatingTimer = RepeatingTimer(event: event) { now in
+        let timer: RepeatingTimer = RepeatingTimer(event: event, type: type) { now in
             let today: Timestamp = Timestamp(localDay: now.localDay, minute: hour * 60 + minute)
             return today > now ? today : Timestamp(localDay: now.localDay + 1, minute: hour * 60 + minute)
         }
@@ -45,4 +67,9 @@ extension WorkerSetup {
         // AMQP limits the name of a client property to 255 bytes.
         compareWithOtherWorkers("schedule.\(timer.type.singleLine(limit: 200))", schedule)
     }
+}
+
+/// The body of a periodic HTTP job, whose type is a setting.
+private struct EmptyEvent: EventPayload, Codable {
+    static let eventType: String = EventHandler.anyType
 }

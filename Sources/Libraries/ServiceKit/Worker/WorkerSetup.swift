@@ -242,8 +242,19 @@ public final class WorkerSetup {
         limit: RateLimit? = nil,
         _ handle: @escaping @Sendable (ExternalContext) async throws -> HandlerResult
     ) {
+        onAnyExternal(types: types, timeout: timeout, breaker: breaker, limit: limit, supersession: nil, handle)
+    }
+
+    package func onAnyExternal(
+        types: [String]?,
+        timeout: Duration,
+        breaker: CircuitBreaker?,
+        limit: RateLimit?,
+        supersession: Supersession?,
+        _ handle: @escaping @Sendable (ExternalContext) async throws -> HandlerResult
+    ) {
         let server: ExternalServer = server(types?.first ?? "all-events", breaker, limit)
-        handlers += ExternalHandlers(transactional: transactional, attempts: attempts)
+        handlers += ExternalHandlers(transactional: transactional, attempts: attempts, supersession: supersession)
             .handler(UntypedEvent.self, timeout: timeout, server: server, limit: limit) { try await handle($1) }
             .copies(for: types)
     }
@@ -294,7 +305,11 @@ public final class WorkerSetup {
     /// Declares that the service also works if it never receives a type that it handles. `orderctl up` then does not add
     /// the type to `event.types`, and `orderctl doctor` does not miss it there.
     public func markOptional(_ type: (some EventPayload).Type) {
-        optionalTypes.insert(type.eventType)
+        markOptional(type: type.eventType)
+    }
+
+    func markOptional(type: String) {
+        optionalTypes.insert(type)
     }
 
     /// Creates a circuit breaker for one server. While it is open, `/health/ready` fails.

@@ -16,7 +16,12 @@ extension AwaitedTypes {
         }
         var reader = SettingsReader(of: "\(service)-worker", environment: environment)
         let isJobsMode = EndpointMode(reading: &reader) == .jobs
-        return Subscriptions(service: service, handled: handled ?? [], optional: [], isJobsMode: isJobsMode).awaited
+        // The stored types of an HTTP service also include those of its schedule.
+        let events: [String] = (reader.optional("endpoint.events", "") { $0 } ?? "")
+            .split { $0 == "," || $0.isWhitespace }.map(String.init)
+        let optional: Set<String> = isJobsMode ? Set(handled ?? []).subtracting(events) : []
+        return Subscriptions(service: service, handled: handled ?? [], optional: optional, isJobsMode: isJobsMode)
+            .awaited
             .filter(isListable)
     }
 }
