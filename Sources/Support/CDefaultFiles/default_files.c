@@ -160,6 +160,9 @@ END
 BEGIN("dashboard/status.mustache")
 #embed "../../../Config/dashboard/status.mustache" suffix(,)
 END
+BEGIN("dashboard/subject.mustache")
+#embed "../../../Config/dashboard/subject.mustache" suffix(,)
+END
 BEGIN("dashboard/top-products.mustache")
 #embed "../../../Config/dashboard/top-products.mustache" suffix(,)
 END

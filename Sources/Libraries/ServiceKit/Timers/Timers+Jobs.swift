@@ -8,7 +8,9 @@ extension Timers {
         let type: String
         let subject: String
         let due: Timestamp
-        let isRepeating: Bool
+        let key: String
+
+        var isRepeating: Bool { key.hasPrefix(RepeatingTimer.keyPrefix) }
     }
 
     /// The next timers of each type.
@@ -34,9 +36,13 @@ extension Timers {
                     type: try row.text("type"),
                     subject: try row.text("subject"),
                     due: try row.value("due_ms", as: Timestamp.self),
-                    isRepeating: try row.text("key").hasPrefix(RepeatingTimer.keyPrefix)
+                    key: try row.text("key")
                 )
             }
+    }
+
+    static func body(id: String, in transaction: Transaction) throws -> String? {
+        try transaction.queryOne(sql: "SELECT body FROM event_timers WHERE id = \(id)", as: String.self)
     }
 
     static func exists(id: String, in transaction: Transaction) throws -> Bool {

@@ -4,7 +4,7 @@ import RabbitMQ
 
 /// The routes with which `orderctl jobs` lists and changes the running jobs of this worker, and the timers of its service.
 ///
-/// Without `http.keys`, the lists need no key, so they mask subjects and results. A list that is limited to one
+/// Without `http.keys`, the lists need no key, so they mask subjects, keys and results. A list that is limited to one
 /// subject repeats it, so that a client can detect an earlier release, which ignores that parameter.
 struct LiveJobRoutes: Sendable {
     private static let timeout: Duration = .seconds(10)
@@ -27,6 +27,8 @@ struct LiveJobRoutes: Sendable {
             let hasOverdue: Bool = try await durableOutcomes?.hasOverdue() ?? false
             return Response.json { $0.member("has_overdue", hasOverdue) }
         }
+        // A POST, because that always needs a key.
+        routes.post("/live-jobs/data") { request, _ in try await request.withJSONBody { try await timerData($0) } }
         routes.post("/live-jobs/{action}") { request, context in
             try await request.withJSONBody { body in
                 var reader = try FieldReader(requestBody: body)
@@ -150,9 +152,18 @@ struct LiveJobRoutes: Sendable {
                 json.member("attempt", 1)
                 json.member("due_at", timer.due)
                 json.member("is_repeating", timer.isRepeating)
+                if !timer.isRepeating { json.member("key", PersonalData.withoutAddresses(timer.key)) }
             }
         }
         return Response.json(body)
+    }
+
+    private func timerData(_ request: [UInt8]) async throws -> Response {
+        var reader = try FieldReader(requestBody: request)
+        let id: String = reader.value("id", isRequired: true, "must be an event's id", Self.id) ?? ""
+        try reader.finish()
+        let body: String? = try await database.read(timeout: Self.timeout) { try Timers.body(id: id, in: $0) }
+        return Response.json { $0.member("body", body) }
     }
 
     /// Makes a timer due. With a new id, it adds a copy that is due instead. Repeating it changes nothing.

@@ -75,6 +75,8 @@ struct GroupDetails {
         let attempts: Int
         let order: String?
         let reference: String?
+        /// Nil if it is an order.
+        let subject: String?
     }
 
     static let shown = 100
@@ -112,7 +114,8 @@ struct GroupDetails {
                     error: letter.error ?? "",
                     attempts: letter.attempts,
                     order: letter.orderID,
-                    reference: letter.orderID.flatMap { references[$0] }
+                    reference: letter.orderID.flatMap { references[$0] },
+                    subject: letter.orderID == nil ? letter.maskedSubject : nil
                 )
             }
         hidden = group.letters.count > Self.shown ? "\(group.letters.count - Self.shown) more" : nil

@@ -33,9 +33,11 @@ extension DashboardPages {
             isOfAllServices: selected == nil
         )
         var lists: [JobTables.List] = []
+        var subjects: [String] = []
         let named: [JobState] = JobState.listed.filter { $0.rawValue == address.query["state"] }
         for jobState in named.isEmpty ? JobState.listed : named {
             let list: JobList = await JobList.read(jobState, of: services, selection, client)
+            subjects = list.subjects
             func query(page: Int) -> String {
                 PageAddress.query([
                     "service": selected, "subject": subject, "state": jobState.rawValue, "page": "\(page)",
@@ -78,7 +80,12 @@ extension DashboardPages {
             lists: lists,
             queues: named.isEmpty ? JobTables.Queues(lines: services.map(\.queueSummary)) : nil
         )
-        return Page(title: "Jobs", section: "jobs", regions: [region("jobs", tables)])
+        var regions: [Region] = [region("jobs", tables)]
+        if subject != nil, named.isEmpty {
+            let searched = all.filter { selected ?? $0.name == $0.name }
+            regions.append(region("subject", await history(of: subjects, at: searched, root: address.root, client)))
+        }
+        return Page(title: "Jobs", section: "jobs", regions: regions)
     }
 
     /// The result of the action that has led to a page.

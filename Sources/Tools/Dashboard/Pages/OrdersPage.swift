@@ -66,7 +66,8 @@ extension DashboardPages {
             }
         }
         if let match = matches.first, byReference.next == nil, !isCustomer { return "orders/\(match.order.id)" }
-        return "orders?\(matches.isEmpty && isCustomer ? customer : reference)"
+        guard !matches.isEmpty || isCustomer else { return "jobs" + PageAddress.query(["subject": text]) }
+        return "orders?\(matches.isEmpty ? customer : reference)"
     }
 }
 

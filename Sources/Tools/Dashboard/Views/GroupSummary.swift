@@ -22,13 +22,16 @@ struct GroupSummary {
     let values: String
     let hasValues: Bool
     let orders: [OrderLink]
+    /// Those of the first messages without an order.
+    let subjects: [String]
     let hasMoreOrders: Bool
 
     /// - Parameter references: By the id of the order.
     init(_ group: FailureGroup, references: [String: String]) {
         orders = group.letters.prefix(Self.named).compactMap(\.orderID)
             .map { OrderLink(id: $0, label: references[$0] ?? $0.shortID) }
-        hasMoreOrders = !orders.isEmpty && group.letters.count > Self.named
+        subjects = group.letters.prefix(Self.named).filter { $0.orderID == nil }.compactMap(\.maskedSubject)
+        hasMoreOrders = !(orders.isEmpty && subjects.isEmpty) && group.letters.count > Self.named
         id = group.id
         count = group.letters.count
         cause = group.title

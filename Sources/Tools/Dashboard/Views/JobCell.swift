@@ -31,7 +31,10 @@ struct JobCell {
             let last: String? = job.lastResult.map { result in
                 "\(result.state.rawValue), \(result.at.localText)" + (result.detail.map { ": \($0)" } ?? "")
             }
-            return [attempt, due, JobCell(label: "Last result", text: last ?? "")]
+            return [
+                attempt, due, JobCell(label: "Last result", text: last ?? ""),
+                JobCell(label: "Key", text: job.key ?? ""),
+            ]
         }
     }
 }

@@ -29,6 +29,8 @@ package struct Job: Codable, Sendable {
     package var isRepeating: Bool?
     /// True if it waits in the order service, for all services that handle its type.
     package var isDelayedEvent: Bool?
+    /// That of a timer, unless it is a repeating one.
+    package var key: String?
     package var lastResult: Journey.Entry?
 
     /// The subject, if it can be the id of an order.
@@ -38,6 +40,7 @@ package struct Job: Codable, Sendable {
     var masked: Job {
         var job: Job = self
         job.subject = subject.flatMap { $0.isEmpty ? nil : PersonalData.withoutAddresses($0) }
+        job.key = key.map(PersonalData.withoutAddresses)
         job.error = error.map(PersonalData.withoutAddresses)
         job.lastResult?.detail = lastResult?.detail.map(PersonalData.withoutAddresses)
         job.lastResult?.subject = nil

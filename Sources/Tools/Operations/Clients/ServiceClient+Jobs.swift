@@ -81,6 +81,21 @@ extension ServiceClient {
         return try? StoredJobs(snakeCaseJSON: response.body)
     }
 
+    /// With personal data. Nil if there is no such timer.
+    func timerData(_ id: String, of service: String, at worker: WorkerAddress) async throws(CommandError) -> JSONValue?
+    {
+        struct Timer: Decodable { var body: String? }
+        let path = "/live-jobs/data"
+        let body: [UInt8] = JSONWriter.object { $0.member("id", id) }
+        guard let response = try? await send(path, to: worker, body: body, timeout: Self.listTimeout) else {
+            throw .unavailable("The worker of \(service) did not respond.")
+        }
+        // A worker before 1.11.0 does not have the route.
+        guard response.status != 404 else { return nil }
+        return try Self.decode(Timer.self, response, to: path, from: service).body
+            .flatMap { try? JSONValue(Array($0.utf8)) }
+    }
+
     /// Sends a request about a timer to any worker of its service. Returns nil if there is no such timer.
     func changeTimer(
         _ request: JobRequest,

@@ -71,8 +71,17 @@ package struct DeadLetter: Hashable, Sendable {
     package var key: String { id ?? "body-\(Hex.text(Digest.sha256(message.body)).prefix(32))" }
 
     /// The id of the order that the event concerns.
-    package var orderID: String? {
-        ((try? EventEnvelope(message))?.subject ?? message.properties.subject).flatMap { UUIDv7($0) }?.description
+    package var orderID: String? { subject.flatMap { UUIDv7($0) }?.description }
+
+    /// It can contain an email address.
+    package var subject: String? { (try? EventEnvelope(message))?.subject ?? message.properties.subject }
+
+    package var maskedSubject: String? { subject.map(PersonalData.withoutAddresses) }
+
+    /// An id can have capitals.
+    package func hasSubject(among subjects: [String]) -> Bool {
+        guard let subject else { return false }
+        return subjects.contains(subject) || UUIDv7(subject).map { subjects.contains($0.description) } == true
     }
 }
 
@@ -96,7 +105,7 @@ extension DeadLetter {
 /// An entry of `dead-letters list`, without the message.
 extension DeadLetter: Encodable {
     private enum CodingKeys: CodingKey {
-        case id, type, reason, error, attempts, firstFailedAt, lastFailedAt
+        case id, type, reason, error, attempts, firstFailedAt, lastFailedAt, subject
     }
 
     /// Encodes unknown values as null, so that every object has all members.
@@ -109,5 +118,6 @@ extension DeadLetter: Encodable {
         try container.encode(attempts, forKey: .attempts)
         try container.encode(firstFailedAt, forKey: .firstFailedAt)
         try container.encode(lastFailedAt, forKey: .lastFailedAt)
+        try container.encode(maskedSubject, forKey: .subject)
     }
 }

@@ -12,6 +12,7 @@ package struct DeadLetterFilter: Hashable, Sendable {
     package var olderThan: Duration?
     /// The ids of the orders.
     package var orders: [String]?
+    package var subjects: [String]?
 
     package init(
         id: String? = nil,
@@ -30,6 +31,7 @@ package struct DeadLetterFilter: Hashable, Sendable {
     package func selects(_ letter: DeadLetter, now: Timestamp = .now) -> Bool {
         if let id, letter.id != id { return false }
         if let orders, letter.orderID.map(orders.contains) != true { return false }
+        if let subjects, !letter.hasSubject(among: subjects) { return false }
         if let type, letter.type != type { return false }
         if let reason, letter.reason != reason { return false }
         if let error, !Self.wordings(of: letter.error).contains(where: { $0.lowercased().contains(error.lowercased()) })

@@ -9,7 +9,7 @@ package struct JobDetails: Sendable {
     package private(set) var job: Job?
     package private(set) var type: String?
     package private(set) var subject: String?
-    /// The body of its event, with personal data. Nil unless the event log has it.
+    /// The body of its event, with personal data. Nil unless the order service has it, or it is a scheduled timer.
     package private(set) var data: JSONValue?
     /// Whether it is an event for all services, and not a timer.
     package private(set) var isEvent: Bool = false
@@ -67,6 +67,11 @@ package struct JobDetails: Sendable {
         state = isCanceledEvent ? .rejected : lookup.state
         if isCanceledEvent { notes.append("This delayed event was canceled.") }
         job = lookup.job?.masked
+        if state == .scheduled, let worker = lookup.worker {
+            do { data = try await client.timerData(id, of: service, at: worker) } catch {
+                notes.append("Its data is unknown. \(error)")
+            }
+        }
         guard state == .unknown else { return }
         notes.append(lookup.reasonForUnknownState(of: "This job").message)
         lacksWorker = lookup.hasSilentWorker || lookup.stored == nil

@@ -62,6 +62,8 @@ package struct JobList: Sendable {
     package private(set) var jobs: [Job] = []
     /// What the list leaves out, and how it differs from the broker's numbers.
     package private(set) var notes: [String] = []
+    /// The selected subject, and the ids of the orders that it names.
+    package private(set) var subjects: [String] = []
     /// Whether further jobs follow.
     package private(set) var hasMore: Bool = false
     /// Whether the order service or the broker could not be read.
@@ -86,6 +88,7 @@ package struct JobList: Sendable {
         var list = JobList(state: state)
         var count: Int = 0
         let selections: [Selection] = await [selection] + list.ordersNamed(by: selection, client)
+        list.subjects = selections.compactMap(\.subject)
         var sources: [Service] = services
         if state == .scheduled, selection.isOfAllServices {
             sources.append(Service(OrderEvents.orderService, workers: nil, retrying: nil, hasTimers: false))

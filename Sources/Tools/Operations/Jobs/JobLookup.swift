@@ -14,6 +14,8 @@ struct JobLookup {
     var outcomeError: CommandError?
     /// Nil if no worker has responded.
     var stored: StoredJobs?
+    /// The worker that was asked for that. Another one may be frozen.
+    var worker: WorkerAddress?
     /// The job, if its event still waits in the order service.
     var delayed: (job: Job, event: DelayedEvent)?
 
@@ -71,6 +73,7 @@ extension ServiceClient {
             return JobLookup(delayed: (event.job(at: service), event))
         }
         guard lookup.retry == nil, let worker = running.workers.first?.address else { return lookup }
+        lookup.worker = worker
         lookup.stored = await storedJob(id, at: worker)
         return lookup
     }

@@ -176,7 +176,10 @@ struct DeadLettersCommand: AsyncParsableCommand {
         @OptionGroup var options: DeadLetterOptions
 
         func validate() throws {
-            guard all || options.filter != DeadLetterFilter() || options.order != nil || options.limit != nil else {
+            guard
+                all || options.filter != DeadLetterFilter() || options.order != nil || options.subject != nil
+                    || options.limit != nil
+            else {
                 throw ValidationError("discard requires a filter, or --all to delete all dead letters")
             }
         }

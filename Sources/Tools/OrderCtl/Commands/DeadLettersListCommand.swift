@@ -8,7 +8,10 @@ struct DeadLettersListCommand: AsyncParsableCommand {
     )
 
     @OptionGroup var options: DeadLetterListOptions
-    @Flag(help: "Add a column with each order's reference, or its id if it has none. With --json, add both.")
+    @Flag(
+        help:
+            "Add a column with each order's reference, or its id if it has none, and one with the subject. With --json, add the reference and the id."
+    )
     var wide: Bool = false
 
     /// An element of the JSON array.

@@ -1,4 +1,5 @@
 import ArgumentParser
+import BrokerNode
 import Operations
 import ServiceKit
 
@@ -33,7 +34,7 @@ struct JobsCommand: AsyncParsableCommand {
         )
         var subject: String?
         @Option(help: "Maximum number of jobs in each state.") var limit: Int = 50
-        @Flag(help: "Add a column with each order's reference.") var wide: Bool = false
+        @Flag(help: "Add a column with each order's reference, and one with each timer's key.") var wide: Bool = false
         @OptionGroup var location: LocationOptions
 
         func validate() throws {
@@ -62,11 +63,23 @@ struct JobsCommand: AsyncParsableCommand {
                     let title: String = subject == nil ? "Queued" : "Queued, with any subject"
                     Console.line((["", title] + services.map(\.queueSummary)).joined(separator: "\n"))
                 }
+                if let subject, state == nil { Console.line(Self.otherPlaces(of: subject)) }
             }
             if let warning { Console.error(warning) }
             guard !lists.contains(where: \.lacksServer), warning == nil || !services.isEmpty else {
                 throw CommandError.unavailable("The list is incomplete.")
             }
+        }
+
+        private static func otherPlaces(of subject: String) -> String {
+            let program = Installation.current.orderctl
+            // With the equals sign, a subject can begin with a hyphen.
+            let argument = (subject.hasPrefix("-") ? "=" : " ") + LogText.escaped(subject).shellQuoted
+            return """
+
+                Its dead letters: \(program) dead-letters list --subject\(argument)
+                Its events: \(program) events list --subject\(argument)
+                """
         }
     }
 

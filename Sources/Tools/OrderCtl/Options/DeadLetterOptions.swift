@@ -8,6 +8,10 @@ import ServiceKit
 struct DeadLetterOptions: ParsableArguments {
     @Option(help: "Only the event with this id.") var id: String?
     @Option(help: "Only events of the order with this id or reference.", transform: textArgument) var order: String?
+    @Option(
+        help: "Only events with this subject, or those of the order with this id or reference.",
+        transform: textArgument
+    ) var subject: String?
     @Option(help: "Only events of this type.") var type: String?
     @Option(help: "Only messages with this reason: exhausted, permanent, undecodable, rejected or delivery-limit.")
     var reason: String?
@@ -18,6 +22,7 @@ struct DeadLetterOptions: ParsableArguments {
 
     func validate() throws {
         if let limit, limit < 1 { throw ValidationError("--limit must be a positive integer") }
+        guard subject?.isEmpty != true else { throw ValidationError("--subject must not be empty") }
         if let olderThan, Duration(text: olderThan) == nil {
             throw ValidationError("--older-than \(Duration.textRule)")
         }
@@ -33,13 +38,27 @@ struct DeadLetterOptions: ParsableArguments {
         )
     }
 
-    /// The filter with the orders of `--order`.
+    /// The filter with the orders of `--order` and `--subject`.
     func completeFilter(toChange: Bool) async throws -> DeadLetterFilter {
+        var filter: DeadLetterFilter = filter
+        if let subject { filter.subjects = try await subjects(named: subject, toChange: toChange) }
         guard let order else { return filter }
         let name = try await OrderName(order, ServiceClient(location.locate())).existing()
-        var filter: DeadLetterFilter = filter
         filter.orders = toChange ? [try name.onlySubject()] : name.subjects()
         return filter
+    }
+
+    private func subjects(named text: String, toChange: Bool) async throws -> [String] {
+        let client = ServiceClient(try await location.locate())
+        let name: OrderName
+        do {
+            name = try await OrderName(text, client) { try await client.firstEvent(EventQuery(subject: text)) != nil }
+        } catch {
+            Console.error("It is unknown whether the subject is the reference of an order. \(error)")
+            return [text]
+        }
+        // The subject of a timer is not in the log.
+        return [text] + (toChange ? [try name.onlySubject()] : name.subjects())
     }
 
     /// Reads the matching dead letters, and leaves them in their queue.

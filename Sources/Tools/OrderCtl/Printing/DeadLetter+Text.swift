@@ -3,7 +3,7 @@ import Operations
 extension [DeadLetter] {
     var text: String { text(references: nil) }
 
-    /// - Parameter references: By the id of the order. They add a column.
+    /// - Parameter references: By the id of the order. They add the columns of `--wide`.
     func text(references: [String: String]?) -> String {
         guard !isEmpty else { return "No dead letters." }
         var table = Table("ID", "TYPE", "REASON", "ATTEMPTS", "LAST FAILED", "ERROR")
@@ -22,6 +22,7 @@ extension [DeadLetter] {
         }
         if let references {
             table.insert("ORDER", map { $0.orderID.map { references[$0] ?? $0 } ?? "-" }, after: "TYPE")
+            table.insert("SUBJECT", map { $0.maskedSubject ?? "-" }, after: "ERROR")
         }
         return table.text
     }
