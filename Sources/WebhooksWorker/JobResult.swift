@@ -15,6 +15,7 @@ struct JobResult: Sendable {
     /// Each element takes a round trip to the database, during which no other job can store its receipt.
     private static let maxListLength: Int = 1_000
 
+    private static let blanks: [UInt8] = Array(" \t\r\n".utf8)
     private static let memberNames: Set<String> = ["detail", "timers", "cancel_timers"]
 
     private(set) var detail: String?
@@ -33,9 +34,7 @@ struct JobResult: Sendable {
         case .string: otherContent = "a JSON string"
         case .number, .bool: otherContent = "a single JSON value"
         case nil where response.body.count > Self.maxBodySize: otherContent = "a body of over 1 MiB"
-        case nil:
-            otherContent =
-                ErrorResponse.isMarkup(String(decoding: response.body.prefix(2_000), as: UTF8.self)) ? "HTML" : "text"
+        case nil: otherContent = response.hasMarkup ? "HTML" : "text"
         }
     }
 
@@ -57,15 +56,17 @@ struct JobResult: Sendable {
     /// Nil if the body is neither JSON nor labeled as such. Frameworks label a stored response as text or HTML.
     private static func json(in response: HTTPClient.Response) throws(InvalidValue) -> JSONValue? {
         guard response.body.count <= maxBodySize else {
-            if response.isLabeledAsJSON { throw InvalidValue("the body is over 1 MiB") }
+            let isObject = response.body.first { !blanks.contains($0) } == UInt8(ascii: "{")
+            if response.isLabeledAsJSON || isObject { throw InvalidValue("the body is over 1 MiB") }
             return nil
         }
-        if response.body.allSatisfy({ " \t\r\n".utf8.contains($0) }) { return .null }
+        if response.body.allSatisfy(blanks.contains) { return .null }
         do {
             return try JSONValue(response.body)
         } catch {
-            if response.isLabeledAsJSON { throw InvalidValue(error.reason) }
-            return nil
+            guard response.isLabeledAsJSON else { return nil }
+            if response.hasMarkup { throw InvalidValue("the body is HTML, not JSON; it may be an error page") }
+            throw InvalidValue(error.reason.hasSuffix(".") ? String(error.reason.dropLast()) : error.reason)
         }
     }
 
@@ -118,6 +119,8 @@ extension JSONValue {
 }
 
 extension HTTPClient.Response {
+    fileprivate var hasMarkup: Bool { ErrorResponse.isMarkup(String(decoding: body.prefix(2_000), as: UTF8.self)) }
+
     var isLabeledAsJSON: Bool {
         let type = (header("Content-Type") ?? "").lowercased().prefix { $0 != ";" && !$0.isWhitespace }
         return type == "application/json" || type.hasSuffix("+json")

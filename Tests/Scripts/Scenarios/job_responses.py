@@ -44,6 +44,8 @@ class Bodies(JobsTest):
                 self.check(self.job(body={name: ["7"], "cancel_timers": [7]}), DEAD, 1, f"{name} is unknown")
             self.check(self.job(body={"ann@example.com": 1}), DEAD, 1, "… is unknown")
             self.check(self.job(body=INVALID, headers=HTML), DEAD, 1, "timers[0].after")
+            self.check(self.job(body={}, size=(1 << 20) + 1, headers=HTML), DEAD, 1, "over 1 MiB")
+            self.check(self.job(text="<b>Fatal error</b>"), DEAD, 1, "the body is HTML")
             for plan, error in OTHER_BODIES:
                 self.check(self.job(**plan), DEAD, 2, error)
             self.assertEqual((self.count("event_timers"), self.warnings()), (1, []))
@@ -75,7 +77,7 @@ class Messages(JobsTest):
                 ("/jobs/", "another path; check the trailing slash, or a login in front of the route"),
                 (f"http://{origin}/login?next=/", "another path"),
                 (f"https://{origin}/", "X-Forwarded-Proto=https to endpoint.headers"),
-                ("http://other.example/", "moved to http://other.example; correct endpoint.url"),
+                ("https://other.example/", "moved to https://other.example; correct endpoint.url\n"),
             ]:
                 self.check(self.job(status=301, headers={"Location": location}), DEAD, 1, advice)
             self.system.orderctl("scale", "invoice=0")

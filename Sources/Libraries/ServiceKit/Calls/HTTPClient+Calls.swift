@@ -122,7 +122,9 @@ extension HTTPClient.Response {
     }
 
     package func redirectsToHTTPS(_ request: HTTPClient.Request) -> Bool {
-        isRedirect && request.url.lowercased().hasPrefix("http:") && header("Location")?.hasPrefix("https:") == true
+        guard isRedirect, let old = URL(string: request.url), let new = header("Location").flatMap({ URL(string: $0) })
+        else { return false }
+        return old.scheme == "http" && new.scheme == "https" && old.host() == new.host()
     }
 
     private var isRedirect: Bool { [301, 302, 303, 307, 308].contains(status) }

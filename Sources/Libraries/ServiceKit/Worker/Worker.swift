@@ -45,7 +45,13 @@ package struct Worker: Service {
             return await deadLetter(delivery, nil, .undecodable, error.description)
         }
         if hasWaitedTooLong, definition.handlers[event.type] != nil {
-            return await replace(delivery, event, with: copies.freshCopy(of: delivery)) { metrics.count(.requeued) }
+            return await replace(delivery, event, with: copies.freshCopy(of: delivery)) {
+                metrics.count(.requeued)
+                logger.warning(
+                    "A job has waited too long in this worker, and moves to the end of the queue; if jobs are slow, lower endpoint.prefetch",
+                    metadata: ["event": "\(event.id)"]
+                )
+            }
         }
         switch await admit(delivery, event) {
         case .run:

@@ -152,7 +152,7 @@ package struct StockImport: Codable {
         guard !skus.isEmpty else { return [] }
         return [
             "Variants without a name take the title of the row above, which replaces their names. If the file was sorted, "
-                + "give each row a name or a slug: \(InventoryMessage.list(skus, maxBytes: 200))"
+                + "give each row a name or a \(file.columns["handle"] == nil ? "slug" : "handle"): \(InventoryMessage.list(skus, maxBytes: 200))"
         ]
     }
 }
