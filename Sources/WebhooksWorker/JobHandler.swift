@@ -140,7 +140,7 @@ struct JobHandler: Sendable {
         }
         if settings.isStrict, let name = result.unknownMembers.first {
             let member =
-                settings.quotesErrors ? ErrorResponse.masked(name, hiding: request.secrets, settings) : "a member"
+                settings.quotesErrors ? Masking.masked(name, hiding: request.secrets, settings) : "a member"
             return invalidResponse(
                 "\(member.shortenedLine(limit: 40)) is unknown; a response has detail, timers and cancel_timers"
             )
@@ -175,7 +175,7 @@ struct JobHandler: Sendable {
             }
         }
         let detail = result.detail.map { text in
-            ErrorResponse.masked(text, hiding: request.secrets.filter { $0 != subject }, settings)
+            Masking.masked(text, hiding: request.secrets.filter { $0 != subject }, settings)
         }
         return .done(detail: detail == "" ? nil : detail)
     }
