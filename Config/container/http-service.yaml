@@ -1,4 +1,4 @@
-# The base of each HTTP service in compose.override.yaml; see Sources/Manual/Guides/Handlers.md.
+# The base of each HTTP service in compose.override.yaml; see Sources/Manual/Guides/Containers.md.
 #
 # It repeats what the workers of compose.yaml have in common, except `depends_on`, with which some versions of Compose
 # refuse to extend a service. It takes no ENDPOINT_* from .env, because those belong to the webhooks.

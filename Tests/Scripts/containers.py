@@ -16,9 +16,11 @@ from deployment import COMPOSE, ROOT, run
 CONTAINER = ROOT / "Config/container"
 
 
-def override_in(guide):
-    page = (ROOT / f"Sources/Manual/Guides/{guide}.md").read_text(encoding="utf-8")
-    return next(block for block in re.findall(r"```yaml\n(.*?)```", page, re.DOTALL) if ":/run/login:" in block)
+def override_for(service):
+    """The manual's override, without the file of the secret, which Compose would require."""
+    page = (ROOT / "Sources/Manual/Guides/Containers.md").read_text(encoding="utf-8")
+    block = next(block for block in re.findall(r"```yaml\n(.*?)```", page, re.DOTALL) if f"{service}-login" in block)
+    return block.replace(f"env_file: .env.d/{service}.env", "")
 
 
 def mounts(service):
@@ -68,9 +70,9 @@ class Overrides(InFolder):
         self.assertEqual(base, worker)
 
     def test_a_service_of_the_manual_has_its_settings_and_login_and_is_scraped_and_saved(self):
-        for guide, name in [("Handlers", "invoices"), ("Containers", "rewards")]:
-            with self.subTest(guide):
-                services = self.services(override_in(guide))
+        for name in ["invoices", "rewards"]:
+            with self.subTest(name):
+                services = self.services(override_for(name))
                 worker = services[f"{name}-worker"]
                 self.assertEqual(mounts(worker)["/var/lib/order-events/Config"], (str(self.folder / "Config"), "ro"))
                 self.assertEqual(mounts(worker)["/run/login"], (f"{name}-login", "ro"))
@@ -82,10 +84,10 @@ class Overrides(InFolder):
                     self.assertEqual(services[tool]["environment"][f"{name.upper()}_URL"], f"http://{name}-worker:9100")
 
     def test_only_an_http_service_stops_slowly_and_it_stops_before_the_proxy(self):
-        services = self.services(override_in("Handlers"))
+        services = self.services(override_for("invoices"))
         worker = services.pop("invoices-worker")
         self.assertIn(worker["stop_grace_period"], ["920s", "15m20s"])
-        self.assertIn("proxy", worker["depends_on"])
+        self.assertCountEqual(worker["depends_on"], ["proxy", "invoices-handler"])
         self.assertEqual({service.get("stop_grace_period") for service in services.values()}, {None, "30s", "35s"})
 
     def test_an_override_can_set_the_network_mode_of_a_shipped_worker(self):

@@ -10,7 +10,7 @@
 #   1ms.notification.{1,2,4}        with the log transport
 #   1ms.smtp.{1,2,4}                notification with a mail server that takes 50 ms per message
 #   5ms.inventory.many.{1,4}, 5ms.analytics.{1,4}, 5ms.notification.{1,4}
-#   5ms.loyalty.{1,2,4}             the service in the README
+#   5ms.loyalty.{1,2,4}             the service in Services.md
 # One instance of a shipped worker is compared with pgbench through the same relay, and several instances with one.
 # pgbench always does the inventory's work for short orders of 4,000 products. With one product or with the totals of
 # analytics, its clients would wait for one row, and it would be much slower.

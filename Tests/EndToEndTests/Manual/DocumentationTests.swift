@@ -20,7 +20,8 @@ struct DocumentationTests {
     func commands() async throws {
         try await OrderSystem.run { system in
             try await PageWalk.run(
-                DocumentationPage().without(Self.byHand),
+                // `HTTPServiceTests` runs that section.
+                DocumentationPage().without(Self.byHand).without("## Add a service"),
                 Self.page("Guides/Troubleshooting"),
                 Self.page("Guides/Services").without(Self.shortPython).without(Self.python),
                 Self.page("Guides/Orders"),

@@ -4,10 +4,13 @@ import Testing
 
 @Suite("The links and references of the manual", .serialized, .throttled, .tags(.core))
 struct ReferenceTests {
-    /// `OutsidePackageTests` builds and runs the README's code itself.
-    @Test("the service in the README has the handler and the table of loyalty-worker")
+    /// `OutsidePackageTests` builds and runs the guide's code itself.
+    @Test("the service in the guide has the handler and the table of loyalty-worker")
     func readmeService() throws {
-        let code: String = try #require(DocumentationPage().blocks.first { $0.language == "swift" }).text
+        let code: String = try #require(
+            DocumentationTests.page("Guides/Services").blocks.first { $0.language == "swift" }
+        )
+        .text
         let loyalty: String = try DocumentationPage.read("Sources/LoyaltyWorker/LoyaltyWorker.swift")
             .replacing("Loyalty", with: "Rewards").replacing("loyalty", with: "rewards")
         let migrations: Range<String.Index> = try #require(code.firstRange(of: "/// Each migration"))

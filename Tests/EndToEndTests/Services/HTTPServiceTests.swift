@@ -8,47 +8,76 @@ import Testing
 struct HTTPServiceTests {
     private let secret = "whsec_" + String(repeating: "A", count: 32)
 
-    @Test("the guide's commands work, despite variables for webhooks, an outage and a repeat")
-    func guide() async throws {
-        let blocks = try DocumentationTests.page("Guides/Handlers").blocks
-        #expect(try blocks[0].text + "\n" == DocumentationPage.read("Sources/Examples/invoices.py"))
+    /// Runs a test in a folder that looks like a checkout, with the blocks of a page by their headings.
+    private func inCheckout(
+        _ page: DocumentationPage,
+        _ body: (Terminals, _ commands: (String) -> [String]) async throws -> Void
+    ) async throws {
         let handlerPort = try FreePort.reserve()
-        func commands(_ heading: String) -> [String] {
-            blocks.filter { $0.heading == "## \(heading)" }
-                .map { $0.text.replacing("9000", with: "\(handlerPort)") }
-        }
-        let start = commands("Start it")
-        let followUp = commands("Start a follow-up job")
-        let deploy = commands("Deploy it")
-        try #require([start.count, followUp.count, deploy.count] == [3, 2, 2])
-
         try await Terminals.run { shop in
             try await shop.paste("mkdir Config .env.d; ln -s \(PackageLayout.root)/Sources .")
             try await shop.paste("ln -s \(PackageLayout.root)/.build/test-python .venv")
-            try await withSystem(start[0], in: shop) { _ in
+            try await body(shop) { heading in
+                page.blocks.filter { $0.heading.hasSuffix("# \(heading)") }
+                    .map { $0.text.replacing("9000", with: "\(handlerPort)") }
+            }
+        }
+    }
+
+    @Test("the README's service, which is the smallest one of the guide, receives an order")
+    func readme() async throws {
+        try await inCheckout(DocumentationPage()) { shop, commands in
+            let blocks = commands("Add a service")
+            try #require(blocks.count == 3)
+            #expect(try blocks[0] == DocumentationTests.page("Guides/Handlers").blocks[0].text)
+            try await shop.paste("printf %s \(blocks[0].shellQuoted) >handler.py")
+            try await withSystem(blocks[1], in: shop) { url in
+                _ = try await startHandler(blocks[2], in: shop)
+                let order = try await shop.place(basket("1"), at: url).accepted()
+                try await waitForResult("Received \(order)", in: shop)
+            }
+        }
+    }
+
+    @Test("the guide's commands work, despite variables for webhooks, an outage and a repeat")
+    func guide() async throws {
+        try await inCheckout(DocumentationTests.page("Guides/Handlers")) { shop, commands in
+            let example = try DocumentationPage.read("Sources/Examples/invoices.py")
+            for line in commands("Write the handler")[2].split(separator: "\n") { #expect(example.contains(line)) }
+            let test = commands("Test it")[0] + "\ntest_a_repeat_creates_no_second_invoice()"
+            try await shop.paste("PYTHONPATH=Sources/Examples .venv/bin/python3 -B -c \(test.shellQuoted)")
+
+            let start = commands("Start it")
+            try await withSystem(start[0], in: shop) { url in
                 try await shop.paste("orderctl scale invoices=2")
                 try await shop.paste(start[2])
                 try await shop.finding("endpoint is unavailable")
                 let handler = try await startHandler(start[1], in: shop)
                 try await waitForResult("Invoice 1", in: shop)
-
                 try await shop.paste("orderctl events replay --to invoices --again")
                 try await eventually("the repeat has arrived") { handler.count("200 OK") == 2 }
-                try await shop.paste(start[2])
-                try await waitForResult("Invoice 2", in: shop)
-                #expect(try await reminders(in: shop).count == 2)
-
-                let id = try #require(await reminders(in: shop).last)
-                try await shop.paste("orderctl jobs run invoices --id \(id)")
-                try await waitForResult("Reminder recorded", in: shop)
-                let unsigned = HTTPRequest("POST", "http://127.0.0.1:\(handlerPort)/jobs", body: Array("{}".utf8))
+                let address = try #require(start[0].firstMatch(of: /url: (\S+)/)).1
+                let unsigned = HTTPRequest("POST", String(address), body: Array("{}".utf8))
                 #expect(try await shop.http.send(unsigned).status == 401)
-            }
-            #expect(try await shop.paste("cat .run/prometheus.json").output.contains(#""targets":[]"#))
-            try await withSystem(followUp[0], in: shop) { url in
-                try await shop.paste(followUp[1].replacing("http://127.0.0.1:8001", with: url))
-                try await eventually("the reminder is canceled") { try await reminders(in: shop).isEmpty }
 
+                for block in commands("Start a job from your application") {
+                    try await shop.paste(block.replacing("http://127.0.0.1:8001", with: url))
+                }
+                let repair = commands("Replay a dead letter")
+                try await eventually(every: .seconds(1), "the job has failed") {
+                    try await shop.paste(repair[0]).output.contains("No invoice 2")
+                }
+                // A reader types more slowly than the first command takes effect.
+                let steps = repair[1].split(separator: "\n").map(String.init)
+                try await shop.paste(steps[0])
+                try await waitForResult("Invoice 2", in: shop)
+                try await shop.paste(steps[1])
+                try await waitForResult("Invoice 2 is paid", in: shop)
+
+                for block in commands("Delay and schedule") { try await shop.paste(block) }
+                try await runScheduledJobs(in: shop)
+
+                let deploy = commands("Deploy it")
                 try await shop.paste("echo \(deploy[0].shellQuoted) >>Config/invoices-worker.yaml; \(deploy[1])")
                 try await shop.host.manage("GET", "queues/{vhost}/invoices.retry.12h")
                 #expect(try await shop.paste("orderctl backup saved >&2; ls saved").output.contains("invoices"))
@@ -59,7 +88,28 @@ struct HTTPServiceTests {
                 let late = try await shop.finding("is not set up yet")
                 #expect(late.check == "late")
             }
+            #expect(try await shop.paste("cat .run/prometheus.json").output.contains(#""targets":[]"#))
         }
+    }
+
+    private func runScheduledJobs(in shop: Terminals) async throws {
+        let results = [
+            ("invoices.timer", "Reminder recorded"), ("invoice.paid", "Invoice 1 is paid"),
+            ("invoices.report", "Unpaid: 0"),
+        ]
+        for (type, result) in results {
+            let id = try await eventualValue("\(type) is scheduled") {
+                let list = try await shop.paste("orderctl jobs list invoices --state scheduled").output
+                return list.matches(of: /invoices +(\S+) +(\S+)/).first { $0.2 == type }.map { String($0.1) }
+            }
+            try await shop.paste("orderctl jobs run invoices --id \(id)")
+            try await waitForResult(result, in: shop)
+        }
+    }
+
+    @Test("the example for Django runs the guide's job")
+    func django() async throws {
+        try await Scenario.run("django_example", python: Scenario.pythonWithPackages)
     }
 
     @Test("a file that defines no service is named, and gets no login")
@@ -126,14 +176,9 @@ struct HTTPServiceTests {
     }
 
     private func waitForResult(_ detail: String, in shop: Terminals) async throws {
-        try await eventually(within: .seconds(90), "the journey has \(detail)") {
-            try await shop.count("journey WHERE service = 'invoices' AND detail = '\(detail)'", of: "order-service") > 0
+        let results = "(SELECT detail FROM journey UNION ALL SELECT detail FROM job_outcomes) AS results"
+        try await eventually(within: .seconds(90), "a job has the result \(detail)") {
+            try await shop.count("\(results) WHERE detail = '\(detail)'", of: "order-service") > 0
         }
-    }
-
-    /// Their ids, the earliest first.
-    private func reminders(in shop: Terminals) async throws -> [Substring] {
-        let list = try await shop.paste("orderctl jobs list invoices --state scheduled").output
-        return list.matches(of: /(\S+) +invoices[.]timer/).map { $0.1 }
     }
 }

@@ -4,7 +4,7 @@ import Glibc
 import TestSupport
 import Testing
 
-@Suite("The example service from the README", .serialized, .broker)
+@Suite("The example service from the guide", .serialized, .broker)
 struct LoyaltyTests {
     private static let alone = [
         "--workers", "loyalty=2", "--inventory-workers", "0", "--notification-workers", "0",

@@ -10,14 +10,15 @@ import Testing
 
 @Suite("A service in a package of its own", .serialized, .broker, .timeLimit(.minutes(15)), .tags(.buildsPackage))
 struct OutsidePackageTests {
-    @Test("the manifest of the documentation and the README's service build, and the worker applies an event")
+    @Test("the manifest and the service of the guide build, and the worker applies an event")
     func build() async throws {
         let directory = try TemporaryDirectory("outside")
         let package = directory.appending("rewards")
         let page = try DocumentationPage("\(DocumentationPage.folder)/Guides/Services.md")
         let manifest = try #require(page.blocks.first { $0.text.contains("PackageDescription") }).text
             .replacing(/url: "[^"]+", branch: "main"/, with: #"name: "order-events", path: "\#(PackageLayout.root)""#)
-        let service = try #require(DocumentationPage().blocks.first { $0.language == "swift" }).text
+        let service = try #require(DocumentationTests.page("Guides/Services").blocks.first { $0.language == "swift" })
+            .text
         func write(_ text: String, _ path: String) throws {
             let file = package.pushing(FilePath(path))
             try FileManager.default.createDirectory(
