@@ -28,7 +28,10 @@ class JobsTest(ShopTest):
         self.port = reserve()
         for table in ["calls (json)", "effects (id PRIMARY KEY, key, response)", "repairs (id)"]:
             self.sql(f"CREATE TABLE {table}")
-        self.system = self.enterContext(System.current(None))
+        self.system = self.enterContext(self.new_system())
+
+    def new_system(self):
+        return System.current(None)
 
     def configure(self, delays="none", concurrency=1, **endpoint):
         url, events = f"http://127.0.0.1:{self.port}/", "order.created,invoice.requested"
