@@ -124,7 +124,8 @@ extension HTTPClient.Response {
     package func redirectsToHTTPS(_ request: HTTPClient.Request) -> Bool {
         guard isRedirect, let old = URL(string: request.url), let new = header("Location").flatMap({ URL(string: $0) })
         else { return false }
-        return old.scheme == "http" && new.scheme == "https" && old.host() == new.host()
+        return [old, new].map { $0.scheme?.lowercased() } == ["http", "https"]
+            && old.host()?.lowercased() == new.host()?.lowercased()
     }
 
     private var isRedirect: Bool { [301, 302, 303, 307, 308].contains(status) }
