@@ -75,7 +75,8 @@ struct EventRequest: Sendable {
         let now = Timestamp.now
         var due: Timestamp?
         for name in ["after", "at"] {
-            guard let value = reader.value(name, "", { $0 }) else { continue }
+            // An empty string must not count as missing, because the event would then be published at once.
+            guard let value = reader.value(name, isRequired: reader.isEmptyString(name), "", { $0 }) else { continue }
             do throws(InvalidValue) {
                 guard !PaymentEvent.types.contains(type ?? "") else {
                     throw InvalidValue("cannot delay a payment or refund")

@@ -103,11 +103,32 @@ class Delays(PlannedTest):
             self.assertIn("canceled already", self.command("jobs", "cancel", "invoice", "--id", canceled).stderr)
             self.dashboard("jobs", f"action=cancel&service=invoice&id={on_page}".encode())
             self.assertEqual([self.state(canceled), self.state(on_page)], ["rejected"] * 2)
+            for action in ["run", "fail"]:
+                self.assertIn("was canceled", self.command("jobs", action, "invoice", "--id", canceled).stderr)
             self.system.orderctl("jobs", "run", "invoice", "--id", early)
             self.check(early)
             self.place()
             self.await_clean_audit()
             self.assertEqual((self.scheduled(), len(self.calls(type=TYPE))), ([], 2))
+
+    def test_an_event_outlives_its_service(self):
+        with self.up():
+            self.assertEqual([self.request(after="").status, self.request(at="").status], [422, 422])
+            publish = ["events", "publish", TYPE, "--after", "3d", "--key", "a"]
+            published = self.system.orderctl(*publish)
+            [job] = self.scheduled()
+            self.assertIn(f"It is due at {job['due_at']}.", published)
+            self.system.orderctl("scale", "invoice=0")
+            self.assertIn("delayed events", self.system.orderctl("services", "retire", "invoice", "--force"))
+            self.assertEqual([job["service"] for job in self.scheduled()], ["order-service"])
+            self.assertIn("Job at order-service", self.dashboard(f"jobs?id={job['id']}"))
+            self.assertIn('value="cancel"', self.dashboard(f"jobs?service=order-service&id={job['id']}"))
+            self.assertIn("Delayed events", self.command("jobs", "cancel", "order-service", "--type", TYPE).stderr)
+            cancel = ["jobs", "cancel", "order-service", "--id", job["id"]]
+            self.system.orderctl(*cancel)
+            self.assertEqual(self.scheduled(), [])
+            self.assertIn("canceled already", self.command(*cancel).stderr)
+            self.assertIn("was canceled", self.system.orderctl(*publish))
 
     def test_an_erasure_a_restore_and_downtime(self):
         with self.handler("uvicorn"):

@@ -114,6 +114,8 @@ public struct FieldReader {
         return elements
     }
 
+    package func isEmptyString(_ name: String) -> Bool { object[name] == .string("") }
+
     /// The names of the members that were not read, each once.
     package var unknownNames: [String] {
         var seen: Set<String> = []

@@ -37,8 +37,10 @@ extension DashboardPages {
         let client = ServiceClient(try await location(), http: monitor.http)
         let entries: [Journey.Entry]
         var services: Set<String>
+        var isDelayed: Bool = false
         if let (event, journey) = try await client.eventWithJourney(id) {
             entries = journey.entries
+            isDelayed = event?.isScheduled == true || event?.isCanceled == true
             services = Set(state.services.filter { $0.types?.contains(event?.type ?? "") == true }.map(\.name))
         } else {
             let search = await TimerSearch(for: id, client)
@@ -51,6 +53,8 @@ extension DashboardPages {
         }
         services.formUnion(entries.map(\.service))
         services.remove(OrderEvents.orderService)
+        // The page of its job has the state and the due time.
+        if isDelayed, services.isEmpty { services = [OrderEvents.orderService] }
         let links: [Link] = services.sorted().map { Link(service: $0, link: PageAddress.job(id, at: $0, subject: nil)) }
         return Page(
             title: "Event \(id)",
@@ -139,7 +143,7 @@ struct JobSummary {
             || job?.canCancel == true
         mayCancel =
             address.mayChange && hasNotBegun && job?.isRepeating != true
-            && JobCancellation.refusal(of: details.type, at: service) == nil
+            && (job?.isDelayedEvent == true || JobCancellation.refusal(of: details.type, at: service) == nil)
         link = PageAddress.job(id, at: service, subject: details.subject)
         eventLink = details.isEvent ? "jobs" + PageAddress.query(["id": id]) : nil
         hasActions = address.mayChange && job != nil

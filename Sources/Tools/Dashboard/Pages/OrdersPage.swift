@@ -41,7 +41,10 @@ extension DashboardPages {
         if let id, try await client.order(id) != nil { return "orders/\(id)" }
         func eventPage() async throws -> String? {
             guard let (event, _) = try await client.eventWithJourney(id?.description ?? text) else { return nil }
-            if let order = UUIDv7(event?.subject ?? ""), try await client.order(order) != nil {
+            // An order's journey lacks an event that is still delayed.
+            if event?.isScheduled != true, let order = UUIDv7(event?.subject ?? ""),
+                try await client.order(order) != nil
+            {
                 return "orders/\(order)"
             }
             return "jobs?id=\((id?.description ?? text).percentEncoded)"

@@ -51,11 +51,18 @@ extension ServiceClient {
         return try Self.decode(List.self, response, to: "/delayed-events", from: OrderEvents.orderService).events
     }
 
+    package func hasDelayedEvents(of service: String) async throws(CommandError) -> Bool {
+        try await !delayedEvents(of: service, limit: 1).isEmpty
+    }
+
     /// Nil unless the event is waiting, and is a job of the service. The order service has all of them.
     func delayedEvent(_ id: String, at service: String) async throws(CommandError) -> DelayedEvent? {
         guard UUIDv7(id) != nil else { return nil }
         return try await delayedEvents(of: service == OrderEvents.orderService ? nil : service, id: id, limit: 1).first
     }
+
+    /// False if that is unknown.
+    func isCanceledEvent(_ id: String) async -> Bool { (try? await event(id))?.isCanceled == true }
 
     func run(_ event: DelayedEvent) async throws(CommandError) {
         let response = try await send("POST", "/delayed-events/\(event.id)/run", body: [])

@@ -27,7 +27,7 @@ package struct LoggedEvent: Encodable, Sendable {
 
     var isPending: Bool { state == "pending" }
     package var isScheduled: Bool { state == "scheduled" }
-    var isCanceled: Bool { state == "canceled" }
+    package var isCanceled: Bool { state == "canceled" }
     /// In `order.reserved`, the id of the order's `order.created`.
     var createdEventID: String? { data.object?["created_event_id"]?.string }
 
@@ -125,7 +125,7 @@ extension ServiceClient {
         try await events(query, after: id, limit: 1).events.first
     }
 
-    /// Returns the id of the stored event, and the whole response.
+    /// Returns the id of the stored event, the member `event` of the response, and the whole response.
     package func postEvent(
         type: String,
         subject: String?,
@@ -133,7 +133,7 @@ extension ServiceClient {
         data: JSONValue,
         after: String?,
         key: String?
-    ) async throws(CommandError) -> (id: String, json: [UInt8]) {
+    ) async throws(CommandError) -> (id: String, event: JSONObject, json: [UInt8]) {
         let body = JSONWriter.object { writer in
             writer.member("type", type)
             writer.member("subject", subject)
@@ -142,8 +142,9 @@ extension ServiceClient {
             writer.member("after", after)
         }
         let response = try await post(body, "/events", key: key ?? UUIDv7.next().description)
-        guard response.status == 201, let id = (try? JSONValue(response.body))?.object?["event"]?.object?["id"]?.string
+        guard response.status == 201, let event = (try? JSONValue(response.body))?.object?["event"]?.object,
+            let id = event["id"]?.string
         else { throw Self.error(response, from: OrderEvents.orderService) }
-        return (id, response.body)
+        return (id, event, response.body)
     }
 }

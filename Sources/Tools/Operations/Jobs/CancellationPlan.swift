@@ -42,6 +42,10 @@ struct CancellationPlan {
         report.notes = [event.note(at: service).withoutOuterSpaces].filter { !$0.isEmpty }
     }
 
+    static func canceledAlready(_ id: String, at service: String) -> CommandError {
+        .negativeResult("Job \(id) of \(service) is rejected, because it was canceled already.")
+    }
+
     /// Throws if jobs of this type cannot be canceled.
     func check(_ type: String, isTimer: Bool, _ stored: JobCancellation.Candidates) throws(CommandError) {
         if let refusal = JobCancellation.refusal(of: type, at: service) { throw .negativeResult(refusal) }

@@ -69,9 +69,7 @@ struct CancellationPlanner {
 
     private mutating func select(_ id: String, timer: Candidate?, _ stored: JobCancellation.Candidates) async throws {
         let event: LoggedEvent? = if timer == nil { try await client.event(id) } else { nil }
-        guard event?.isCanceled != true else {
-            throw CommandError.negativeResult("Job \(id) of \(service) is rejected, because it was canceled already.")
-        }
+        guard event?.isCanceled != true else { throw CancellationPlan.canceledAlready(id, at: service) }
         let job: Candidate? = timer ?? event.map(candidate)
         if let job { try plan.check(job.type, isTimer: timer != nil, stored) }
         let receipt = try await receipts.perform([job?.id ?? id], isDryRun: true).first

@@ -202,6 +202,9 @@ package struct JobActions: Sendable {
             }
             guard !found.isEmpty else { throw refusal("has left its retry queue, so it is queued or running") }
         case .replayed, .unknown:
+            if lookup.outcomeError == nil, await client.isCanceledEvent(id) {
+                throw refusal("is rejected, because it was canceled")
+            }
             let error: CommandError = lookup.reasonForUnknownState(of: "Job \(id) of \(service)")
             guard !isDryRun else { throw error.adding(rule) }
             // A mistyped id must not cause all retries to be read. So search only if outcomes are missing, or cannot be counted.

@@ -23,16 +23,24 @@ package struct JobCanceler {
     ///
     /// - Throws: `CommandError` if the selection is refused.
     package init(_ selection: JobCancellation.Selection, at service: String, _ client: ServiceClient) async throws {
-        if let refusal = JobCancellation.refusal(of: selection.type, at: service) {
-            throw CommandError.negativeResult(refusal)
+        let refusal: String? = JobCancellation.refusal(of: selection.type, at: service)
+        var delayed: DelayedEvent?
+        do throws(CommandError) {
+            if let id = selection.id { delayed = try await client.delayedEvent(id, at: service) }
+        } catch {
+            if refusal == nil { throw error }
+        }
+        // No service has seen a delayed event, so none depends on it yet.
+        if let refusal, delayed == nil {
+            if let id = selection.id, await client.isCanceledEvent(id) {
+                throw CancellationPlan.canceledAlready(id, at: service)
+            }
+            let hasDelayedEvents: Bool? = try? await client.hasDelayedEvents(of: service)
+            let note: String = hasDelayedEvents == true ? " \(CancellationReport.delayedEventsNote)" : ""
+            throw CommandError.negativeResult(refusal + note)
         }
         let known = await KnownServices(client, timeout: .seconds(5))
         if let error = known.errors.records { throw error }
-        if let id = selection.id {
-            delayed = try await client.delayedEvent(id, at: service)
-        } else {
-            delayed = nil
-        }
         guard known.warning != nil || known.names.contains(service) || delayed != nil else {
             throw CommandError.negativeResult(
                 "There is no service \(service); see `\(Installation.current.orderctl) services`."
@@ -40,6 +48,7 @@ package struct JobCanceler {
             )
         }
         self.client = client
+        self.delayed = delayed
         receipts = ServiceReceipts(of: service, isRegistered: known.records[service] != nil, client)
         if let delayed {
             plan = CancellationPlan(delayed, at: service)

@@ -236,6 +236,7 @@ package struct JobList: Sendable {
             jobs += try await client.delayedEvents(of: service, subject: selection.subject, limit: selection.end + 1)
                 .map { $0.job(at: service) }
         } catch {
+            // This list has never needed the order service, so it does not count as a failure.
             notes.append("Delayed events are unknown. \(error)")
         }
         guard service == OrderEvents.orderService, !jobs.isEmpty else { return }

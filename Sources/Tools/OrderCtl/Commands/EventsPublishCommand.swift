@@ -37,7 +37,7 @@ struct EventsPublishCommand: AsyncParsableCommand {
     func run() async throws {
         let client = ServiceClient(try await location.locate())
         try await client.checkLiveness()
-        let (id, json) = try await client.postEvent(
+        let (id, event, json) = try await client.postEvent(
             type: type,
             subject: subject,
             reference: reference,
@@ -45,6 +45,12 @@ struct EventsPublishCommand: AsyncParsableCommand {
             after: after,
             key: key
         )
-        Console.line(location.json ? LogText.escapedJSON(json) : "Event \(id) is stored.")
+        let text: String =
+            switch (event["state"]?.string, event["time"]?.string) {
+            case ("scheduled", let due?): "Event \(id) is stored. It is due at \(due)."
+            case ("canceled", _): "Event \(id) with this key was canceled, so it is not published. Use another --key."
+            default: "Event \(id) is stored."
+            }
+        Console.line(location.json ? LogText.escapedJSON(json) : text)
     }
 }

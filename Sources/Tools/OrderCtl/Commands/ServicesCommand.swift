@@ -70,6 +70,7 @@ struct ServicesCommand: AsyncParsableCommand {
         func run() async throws {
             let system: SystemLocation = try await location.locate()
             let known: KnownServices = await KnownServices(ServiceClient(system))
+            let hasDelayedEvents: Bool? = try? await ServiceClient(system).hasDelayedEvents(of: service)
             let result: Retirement = try await Retirement.run(service, force: force, known, at: system)
             guard !location.json else { return try Console.json(result) }
             let (queues, messages): (String, String) = (
@@ -80,6 +81,11 @@ struct ServicesCommand: AsyncParsableCommand {
             Console.line("Its database stays, but backup and erase no longer include it.")
             if known.records[service]?.hasTimers == true {
                 Console.line("Its timers do not fire until a worker starts again, and those in its queues are lost.")
+            }
+            if hasDelayedEvents == true {
+                Console.line(
+                    "Its delayed events are still published; see `\(system.installation.orderctl) jobs list --state scheduled`."
+                )
             }
         }
     }
