@@ -45,6 +45,9 @@ struct EventTypes: Sendable {
                 "\(Self.rule); built-in types cannot be posted, so use the routes below /orders, or a type of your own"
         }
         if ServiceRecord.isAnnounceable(type), records.values.contains(where: \.isJobsMode) {
+            if records.values.contains(where: { $0.isJobsMode && $0.types.contains(type) }) {
+                return "is a periodic job, which cannot be posted; `orderctl jobs run` starts an extra run"
+            }
             return
                 "must be in endpoint.events of an HTTP service; add it there, and restart that service's worker. For "
                 + "any other service, it \(Self.rule)"

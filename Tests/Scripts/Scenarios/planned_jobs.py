@@ -232,6 +232,7 @@ class Schedules(PlannedTest):
             [report] = [job for job in self.scheduled() if job["type"] == "shop.report"]
             self.assertIn("T22:00:00", report["due_at"])
             self.assertEqual(self.system.get("/event-types"), {"listed": [], "accepted": []})
+            self.assertIn("is a periodic job", json.dumps(self.request(type="shop.tick").body))
         with self.system.up("--workers", "invoice=0", "--inventory-workers=0", "--notification-workers=0"):
             self.assertEqual(self.system.get("/event-types")["listed"], [])
 
