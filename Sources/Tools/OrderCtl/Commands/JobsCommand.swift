@@ -78,7 +78,7 @@ struct JobsCommand: AsyncParsableCommand {
             return """
 
                 Its dead letters: \(program) dead-letters list --subject\(argument)
-                Its events: \(program) events list --subject\(argument)
+                Its events: \(program) events list --order\(argument)
                 """
         }
     }

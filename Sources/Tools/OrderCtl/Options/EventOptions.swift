@@ -5,11 +5,7 @@ import OrderEvents
 struct EventOptions: ParsableArguments {
     @OptionGroup var time: TimeOptions
     @Option(help: "Only events of this type, for example order.created.") var type: String?
-    @Option(
-        name: [.long, .customLong("subject")],
-        help: "Only events with this subject, or those of the order with this id or reference."
-    )
-    var order: String?
+    @Option(help: "Only events with this subject, or those of the order with this id or reference.") var order: String?
     @OptionGroup var location: LocationOptions
 
     /// Nil if the events are not limited to an order.
