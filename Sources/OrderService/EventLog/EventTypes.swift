@@ -45,7 +45,8 @@ struct EventTypes: Sendable {
                 "\(Self.rule); built-in types cannot be posted, so use the routes below /orders, or a type of your own"
         }
         if ServiceRecord.isAnnounceable(type), records.values.contains(where: \.isJobsMode) {
-            if records.values.contains(where: { $0.isJobsMode && $0.types.contains(type) }) {
+            let handling: [ServiceRecord] = records.values.filter { $0.isJobsMode && $0.types.contains(type) }
+            if handling.contains(where: { !$0.awaited.contains(type) }) {
                 return "is a periodic job, which cannot be posted; `orderctl jobs run` starts an extra run"
             }
             return
