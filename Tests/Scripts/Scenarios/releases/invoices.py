@@ -46,6 +46,7 @@ def assert_continued(system, ids):
         letter = {"error": "the endpoint returned 422: Invoice 7", "attempts": 1}
         assert_kept([letter], system.report("dead-letters", "list", "invoices"))
         system.orderctl("jobs", "run", "invoices", "--id", ids["timer"])
+        eventually("the timer has a result", lambda: system.request("GET", f"/events/{ids['timer']}").status, 200)
         jobs.await_done(system, ids["timer"])
         system.orderctl("dead-letters", "replay", "invoices")
         eventually("the replay is done", lambda: jobs.journey(system, ids["dead"])[-1]["state"], "done")
