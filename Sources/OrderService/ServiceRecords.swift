@@ -10,7 +10,8 @@ enum ServiceRecords {
         sql: "CREATE TABLE services (name TEXT PRIMARY KEY, record TEXT, at_ms BIGINT NOT NULL) WITHOUT ROWID"
     )
 
-    /// Old and new workers announce in turn during a deploy, so a type stays accepted until this much of them has lacked it.
+    /// Old and new workers announce in turn during a deploy, so a type stays accepted until the announcements have lacked it
+    /// for this long.
     private static let acceptanceTime: Duration = .seconds(300)
     /// For this long, `doctor` can still report the events of a removed type.
     private static let memoryTime: Duration = .seconds(86_400)

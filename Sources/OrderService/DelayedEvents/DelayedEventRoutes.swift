@@ -19,7 +19,7 @@ struct DelayedEventRoutes: Sendable {
         let entry = try await log.postedEvent((try? context.pathParameter("id")) ?? "", types)
         guard !entry.isLogged,
             try await log.database.write(timeout: Self.timeout, { try DelayedEvents.cancel(entry.event.id, in: $0) })
-        else { throw HTTPProblem(.conflict, "The event is no longer waiting, so it was not canceled.") }
+        else { throw HTTPProblem(.conflict, "The event is not scheduled, so it cannot be canceled.") }
         return Response(status: .noContent)
     }
 

@@ -108,7 +108,7 @@ extension CallFailure {
 extension HTTPClient.Response {
     /// What a redirect or a `410` means, and what to do. It names only the new host, because the rest of a URL may contain a token.
     ///
-    /// - Parameter setting: That of the request's URL.
+    /// - Parameter setting: The name of the setting with the request's URL.
     package func changeOfURL(of request: HTTPClient.Request, setting: String) -> String? {
         guard isRedirect else { return status == 410 ? "it is gone; correct \(setting)" : nil }
         let base = URL(string: request.url)

@@ -101,7 +101,7 @@ final class WorkerMetrics: Sendable {
         oldestEvent.set(times.min().map { Double(max(0, Timestamp.now.milliseconds - $0)) / 1_000 } ?? 0)
     }
 
-    /// Those of the events in progress, and of one that was just ignored.
+    /// The times of the events in progress, and of one that was just ignored.
     private var times: [Int64] {
         let ignored: [Int64] = lastIgnored.withLock { $0 }.map { .now < $0.until ? [$0.time] : [] } ?? []
         return inProgress.withLock { Array($0.values) } + ignored

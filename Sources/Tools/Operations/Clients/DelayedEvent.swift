@@ -32,7 +32,7 @@ struct DelayedEvent: Decodable, Sendable {
 }
 
 extension ServiceClient {
-    /// Those that are due first.
+    /// The delayed events, sorted by due time.
     ///
     /// - Parameter service: The order service stands for the events that no service handles.
     func delayedEvents(

@@ -29,7 +29,7 @@ package struct Job: Codable, Sendable {
     package var isRepeating: Bool?
     /// True if it waits in the order service, for all services that handle its type.
     package var isDelayedEvent: Bool?
-    /// That of a timer, unless it is a repeating one.
+    /// A timer's key. Nil for a repeating timer.
     package var key: String?
     package var lastResult: Journey.Entry?
 

@@ -81,7 +81,7 @@ extension ServiceClient {
         return try? StoredJobs(snakeCaseJSON: response.body)
     }
 
-    /// With personal data. Nil if there is no such timer.
+    /// A timer's body, including personal data. Nil if the timer does not exist.
     func timerData(_ id: String, of service: String, at worker: WorkerAddress) async throws(CommandError) -> JSONValue?
     {
         struct Timer: Decodable { var body: String? }

@@ -52,7 +52,7 @@ package struct ReplayEngine: Sendable {
                     try? await Task.sleep(for: .seconds(1))
                     return nil
                 }
-                // Until that second has passed.
+                // The loop ends when the sleeping task returns nil.
                 while case let finished?? = await group.next() { busy.remove(finished) }
             }
         }

@@ -14,7 +14,7 @@ struct JobLookup {
     var outcomeError: CommandError?
     /// Nil if no worker has responded.
     var stored: StoredJobs?
-    /// The worker that was asked for that. Another one may be frozen.
+    /// The worker that was asked for `stored`. Ask it for further details, because another one may be frozen.
     var worker: WorkerAddress?
     /// The job, if its event still waits in the order service.
     var delayed: (job: Job, event: DelayedEvent)?

@@ -92,7 +92,7 @@ package struct ServiceLoad: Sendable {
         return rateLimit.map { "it is at a rate limit (\($0))" }
     }
 
-    /// Those of an HTTP handler, since the last call of each worker that has ended in another way.
+    /// The consecutive timeouts of an HTTP service's handler, summed over its workers.
     private var timeouts: Int { running.workers.compactMap(\.timeoutsInARow).reduce(0, +) }
 
     /// The name of the limit, if at least half of the jobs wait for one.

@@ -84,7 +84,7 @@ struct ServicesCommand: AsyncParsableCommand {
             }
             if hasDelayedEvents == true {
                 Console.line(
-                    "Its delayed events are still published; see `\(system.installation.orderctl) jobs list --state scheduled`."
+                    "Its delayed events will still be published; see `\(system.installation.orderctl) jobs list --state scheduled`."
                 )
             }
         }
