@@ -32,7 +32,9 @@ struct DelayedEventRelay: Service {
     private func waitForPrivileges() async {
         var isLogged = false
         repeat {
-            let isPermitted: Bool? = try? await database.read { try DelayedEvents.isPermitted(in: $0) }
+            let isPermitted: Bool? = try? await database.read(timeout: .seconds(5)) {
+                try DelayedEvents.isPermitted(in: $0)
+            }
             if isPermitted == true { return }
             guard isPermitted == false, !isLogged, let grants = await database.missingGrants() else { continue }
             logger.warning("Delayed events are neither accepted nor sent", metadata: ["remedy": "\(grants)"])

@@ -73,7 +73,7 @@ enum DelayedEvents {
 
     /// Deletes the markers of events that would have been due before a time, with their keys; returns how many.
     static func pruneMarkers(before time: Timestamp, limit: Int, in database: Database) async throws -> Int {
-        let expired: [String] = try await database.read { tx in
+        let expired: [String] = try await database.read(timeout: .seconds(30)) { tx in
             guard try isPermitted(in: tx) else { return [] }
             return try tx.query(
                 sql:
@@ -82,7 +82,7 @@ enum DelayedEvents {
             )
         }
         guard !expired.isEmpty else { return 0 }
-        return try await database.write { tx in
+        return try await database.write(timeout: .seconds(30)) { tx in
             try tx.enqueue(sql: "DELETE FROM event_keys WHERE event_id \(in: expired)")
             return try tx.execute(sql: "DELETE FROM event_timers WHERE id \(in: expired)")
         }

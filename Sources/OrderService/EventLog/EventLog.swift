@@ -77,7 +77,7 @@ struct EventLog: Sendable {
     func postedEvent(_ id: String, _ types: EventTypes) async throws -> Entry {
         if let entry = try await event(id) {
             if types.external.contains(entry.event.type) { return entry }
-            if try await database.read({ try Self.isPosted(id, in: $0) }) { return entry }
+            if try await database.read(timeout: .seconds(10), { try Self.isPosted(id, in: $0) }) { return entry }
         }
         throw HTTPProblem(.notFound, "There is no posted event with this id.")
     }
