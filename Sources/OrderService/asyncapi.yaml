@@ -620,7 +620,7 @@ components:
           description: Asks a service to repeat its effect for an event that it has handled. Only webhooks does.
         needs-handler:
           const: true
-          description: Present on retries and replayed dead letters. If no worker handles the type, it becomes a dead letter.
+          description: Present on retries, and on replayed dead letters that have failed in a worker. If no worker handles the type, it becomes a dead letter.
         order-status:
           enum: [reserved, rejected, canceled]
           description: The stored status of an order whose event is sent to inventory again. Inventory follows it.

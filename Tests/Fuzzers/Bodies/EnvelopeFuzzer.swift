@@ -75,7 +75,7 @@ enum EnvelopeFuzzer {
             properties: properties,
             body: dead.body
         )
-        .restartingRetries(in: "inventory")
+        .restartingRetries()
         try require(RetryHeaders.attempts(in: replayed.properties.headers) == 0, "attempts on a replayed message")
     }
 

@@ -3,8 +3,8 @@ package import RabbitMQ
 extension Delivery {
     /// Removes the retry headers if the message was copied from a dead-letter queue by hand, so that it gets the full
     /// retry schedule, like a replayed one.
-    func restartingRetries(in queue: String) -> Delivery {
-        guard RetryHeaders.isCopiedDeadLetter(headers, of: queue) else { return self }
+    func restartingRetries() -> Delivery {
+        guard RetryHeaders.isCopiedDeadLetter(headers) else { return self }
         var delivery = self
         RetryHeaders.restart(&delivery.properties.headers)
         return delivery

@@ -34,9 +34,9 @@ package enum RetryHeaders {
     }
 
     /// Prepares a dead letter for its return to the service's queue, where it starts with the full retry schedule.
-    package static func restart(_ headers: inout FieldTable) {
+    package static func restart(_ headers: inout FieldTable, needsHandler: Bool = true) {
         headers.removeAll { all.contains($0) }
-        headers[EventHeaders.needsHandler] = .bool(true)
+        if needsHandler { headers[EventHeaders.needsHandler] = .bool(true) }
     }
 
     /// Removes headers that the broker wrote or would act on.
@@ -54,12 +54,12 @@ package enum RetryHeaders {
     ///
     /// Such a message has the headers of a dead letter, or was last dead-lettered from a service queue, while an
     /// ordinary retry was last dead-lettered from a retry queue.
-    static func isCopiedDeadLetter(_ headers: FieldTable, of serviceQueue: String) -> Bool {
-        let hasFailed = headers[attempt] != nil
-        if hasFailed, headers[reason] != nil || headers[service] != nil { return true }
+    static func isCopiedDeadLetter(_ headers: FieldTable) -> Bool {
+        guard headers[attempt] != nil else { return false }
+        if headers[reason] != nil || headers[service] != nil { return true }
         guard case .array(let deaths) = headers["x-death"], case .table(let last) = deaths.first,
             let queue = last["queue"]?.text
         else { return false }
-        return hasFailed ? !queue.contains(".retry.") : queue == serviceQueue
+        return !queue.contains(".retry.")
     }
 }

@@ -67,7 +67,7 @@ extension Worker {
                     // After the drain timeout, the consumer still has events that were prefetched.
                     while !Task.isCancelled, let delivery = await consumer.next() {
                         metrics.countResubscriptions(consumer.resubscriptions)
-                        await process(delivery.restartingRetries(in: service.queue))
+                        await process(delivery.restartingRetries())
                         while let kept = copies.takeKeptEvent(delivery.tag),
                             !Task.isShuttingDownGracefully, !Task.isCancelled
                         {
@@ -96,7 +96,7 @@ extension Worker {
         }
         var prefetched: [Delivery] = []
         while !Task.isCancelled, let delivery = await consumer.next() {
-            prefetched.append(delivery.restartingRetries(in: service.queue))
+            prefetched.append(delivery.restartingRetries())
         }
         // The broker requeues the others. An event whose origin must be checked needs its exchange, which a copy does not have.
         let copyable: [Delivery] = prefetched.filter { delivery in

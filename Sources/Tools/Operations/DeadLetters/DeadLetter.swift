@@ -67,6 +67,9 @@ package struct DeadLetter: Hashable, Sendable {
         headers[RetryHeaders.lastFailedAt] = lastFailedAt.map { .string($0) }
     }
 
+    /// The broker's limits also hit the events of types that the service ignores, and a replay must get rid of those.
+    var hasFailedInWorker: Bool { attempts > 0 || !["delivery-limit", "expired", "maxlen"].contains(reason) }
+
     /// Identifies the message in its queue: its id, or a digest of its body if it has none.
     package var key: String { id ?? "body-\(Hex.text(Digest.sha256(message.body)).prefix(32))" }
 

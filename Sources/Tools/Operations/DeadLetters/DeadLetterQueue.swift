@@ -155,7 +155,7 @@ package struct DeadLetterQueue: Sendable {
             let copies = batch.map { letter in
                 // The default exchange routes the copy only to the queue with this name.
                 var copy = letter.message.copy(exchange: "", routingKey: topology.queue)
-                RetryHeaders.restart(&copy.properties.headers)
+                RetryHeaders.restart(&copy.properties.headers, needsHandler: letter.hasFailedInWorker)
                 return copy
             }
             let outcomes = await publisher.publish(skippingOversized: copies, within: .seconds(30))
