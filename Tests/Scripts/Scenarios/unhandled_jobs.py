@@ -41,6 +41,39 @@ class Unhandled(JobsTest):
             self.await_errors(3)
             eventually("the state", lambda: self.state(replayed), DEAD)
 
+    def test_a_dead_letter_of_the_broker_does_not_return_to_a_service_that_ignores_its_type(self):
+        def read_queue():
+            request = {"count": 3, "ackmode": "ack_requeue_true", "encoding": "auto"}
+            self.system.broker("POST", "queues/{}/invoice/get", request)
+
+        def count():
+            return len(self.system.report("dead-letters", "list", "invoice"))
+
+        with self.handler("uvicorn"), self.up(events="invoice.requested"):
+            self.system.orderctl("scale", "invoice=0")
+            self.place()
+            self.place()
+            eventually("the delivery limit", lambda: read_queue() or count(), 2)
+            self.system.orderctl("dead-letters", "replay", "invoice", "--limit", "1")
+            [message] = self.system.take_messages("invoice.dead")
+            self.system.broker("POST", "exchanges/{}/amq.default/publish", message | {"routing_key": "invoice"})
+            self.system.orderctl("scale", "invoice=1")
+            self.check(self.job())
+            self.assertEqual(count(), 0)
+
+    def test_a_delayed_event_is_reported_before_it_is_due(self):
+        with self.up():
+            self.system.orderctl("scale", "inventory=1", "notification=1", "analytics=1")
+            job = self.system.report("events", "publish", "invoice.requested", "--after", "3d")["event"]["id"]
+            self.assertEqual(self.findings("delayed events"), [])
+            self.remove_type()
+            self.system.orderctl("scale", "invoice=1")
+            [finding] = eventually("a warning", lambda: self.findings("delayed events"), timeout=30)
+            self.assertIn(job, self.system.orderctl(*finding["remedy"].split()[1:]))
+            eventually("the dashboard warns", lambda: "no service handles invoice.requested" in self.dashboard())
+            self.system.orderctl("jobs", "cancel", "order-service", "--id", job)
+            self.assertEqual(self.findings("delayed events"), [])
+
     def test_a_retry_becomes_a_dead_letter_unless_it_was_canceled(self):
         with self.up(delays="1h"):
             postponed = self.job()

@@ -36,7 +36,7 @@ package struct Doctor {
         findings += await ambiguousPayments() + undecidedOrders(known)
         findings += await AwaitedTypes(at: location)
             .findings(for: known.addressed, records: known.records, consumers: consumers)
-        findings += await UnhandledTypes(client, timeout: .seconds(5)).findings(known)
+        findings += await UnhandledTypes(client.waitingForRateLimit(), timeout: .seconds(5)).findings(known)
         findings += await check.run(known, on: events).doctorFindings
         findings += ofBroker + newHTTPServices(known)
         findings += SettingDifference.all(among: consumers)

@@ -2,7 +2,7 @@ import BrokerNode
 import OrderEvents
 import ServiceKit
 
-/// Finds the types of recently posted events that no service handles. The usual cause is a misspelled type.
+/// Finds the types of recently posted or delayed events that no service handles. The usual cause is a misspelled or renamed type.
 package struct UnhandledTypes: Sendable {
     private static let period: Duration = .seconds(86_400)
 
@@ -28,18 +28,30 @@ package struct UnhandledTypes: Sendable {
         where !handled.contains(type) && !handled.contains(HandledTypes.wildcard) {
             if await wasPosted(type) { posted.append(type) }
         }
-        guard !posted.isEmpty, await hasRecordOfEachSubscriber(known) else { return [] }
+        let waiting = try? await client.delayedEvents(of: OrderEvents.orderService, limit: 100)
+        let delayed = Set((waiting ?? []).map(\.type))
+        guard !posted.isEmpty || !delayed.isEmpty, await hasRecordOfEachSubscriber(known) else { return [] }
         handled.formUnion(await typesOfRunningWorkers(known))
         guard !handled.contains(HandledTypes.wildcard) else { return [] }
-        return posted.filter { !handled.contains($0) }
-            .map { type in
-                .warning(
-                    "event.types",
-                    "no service handles \(type), which was posted in the last day. Check its spelling in the service "
-                        + "that should run it. If the type is listed only to keep its events, that is fine",
-                    "orderctl events list --type \(type.shellQuoted)"
-                )
-            }
+        return posted.filter { !handled.contains($0) }.map(Self.warning(aboutPosted:))
+            + delayed.subtracting(handled).sorted().map(Self.warning(aboutDelayed:))
+    }
+
+    private static func warning(aboutPosted type: String) -> Finding {
+        .warning(
+            "event.types",
+            "no service handles \(type), which was posted in the last day. Check its spelling in the service "
+                + "that should run it. If the type is listed only to keep its events, that is fine",
+            "orderctl events list --type \(type.shellQuoted)"
+        )
+    }
+
+    private static func warning(aboutDelayed type: String) -> Finding {
+        .warning(
+            "delayed events",
+            "no service handles \(type), so its waiting events will not run. Add the type to a service, or cancel them",
+            "orderctl jobs list \(OrderEvents.orderService) --state scheduled"
+        )
     }
 
     private func wasPosted(_ type: String) async -> Bool {
