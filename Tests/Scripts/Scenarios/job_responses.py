@@ -126,6 +126,12 @@ class Messages(JobsTest):
             self.assertRegex(finding["detail"], "the last [0-9]+ attempts timed out")
             self.assertNotIn("scale", finding["remedy"])
 
+    def test_one_timeout_is_not_the_cause_of_a_backlog(self):
+        with self.handler("uvicorn"), self.up(timeout="15s"):
+            self.queue_old_events("invoice.requested", 5, {"sleep": 20})
+            eventually("one times out", lambda: len(self.calls()), 2)
+            self.assertIn("scale", self.findings("invoice")[0]["remedy"])
+
     def test_a_broken_connection_is_no_timeout(self):
         with self.handler("gunicorn"), self.up(timeout="1s"):
             for plan, count in [({"sleep": 2}, 1), ({"raw": ""}, 0)]:

@@ -59,10 +59,20 @@ package struct RunningJobs: Sendable {
 
     /// Nil unless several different jobs have failed since the last one that succeeded at any worker.
     package var failuresInARow: String? {
-        let sinceSuccess: Int64 = workers.compactMap(\.sinceLastSuccessMs).min() ?? .max
-        let ids = Set(workers.flatMap { $0.failedJobs ?? [] }.filter { $0.ageMs < sinceSuccess }.map(\.id))
+        let ids = Set(workers.flatMap(failuresSinceLastSuccess).map(\.id))
         guard ids.count >= RecentCalls.manyFailures else { return nil }
         return "at least \(ids.count) different jobs have failed since the last success"
+    }
+
+    /// Nil unless several attempts have timed out since then. A single slow job does not show that the handler hangs.
+    var timeoutsInARow: Int? {
+        let count = workers.reduce(0) { $0 + min($1.timeoutsInARow ?? 0, failuresSinceLastSuccess(at: $1).count) }
+        return count > 1 ? count : nil
+    }
+
+    private func failuresSinceLastSuccess(at worker: Worker) -> [FailedJob] {
+        let sinceSuccess: Int64 = workers.compactMap(\.sinceLastSuccessMs).min() ?? .max
+        return (worker.failedJobs ?? []).filter { $0.ageMs < sinceSuccess }
     }
 
     /// Nil unless the service's dead-letter queue refuses failed events.

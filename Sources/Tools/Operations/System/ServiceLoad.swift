@@ -49,7 +49,7 @@ package struct ServiceLoad: Sendable {
                 "orderctl jobs list \(service)  # repair the server; further workers do not help"
             } else if running.waitForRoom(of: service) != nil {
                 "orderctl dead-letters list \(service)  # replay or discard some"
-            } else if timeouts > 0 {
+            } else if running.timeoutsInARow != nil {
                 "orderctl jobs groups \(service)  # repair the handler, or raise endpoint.timeout; further workers do not help"
             } else if rateLimit == Self.limitPerWorker {
                 "orderctl jobs list \(service)  # raise the limit, or add a worker, because each has its own"
@@ -88,12 +88,9 @@ package struct ServiceLoad: Sendable {
     private var obstacle: String? {
         if isQueueStalled { return unavailableServers.map { "\($0) is unavailable" }.joined(separator: " and ") }
         if running.waitForRoom(of: service) != nil { return "\(service).dead is full" }
-        if timeouts > 0 { return "the last \(timeouts == 1 ? "attempt" : "\(timeouts) attempts") timed out" }
+        if let count = running.timeoutsInARow { return "the last \(count) attempts timed out" }
         return rateLimit.map { "it is at a rate limit (\($0))" }
     }
-
-    /// The consecutive timeouts of an HTTP service's handler, summed over its workers.
-    private var timeouts: Int { running.workers.compactMap(\.timeoutsInARow).reduce(0, +) }
 
     /// The name of the limit, if at least half of the jobs wait for one.
     private var rateLimit: String? {
