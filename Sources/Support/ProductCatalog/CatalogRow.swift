@@ -11,7 +11,7 @@ struct CatalogRow: Sendable {
     /// For a product without a count: whether a column that is not read may say that it is sold out or a variant.
     var isUnclear: Bool = false
     var possibleParents: [String] = []
-    /// Whether it is a variant without a name or a handle. The product then has the title of the row above.
+    /// Whether the product has the title of the row above, although no slug shows that they belong together.
     var lacksTitle: Bool = false
     /// Only in a file without handles.
     var slug: String?

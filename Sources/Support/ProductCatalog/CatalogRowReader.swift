@@ -19,6 +19,7 @@ struct CatalogRowReader {
     private(set) var hasAmbiguousCounts: Bool = false
     private let marks: [CatalogColumn: Character]
     private var lastTitle: String?
+    private var slugOfLastTitle: String?
 
     /// - Parameter seenMarks: Those of an earlier pass over the file.
     init(options: CatalogFile.Options, seenMarks: [CatalogColumn: Set<Character>] = [:]) {
@@ -37,6 +38,7 @@ struct CatalogRowReader {
         }
         if let title = row[.name]?.withoutLineBreaks {
             lastTitle = Catalog.isValidName(title) ? title : nil
+            slugOfLastTitle = Self.slug(row)
             if let group = row[.handle]?.lowercased() ?? Self.slug(row), titles[group] == nil {
                 titles[group] = lastTitle
             }
@@ -91,8 +93,9 @@ struct CatalogRowReader {
             parent: row[.parent].flatMap { $0 == "0" ? nil : $0 },
             location: row[.location]
         )
-        result.lacksTitle = lacksTitle
         result.slug = Self.slug(row)
+        // Several products can share a slug, such as that of their category.
+        result.lacksTitle = lacksTitle && (result.slug == nil || result.slug != slugOfLastTitle)
         if isAssumed { markIfUnclear(&result, from: row) }
         return result
     }

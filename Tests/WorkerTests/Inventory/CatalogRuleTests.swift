@@ -49,6 +49,10 @@ struct CatalogRuleTests {
                 "name,slug,sku,Option Value 1\n,tea,A,Red\nMug,mug,B,S\n,tea,C,Black\n,,D,L\nTea,Tea,E,Green", "",
                 "A=- B=- C=- D=- E=-", "Tea - Red Mug - S Tea - Black Mug - L Tea - Green"
             ),
+            (
+                "name,slug,sku,Option Value 1\nTea,sale,A,S\n,sale,B,L\nMug,sale,C,S\n,sale,D,L", "",
+                "A=- B=- C=- D=-", "Tea - S Tea - L Mug - S Mug - L"
+            ),
             ("name,sku,stock\nTea,,1", "", "no SKUs", ""),
             ("Réf;Quantité\nA;1", "", "error", #"has "Réf", "Quantité"; name columns with --columns"#),
             ("sku;Nr, a=b;x,name=y\nZ;A;1", #"sku=Nr, a=b,stock="x,name=y""#, "A=1", ""),
