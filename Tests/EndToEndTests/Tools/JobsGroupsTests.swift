@@ -51,7 +51,7 @@ struct JobsGroupsTests {
                 #expect(widths[5] > widths[1] + widths[2], "\(widths)")
                 try await browser.submit("q", with: "ann@example.com")
                 try await browser.shows("orderctl orders --email")
-                try await browser.click("All orders")
+                try await browser.click("Orders")
                 try await browser.shows("1 × product 8")
             }
         }

@@ -85,7 +85,9 @@ extension DashboardPages {
             let searched = all.filter { selected ?? $0.name == $0.name }
             regions.append(region("subject", await history(of: subjects, at: searched, root: address.root, client)))
         }
-        return Page(title: "Jobs", section: "jobs", regions: regions)
+        var result = Page(title: "Jobs", section: "jobs", regions: regions)
+        result.problems = try await warnings(aboutSearchFor: subject)
+        return result
     }
 
     /// The result of the action that has led to a page.

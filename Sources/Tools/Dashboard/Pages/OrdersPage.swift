@@ -8,12 +8,15 @@ extension DashboardPages {
     func ordersPage(_ address: PageAddress, _ state: SystemMonitor.State) async throws -> Page {
         let list = try await orders(limit: 50, address.query, state, root: address.root)
         var page = Page(title: "Orders", section: "orders", regions: [region("orders", list)])
-        if (address.query["reference"] ?? address.query["customer_id"])?.contains("@") == true {
-            let command: String = try await location().installation.adapted("orderctl orders --email <address>")
-            let hint = "This search does not cover the email addresses of orders. For those, run: \(command)"
-            page.problems = [Problems.Problem(hint, isError: false)]
-        }
+        page.problems = try await warnings(aboutSearchFor: address.query["reference"] ?? address.query["customer_id"])
         return page
+    }
+
+    func warnings(aboutSearchFor text: String?) async throws -> [Problems.Problem] {
+        guard text?.contains("@") == true else { return [] }
+        let command: String = try await location().installation.adapted("orderctl orders --email <address>")
+        let hint = "This search does not cover the email addresses of orders. For those, run: \(command)"
+        return [Problems.Problem(hint, isError: false)]
     }
 
     func orders(
