@@ -111,6 +111,17 @@ class Delays(PlannedTest):
             self.await_clean_audit()
             self.assertEqual((self.scheduled(), len(self.calls(type=TYPE))), ([], 2))
 
+    def test_the_tools_wait_for_a_rate_limit(self):
+        self.system.settings["HTTP_RATE"] = "2"
+        with self.up():
+            early, canceled = (
+                self.system.report("events", "publish", TYPE, "--after", after)["event"]["id"] for after in ["1d", "2d"]
+            )
+            self.assertNotIn("Delayed events are unknown", self.system.orderctl("jobs", "list"))
+            self.system.orderctl("jobs", "run", "invoice", "--id", early)
+            self.system.orderctl("jobs", "cancel", "invoice", "--id", canceled)
+            eventually("none is left", self.scheduled, [])
+
     def test_an_event_outlives_its_service(self):
         with self.up():
             self.assertEqual([self.request(after="").status, self.request(at="").status], [422, 422])
@@ -290,6 +301,7 @@ class Subjects(PlannedTest):
             for text in [f"failures/invoice/message/{dead}", f"id={done}", "Sent once", "dead-lettered"]:
                 self.assertIn(text, page)
             self.assertNotIn(other, page)
+            self.assertRegex(self.dashboard("search?q=bob@example.com"), f"(?s)orderctl orders --email.*{other}")
             failures = self.dashboard("failures")
             for page in [failures, self.dashboard(re.search(r"failures/invoice/\w+", failures)[0])]:
                 self.assertRegex(page, "user-9")

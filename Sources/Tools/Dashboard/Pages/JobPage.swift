@@ -7,7 +7,7 @@ extension DashboardPages {
     /// `/jobs?service=<name>&id=<event id>`: one job, with its actions.
     func jobPage(_ id: String, at service: String, _ address: PageAddress) async throws -> Page {
         guard service.isServiceName else { throw HTTPProblem(.notFound, "Unknown service.") }
-        let client = ServiceClient(try await location(), http: monitor.http)
+        let client = ServiceClient(try await location(), http: monitor.http).waitingForRateLimit()
         let details = await JobDetails(of: id, at: service, order: address.query["order"], client)
         let summary = JobSummary(
             id,
@@ -34,7 +34,7 @@ extension DashboardPages {
             let root: String
             let jobs: [Link]
         }
-        let client = ServiceClient(try await location(), http: monitor.http)
+        let client = ServiceClient(try await location(), http: monitor.http).waitingForRateLimit()
         let entries: [Journey.Entry]
         var services: Set<String>
         var isDelayed: Bool = false

@@ -49,7 +49,7 @@ struct JobsCancelCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let client = ServiceClient(try await location.locate(), connections: 8)
+        let client = ServiceClient(try await location.locate(), connections: 8).waitingForRateLimit()
         let canceler = try await JobCanceler(selection, at: service, client)
         let isConfirmed: Bool = !dryRun && (yes || id != nil)
         // First, so that an interrupted run is in the history, too.

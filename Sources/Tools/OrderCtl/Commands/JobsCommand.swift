@@ -43,7 +43,7 @@ struct JobsCommand: AsyncParsableCommand {
         }
 
         func run() async throws {
-            let client = ServiceClient(try await location.locate(), connections: 8)
+            let client = ServiceClient(try await location.locate(), connections: 8).waitingForRateLimit()
             let (services, warning): ([JobList.Service], String?) = try await JobList.Service.read(service, client)
             let selection = JobList.Selection(subject: subject, limit: limit, isOfAllServices: service == nil)
             var lists: [JobList] = []
@@ -125,7 +125,7 @@ struct JobsCommand: AsyncParsableCommand {
         @OptionGroup var location: LocationOptions
 
         func perform(_ action: (JobActions) async throws -> JobActions.Result) async throws {
-            let client = ServiceClient(try await location.locate(), connections: 8)
+            let client = ServiceClient(try await location.locate(), connections: 8).waitingForRateLimit()
             let result: JobActions.Result = try await action(JobActions(of: service, client, isDryRun: dryRun))
             if location.json { try Console.json(result) } else { Console.line(LogText.escaped(result.message)) }
         }
