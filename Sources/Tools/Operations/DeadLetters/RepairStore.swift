@@ -146,7 +146,7 @@ package struct RepairStore: Sendable {
 
     /// The oldest replay to a service that the dashboard has to perform, or is performing.
     func nextReplay(of service: String) async throws -> (Replay, [ReplayMessage])? {
-        try await database.read { tx in
+        try await database.read(timeout: .seconds(30)) { tx in
             let running: SQLStatement =
                 "SELECT * FROM replays WHERE state = 'running' AND service = \(service) ORDER BY id LIMIT 1"
             guard let replay = try tx.queryOne(sql: running).map({ try Replay(row: $0) }) else { return nil }
@@ -156,7 +156,7 @@ package struct RepairStore: Sendable {
     }
 
     func servicesWithReplays() async throws -> [String] {
-        try await database.read {
+        try await database.read(timeout: .seconds(10)) {
             try $0.query(sql: "SELECT DISTINCT service FROM replays WHERE state = 'running'", as: String.self)
         }
     }
