@@ -12,7 +12,7 @@ struct GeneratedClientTests {
         let key = "secret-of-the-generated-client"
         let environment = [
             "HTTP_KEYS": APIKeys.entry(name: "shop", scopes: "admin", key: key),
-            "EVENT_TYPES": "payment.completed,order.reserved",
+            "EVENT_TYPES": "payment.completed,order.reserved,mail.send",
         ]
         let workers = ["--notification-workers", "0", "--analytics-workers", "0"]
         try await OrderSystem.run(workers, environment: environment) { system in

@@ -1,6 +1,6 @@
 """Generates a client from a running order service, and calls each operation: generated_client.py URL ADMIN_KEY FOLDER
 
-The system needs an inventory worker, and EVENT_TYPES=payment.completed,order.reserved.
+The system needs an inventory worker, and EVENT_TYPES=payment.completed,order.reserved,mail.send.
 """
 
 import importlib
@@ -110,6 +110,18 @@ def use_events(order: str) -> None:
     assert call("list_ambiguous_payments").references == []
 
 
+def use_delayed_events() -> None:
+    bodies = [models.NewEvent(type_="mail.send", after=delay) for delay in ["1d", "2d"]]
+    early, canceled = (
+        call("post_event", body=body, idempotency_key=body.after, expecting=201).event for body in bodies
+    )
+    assert [event.id for event in call("list_delayed_events").events] == [early.id, canceled.id]
+    call("cancel_event", canceled.id, expecting=204)
+    assert call("show_event_state", canceled.id).state == "canceled"
+    call("run_delayed_event", early.id, expecting=204)
+    wait("it is published", lambda: call("show_event", early.id).state == "published")
+
+
 def use_jobs(order: str) -> None:
     assert call("list_retrying_jobs", "inventory", limit=5).count == 0
     entry = next(entry for entry in call("show_order", order).journey if entry.service == "inventory")
@@ -137,6 +149,7 @@ def use_administration(order: str) -> None:
 def main() -> None:
     order = use_orders()
     use_events(order)
+    use_delayed_events()
     use_jobs(order)
     use_administration(order)
     assert len(used) == OPERATIONS, f"only these of {OPERATIONS} operations were used: {sorted(used)}"
