@@ -34,8 +34,11 @@ package struct Doctor {
         let (ofBroker, consumers, queues) = await broker(known)
         var findings: [Finding] = await ProgramChecks(client: client, queues: queues).findings(for: known.addressed)
         findings += await ambiguousPayments() + undecidedOrders(known)
-        findings += await AwaitedTypes(at: location)
-            .findings(for: known.addressed, records: known.records, consumers: consumers)
+        // Without its database, the order service cannot list the announced types. Other checks report the outage.
+        if known.errors.records?.cause != .unavailable {
+            findings += await AwaitedTypes(at: location)
+                .findings(for: known.addressed, records: known.records, consumers: consumers)
+        }
         findings += await UnhandledTypes(client.waitingForRateLimit(), timeout: .seconds(5)).findings(known)
         findings += await check.run(known, on: events).doctorFindings
         findings += ofBroker + newHTTPServices(known)
