@@ -88,6 +88,7 @@ class Overrides(InFolder):
         worker = services.pop("invoices-worker")
         self.assertIn(worker["stop_grace_period"], ["920s", "15m20s"])
         self.assertCountEqual(worker["depends_on"], ["proxy", "invoices-handler"])
+        self.assertIn(services.pop("invoices-handler")["stop_grace_period"], ["250s", "4m10s"])
         self.assertEqual({service.get("stop_grace_period") for service in services.values()}, {None, "30s", "35s"})
 
     def test_an_override_can_set_the_network_mode_of_a_shipped_worker(self):
