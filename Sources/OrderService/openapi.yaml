@@ -352,7 +352,9 @@ paths:
       parameters:
         - name: after
           in: query
-          description: The id of an event; `next` of the previous page.
+          description: >-
+            The id of an event; `next` of the previous page. To poll for new events, use `since` instead, because the id of a
+            delayed event contains its due time, also if it is published earlier or later.
           schema: { type: string }
         - name: limit
           in: query

@@ -11,7 +11,8 @@ struct JobsCancelCommand: AsyncParsableCommand {
             Finished, dead and running jobs are left alone, but those that wait in a worker for their server are canceled. The \
             time of a timer is the one at which it is due, so --since 30s selects all waiting timers, not just the new ones. A \
             canceled job can run after `events replay --again`, or after the restore of an earlier backup. If no worker \
-            can store the cancellation, the command opens the service's database as `backup` does. The limit is 100,000 jobs.
+            can store the cancellation, the command opens the service's database as `backup` does. The limit is 100,000 jobs. \
+            Only --id cancels a delayed event that is not due yet, because that applies to all its services.
             """
     )
 
