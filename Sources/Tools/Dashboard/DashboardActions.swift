@@ -128,7 +128,8 @@ struct DashboardActions: Sendable {
         }
         let form: Form = try await request.form(Form.self)
         guard form.service.isServiceName else { throw HTTPProblem(.badRequest, "Unknown service.") }
-        let actions = JobActions(of: form.service, ServiceClient(try await pages.location(), http: pages.monitor.http))
+        let client = ServiceClient(try await pages.location(), http: pages.monitor.http).waitingForRateLimit()
+        let actions = JobActions(of: form.service, client)
         let result: JobActions.Result =
             switch (form.action, form.id) {
             case ("run", let id?): try await actions.run(id)

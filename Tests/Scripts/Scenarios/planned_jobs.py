@@ -117,13 +117,14 @@ class Delays(PlannedTest):
     def test_the_tools_wait_for_a_rate_limit(self):
         self.system.settings["HTTP_RATE"] = "2"
         with self.up():
-            early, canceled = (
-                self.system.report("events", "publish", TYPE, "--after", after)["event"]["id"] for after in ["1d", "2d"]
+            early, canceled, on_page = (
+                self.system.report("events", "publish", TYPE, "--after", "1d")["event"]["id"] for _ in range(3)
             )
             self.assertNotIn("Delayed events are unknown", self.system.orderctl("jobs", "list"))
             self.system.orderctl("jobs", "run", "invoice", "--id", early)
             self.system.orderctl("jobs", "cancel", "invoice", "--id", canceled)
-            eventually("none is left", self.scheduled, [])
+            self.dashboard("jobs", f"action=cancel&service=invoice&id={on_page}".encode())
+            eventually("none is left", self.scheduled, [], timeout=30)
 
     def test_an_event_outlives_its_service(self):
         with self.up():

@@ -20,7 +20,7 @@ struct JobsGroupsCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let client = ServiceClient(try await location.locate())
+        let client = ServiceClient(try await location.locate()).waitingForRateLimit()
         let known = await KnownServices(client, timeout: .seconds(5))
         if let error = known.errors.records { throw error }
         let retries = try await RetryGroups(of: known.selecting(service), limit: limit, client)
