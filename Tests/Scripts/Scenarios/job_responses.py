@@ -128,9 +128,11 @@ class Messages(JobsTest):
 
     def test_one_timeout_is_not_the_cause_of_a_backlog(self):
         with self.handler("uvicorn"), self.up(timeout="15s"):
-            self.queue_old_events("invoice.requested", 5, {"sleep": 20})
-            eventually("one times out", lambda: len(self.calls()), 2)
-            self.assertIn("scale", self.findings("invoice")[0]["remedy"])
+            # The worker reports the timeout until the next job has ended.
+            self.queue_old_events("invoice.requested", 1, {"sleep": 20})
+            self.queue_old_events("invoice.requested", 10, {"sleep": 10})
+            eventually("one times out", lambda: len(self.calls()) > 1)
+            self.assertIn("scale", eventually("a backlog", lambda: self.findings("invoice"))[0]["remedy"])
 
     def test_a_broken_connection_is_no_timeout(self):
         with self.handler("gunicorn"), self.up(timeout="1s"):

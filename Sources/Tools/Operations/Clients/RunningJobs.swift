@@ -64,7 +64,8 @@ package struct RunningJobs: Sendable {
         return "at least \(ids.count) different jobs have failed since the last success"
     }
 
-    /// Nil unless several attempts have timed out since then. A single slow job does not show that the handler hangs.
+    /// Nil unless several jobs have timed out since the last success, because one slow job does not show that the handler
+    /// hangs. It counts at most five per worker.
     var timeoutsInARow: Int? {
         let count = workers.reduce(0) { $0 + min($1.timeoutsInARow ?? 0, failuresSinceLastSuccess(at: $1).count) }
         return count > 1 ? count : nil
