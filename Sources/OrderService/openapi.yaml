@@ -353,8 +353,9 @@ paths:
         - name: after
           in: query
           description: >-
-            The id of an event; `next` of the previous page. To poll for new events, use `since` instead, because the id of a
-            delayed event contains its due time, also if it is published earlier or later.
+            The id of an event; `next` of the previous page. The id of a delayed event contains its due time, also if it is
+            published earlier or later, so polling with the last id can skip events. If you delay events, poll with `since` a minute
+            before your last poll, follow `next` to the end, and skip the ids that you have seen. That searches the whole log.
           schema: { type: string }
         - name: limit
           in: query

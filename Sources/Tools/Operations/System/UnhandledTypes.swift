@@ -49,7 +49,8 @@ package struct UnhandledTypes: Sendable {
     private static func warning(aboutDelayed type: String) -> Finding {
         .warning(
             "delayed events",
-            "no service handles \(type), so its waiting events will not run. Add the type to a service, or cancel them",
+            "no service handles \(type), so its waiting events will not run. Add the type to a service, or cancel "
+                + "them. If the type is listed only to keep its events, that is fine",
             "orderctl jobs list \(OrderEvents.orderService) --state scheduled"
         )
     }
