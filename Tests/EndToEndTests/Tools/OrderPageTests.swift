@@ -58,7 +58,8 @@ struct OrderPageTests {
             try await system.journey(of: order, has: "inventory", "done")
 
             try await browser.open(address("orders/\(order)", true))
-            #expect(try await !browser.text().contains("View the dead letter"))
+            // For a second, the page can still receive the regions that were rendered before the replay.
+            try await eventually("the link is gone") { try await !browser.text().contains("View the dead letter") }
             try await browser.open(deadLetter)
             try await browser.shows("no longer in the dead-letter queue")
         }
