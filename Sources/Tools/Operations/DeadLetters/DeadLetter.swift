@@ -67,7 +67,7 @@ package struct DeadLetter: Hashable, Sendable {
         headers[RetryHeaders.lastFailedAt] = lastFailedAt.map { .string($0) }
     }
 
-    /// The broker's limits also hit the events of types that the service ignores, and a replay must get rid of those.
+    /// False if only a limit of the broker has dead-lettered it. The service may ignore its type, so its replay needs no handler.
     var hasFailedInWorker: Bool { attempts > 0 || !["delivery-limit", "expired", "maxlen"].contains(reason) }
 
     /// Identifies the message in its queue: its id, or a digest of its body if it has none.
