@@ -126,6 +126,17 @@ class Delays(PlannedTest):
             self.dashboard("jobs", f"action=cancel&service=invoice&id={on_page}".encode())
             eventually("none is left", self.scheduled, [], timeout=30)
 
+    def test_doctor_waits_for_a_rate_limit(self):
+        self.system.settings["HTTP_RATE"] = "2"
+        with self.up():
+            self.start_standard_workers()
+            self.configure(events=f"{TYPE},order.reserved")
+            self.system.orderctl("restart", "invoice")
+            eventually("the limit is reached", lambda: self.system.request("GET", "/services").status, 429)
+            report = self.system.orderctl("doctor", codes=(0, 1), CONFIG_DIRECTORY=self.folder)
+            self.assertIn("waits for order.reserved", report)
+            self.assertNotRegex(report, "is missing|cannot read")
+
     def test_an_event_outlives_its_service(self):
         with self.up():
             self.assertEqual([self.request(after="").status, self.request(at="").status], [422, 422])

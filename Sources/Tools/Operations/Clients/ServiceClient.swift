@@ -166,11 +166,7 @@ package struct ServiceClient: Sendable {
             request.url = instance.url + path
             if let host = instance.host { request.headers.append(("Host", host)) }
             do {
-                var response: HTTPResponse = try await http.send(request)
-                for _ in 0..<10 where waitsForRateLimit && response.status == 429 {
-                    try? await Task.sleep(for: .seconds(1))
-                    response = try await http.send(request)
-                }
+                let response: HTTPResponse = try await send(request)
                 guard response.status == 421 else { return response }
                 misdirected = response
             } catch {
@@ -216,7 +212,16 @@ package struct ServiceClient: Sendable {
 
     /// Sends a GET request to one instance; nil if it does not respond.
     private func response(to path: String, at address: String, timeout: Duration) async -> HTTPResponse? {
-        try? await http.send(HTTPRequest("GET", address + path, headers: authorization, timeout: timeout))
+        try? await send(HTTPRequest("GET", address + path, headers: authorization, timeout: timeout))
+    }
+
+    private func send(_ request: HTTPRequest) async throws(HTTPClientError) -> HTTPResponse {
+        var response: HTTPResponse = try await http.send(request)
+        for _ in 0..<10 where waitsForRateLimit && response.status == 429 {
+            try? await Task.sleep(for: .seconds(1))
+            response = try await http.send(request)
+        }
+        return response
     }
 
     /// The base URLs of all instances.

@@ -22,7 +22,9 @@ package struct Doctor {
         usesBrokerOfUp: Bool,
         applyCommand: String
     ) {
-        (self.location, client, self.topology) = (location, ServiceClient(location), topology)
+        self.location = location
+        self.topology = topology
+        client = ServiceClient(location).waitingForRateLimit()
         (self.usesBrokerOfUp, self.applyCommand) = (usesBrokerOfUp, applyCommand)
         self.directory = UpDirectory.choose(directory, environment: ProcessInfo.processInfo.environment)
     }
@@ -39,7 +41,7 @@ package struct Doctor {
             findings += await AwaitedTypes(at: location)
                 .findings(for: known.addressed, records: known.records, consumers: consumers)
         }
-        findings += await UnhandledTypes(client.waitingForRateLimit(), timeout: .seconds(5)).findings(known)
+        findings += await UnhandledTypes(client, timeout: .seconds(5)).findings(known)
         findings += await check.run(known, on: events).doctorFindings
         findings += ofBroker + newHTTPServices(known)
         findings += SettingDifference.all(among: consumers)

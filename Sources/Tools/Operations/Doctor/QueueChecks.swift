@@ -125,7 +125,8 @@ struct QueueChecks {
     }
 
     private func warning(about retries: Int, of service: String, failures: String?) async -> Finding {
-        let causes = try? await RetryGroups(of: [service], limit: RetryGroups.quickLimit, ServiceClient(location))
+        let client = ServiceClient(location).waitingForRateLimit()
+        let causes = try? await RetryGroups(of: [service], limit: RetryGroups.quickLimit, client)
         let scope: String = causes?.notes.isEmpty == false ? " of the next \(RetryGroups.quickLimit)" : ""
         // A group has one type of event, but an outage fails all types.
         let common = Dictionary(grouping: causes?.groups ?? [], by: { FailureGroup.generalized($0.example).cause })

@@ -6,7 +6,7 @@ package struct AwaitedTypes: Sendable {
     let client: ServiceClient
 
     package init(at location: SystemLocation) {
-        client = ServiceClient(location)
+        client = ServiceClient(location).waitingForRateLimit()
     }
 
     /// The value of `event.types` for an order service with this environment. The program reports invalid elements.

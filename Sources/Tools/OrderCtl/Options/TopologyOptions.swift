@@ -18,8 +18,9 @@ struct TopologyOptions: ParsableArguments {
         for service in services where !service.isServiceName {
             throw CommandError.usage("\"\(service)\" is not the name of a service.")
         }
+        let client = ServiceClient(location).waitingForRateLimit()
         let known: KnownServices? =
-            isOffline || !services.isEmpty ? nil : await KnownServices(ServiceClient(location), timeout: .seconds(2))
+            isOffline || !services.isEmpty ? nil : await KnownServices(client, timeout: .seconds(2))
         let absent: Set<String> = known.map { $0.retired.union(onlyStarted ? $0.neverStarted : []) } ?? []
         return (try .expected(of: services, retryDelays: retryDelays, at: location, without: absent), location)
     }
