@@ -305,6 +305,16 @@ class Schedules(PlannedTest):
 
 
 class Subjects(PlannedTest):
+    def check_added_column(self, command, last_heading, flag, heading, cell):
+        """Scripts read the last column of the released tables, so only the flag may add one."""
+        for released in [command, [*command, "--wide"]]:
+            with self.subTest(released):
+                self.assertIn(f"  {last_heading}\n", self.system.orderctl(*released))
+                table = self.system.orderctl(*released, flag)
+                self.assertRegex(table, f"{last_heading} +{heading}\n")
+                self.assertRegex(table, f"(?m)  {re.escape(cell)}$")
+                self.assertNotRegex(table, "ann@|bob@")
+
     def test_a_failed_job_is_found(self):
         timer = {"key": "remind-ann@example.com", "after": "3d", "data": {"invoice": 1042, "email": "a@b.example"}}
         with self.handler("uvicorn"), self.up():
@@ -326,13 +336,12 @@ class Subjects(PlannedTest):
             letters, events = (self.system.report(*command.split()) for command in commands)
             self.assertEqual([(letter["id"], letter["subject"]) for letter in letters], [(dead, "user-9")])
             self.assertEqual([event["id"] for event in events], [done, dead])
-            self.assertRegex(self.system.orderctl("dead-letters", "list", "invoice", "--wide"), "ERROR +SUBJECT\n")
-            self.assertNotIn("SUBJECT", self.system.orderctl("dead-letters", "list", "invoice"))
+            self.check_added_column(["dead-letters", "list"], "ERROR", "--show-subject", "SUBJECT", "user-9")
             self.assertIn("1 discarded", self.system.orderctl("dead-letters", "discard", "invoice", "--subject=user-9"))
 
             [job] = self.scheduled()
             self.assertNotIn("ann@", job["key"])
-            self.assertRegex(self.system.orderctl("jobs", "list", "--wide"), "LAST RESULT +KEY\n")
+            self.check_added_column(["jobs", "list"], "LAST RESULT", "--show-key", "KEY", job["key"])
             self.assertNotIn("email", json.dumps(self.system.get(f"/live-jobs/scheduled?id={job['id']}", "invoice")))
             page = self.dashboard(f"jobs?service=invoice&id={job['id']}")
             self.assertRegex(page, "(?s)Data.*1042")

@@ -8,11 +8,9 @@ struct DeadLettersListCommand: AsyncParsableCommand {
     )
 
     @OptionGroup var options: DeadLetterListOptions
-    @Flag(
-        help:
-            "Add a column with each order's reference, or its id if it has none, and one with the subject. With --json, add the reference and the id."
-    )
+    @Flag(help: "Add a column with each order's reference, or its id if it has none. With --json, add both.")
     var wide: Bool = false
+    @Flag(help: "Add a last column with each event's subject.") var showSubject: Bool = false
 
     /// An element of the JSON array.
     private struct Entry: Encodable {
@@ -50,7 +48,7 @@ struct DeadLettersListCommand: AsyncParsableCommand {
                 }
             )
         } else {
-            Console.line(listing.text { $0.text(references: references) })
+            Console.line(listing.text { $0.text(references: references, showsSubject: showSubject) })
         }
         if let note = await orders.note { Console.error(note) }
         try listing.checkCompleteness()

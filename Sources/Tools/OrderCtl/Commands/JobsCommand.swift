@@ -34,7 +34,8 @@ struct JobsCommand: AsyncParsableCommand {
         )
         var subject: String?
         @Option(help: "Maximum number of jobs in each state.") var limit: Int = 50
-        @Flag(help: "Add a column with each order's reference, and one with each timer's key.") var wide: Bool = false
+        @Flag(help: "Add a column with each order's reference.") var wide: Bool = false
+        @Flag(help: "Add a last column with each scheduled timer's key.") var showKey: Bool = false
         @OptionGroup var location: LocationOptions
 
         func validate() throws {
@@ -57,7 +58,7 @@ struct JobsCommand: AsyncParsableCommand {
                 let orders = OrderReferences(timeout: .seconds(30))
                 let references: [String: String]? =
                     wide ? await orders.references(of: lists.flatMap(\.jobs), client) : nil
-                Console.line(lists.map { $0.text(references: references) }.joined(separator: "\n\n"))
+                Console.line(lists.map { $0.text(references: references, showsKey: showKey) }.joined(separator: "\n\n"))
                 if let note = await orders.note { Console.error(note) }
                 if state == nil {
                     let title: String = subject == nil ? "Queued" : "Queued, with any subject"

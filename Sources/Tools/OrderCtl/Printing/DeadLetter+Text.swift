@@ -1,10 +1,10 @@
 import Operations
 
 extension [DeadLetter] {
-    var text: String { text(references: nil) }
+    var text: String { text(references: nil, showsSubject: false) }
 
-    /// - Parameter references: By the id of the order. They add the columns of `--wide`.
-    func text(references: [String: String]?) -> String {
+    /// - Parameter references: By the id of the order. They add a column.
+    func text(references: [String: String]?, showsSubject: Bool) -> String {
         guard !isEmpty else { return "No dead letters." }
         var table = Table("ID", "TYPE", "REASON", "ATTEMPTS", "LAST FAILED", "ERROR")
         for letter in self {
@@ -22,8 +22,8 @@ extension [DeadLetter] {
         }
         if let references {
             table.insert("ORDER", map { $0.orderID.map { references[$0] ?? $0 } ?? "-" }, after: "TYPE")
-            table.insert("SUBJECT", map { $0.maskedSubject ?? "-" }, after: "ERROR")
         }
+        if showsSubject { table.insert("SUBJECT", map { $0.maskedSubject ?? "-" }, after: "ERROR") }
         return table.text
     }
 }

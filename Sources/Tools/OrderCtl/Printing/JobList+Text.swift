@@ -3,8 +3,8 @@ import OrderEvents
 import ServiceKit
 
 extension JobList {
-    /// - Parameter references: By the id of the order. They add the columns of `--wide`.
-    func text(references: [String: String]?) -> String {
+    /// - Parameter references: By the id of the order. They add a column.
+    func text(references: [String: String]?, showsKey: Bool) -> String {
         let headings: [String] =
             switch state {
             case .running: ["WORKER", "FOR", "ACTIVITY"]
@@ -26,8 +26,8 @@ extension JobList {
         }
         if let references {
             table.insert("REFERENCE", jobs.map { $0.orderID.flatMap { references[$0] } ?? "-" }, after: "SUBJECT")
-            if state == .scheduled { table.insert("KEY", jobs.map { $0.key ?? "-" }, after: "LAST RESULT") }
         }
+        if showsKey, state == .scheduled { table.insert("KEY", jobs.map { $0.key ?? "-" }, after: "LAST RESULT") }
         let rows: [String] = jobs.isEmpty ? (notes.isEmpty ? ["None."] : []) : [table.text]
         return ([title] + rows + notes.map(LogText.escaped)).joined(separator: "\n")
     }
