@@ -353,9 +353,9 @@ paths:
         - name: after
           in: query
           description: >-
-            The id of an event; `next` of the previous page. The id of a delayed event contains its due time, also if it is
-            published earlier or later, so polling with the last id can skip events. If you delay events, poll with `since` a minute
-            before your last poll, follow `next` to the end, and skip the ids that you have seen. That searches the whole log.
+            The id of an event; `next` of the previous page. The log is sorted by id, not by arrival, so polling with the last id
+            can skip events: one that a worker publishes follows its cause, and the id of a delayed one contains its due time, even
+            if it is run early. To receive every new event, add a service that handles its type.
           schema: { type: string }
         - name: limit
           in: query
