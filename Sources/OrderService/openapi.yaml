@@ -354,8 +354,8 @@ paths:
           in: query
           description: >-
             The id of an event; `next` of the previous page. The log is sorted by id, not by arrival, so polling with the last id
-            can skip events: one that a worker publishes follows its cause, and the id of a delayed one contains its due time, even
-            if it is run early. To receive every new event, add a service that handles its type.
+            can skip events. If a worker publishes an event, the id contains the time of its cause. The id of a delayed event
+            contains its due time, even if it is run early. To receive every new event, add a service that handles its type.
           schema: { type: string }
         - name: limit
           in: query
