@@ -20,6 +20,7 @@ struct Release: Equatable {
         Release(version: "1.8.0", commit: "80577662", format: 9),
         Release(version: "1.9.0", commit: "2979d4fa", format: 9),
         Release(version: "1.10.0", commit: "0e3ed8ce", format: 9),
+        Release(version: "1.11.0", commit: "497ee568", format: 10),  // Delayed events and periodic jobs
     ]
 
     /// The releases that `Tests/Scripts/Scenarios/record.py` has recorded.
@@ -39,9 +40,10 @@ struct Release: Equatable {
 
     /// The first and the newest release of each format, whose databases, queues and backups are kept.
     ///
-    /// To save time, the core leaves out 1.5.0 and 1.6.0, which have the tables of 1.10.0.
+    /// To save time, the core leaves out 1.5.0, 1.6.0 and 1.10.0, whose tables are those of 1.11.0 without the one
+    /// for delayed events.
     static func withData(sinceFormat format: Int) -> [Release] {
-        all.filter { $0.format >= format && $0.isFirstOrNewestOfFormat }.exceptInCore("1.5.0", "1.6.0")
+        all.filter { $0.format >= format && $0.isFirstOrNewestOfFormat }.exceptInCore("1.5.0", "1.6.0", "1.10.0")
     }
 
     /// The oldest and the newest release, because each release was checked against the earlier ones. Also 1.8.0, which was

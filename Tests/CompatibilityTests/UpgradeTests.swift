@@ -74,6 +74,14 @@ struct UpgradeTests {
         try await Release.at("0e3ed8ce").check("http_service")
     }
 
+    @Test(
+        "waiting and canceled delayed events and a schedule survive an upgrade and a restore",
+        arguments: Release.withData(sinceFormat: 10)
+    )
+    func delayedEvents(release: Release) async throws {
+        try await release.check("http_service")
+    }
+
     @Test("the sums of odd amounts stay after an upgrade and a restore, and the audit accepts them")
     func oddAmounts() async throws {
         try await Release.at("a2ebc72").check("odd_amounts")

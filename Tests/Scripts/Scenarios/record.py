@@ -18,7 +18,19 @@ from pathlib import Path
 
 from harness.basics import eventually, http, load, process
 from harness.system import NO_WORKERS, RELEASES, WORKERS, System
-from releases import amounts, baskets, behavior, canceled, erasures, interfaces, invoices, jobs, payments, timers
+from releases import (
+    amounts,
+    baskets,
+    behavior,
+    canceled,
+    delays,
+    erasures,
+    interfaces,
+    invoices,
+    jobs,
+    payments,
+    timers,
+)
 
 EXAMPLES = ["Examples", "LoyaltyWorker"]
 
@@ -214,11 +226,14 @@ def record_canceled(system, release):
 
 
 def record_invoices(system, release):
-    with invoices.running(system, 200):
+    with invoices.running(system, 200, [invoices.TIMER]):
         ids = invoices.leave_timer(system)
-    with invoices.running(system, 422):
+    due = delays.soon()
+    with invoices.running(system, 422, due=due) as posts:
         ids |= invoices.leave_dead_letter(system)
+        ids["delayed"] = delays.leave_waiting(system, due)
         system.orderctl("backup", system.directory / "backup")
+    assert len(posts) == 1, "a job has become due during the recording"
     save_data(system, release, invoices.SERVICES, {"invoices.dead": system.take_messages("invoices.dead")}, ids)
     save_backup(system, release / system.engine)
 

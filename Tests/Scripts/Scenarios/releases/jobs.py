@@ -57,6 +57,12 @@ def await_done(system, event):
     eventually(f"the result of {event}", lambda: [entry["state"] for entry in journey(system, event)], ["done"])
 
 
+def await_timer(system, timer):
+    """A timer is not in the event log, so it is unknown until it has a result."""
+    eventually("the timer has a result", lambda: system.request("GET", f"/events/{timer}").status, 200)
+    await_done(system, timer)
+
+
 def assert_continued(system, results, has_service_leases):
     """The new worker lacks a handler, so it passes on the events for as long as the lease of the old one is renewed."""
 
