@@ -5,7 +5,7 @@ import Testing
 /// Follows `Guides/ManagementUI.md`. With `PICTURES=Sources/Manual/Resources`, it replaces the guide's pictures.
 @Suite("The guide to the management UI", .serialized, .brokerInstalled, .tags(.rabbitMQ4))
 struct ManagementGuideTests {
-    @Test("an operator watches a backlog and a retry, and moves a dead letter back")
+    @Test("an operator watches a backlog and a retry, moves a dead letter back, and publishes a message")
     func guide() async throws {
         let environment = ["NOTIFICATION_TRANSPORT": "file", "DATABASE_URL": "sqlite:unused"]
         try await OrderSystem.run(environment: environment) { system in
@@ -22,6 +22,8 @@ struct ManagementGuideTests {
                 #expect(try system.mails().count == 202)
                 #expect(try system.mails().count { $0.contains(dead) } == 1)
                 #expect(try await system.deadLetters(of: "inventory").isEmpty)
+
+                try await publishMessage(system, browser)
             }
         }
     }
@@ -88,6 +90,30 @@ struct ManagementGuideTests {
         try await browser.takePicture("dead-letter", from: "#msg-wrapper", height: 820)
         try await system.prints("Desk", "stock", "99", "--name", "Desk", "--set", "5")
         try await browser.submit("Move messages")
+    }
+
+    private func publishMessage(_ system: OrderSystem, _ browser: Browser) async throws {
+        let guide = try DocumentationTests.page("Guides/ManagementUI")
+        let properties = guide.rows.compactMap { $0.wholeMatch(of: /\| `(\w+)` \| `(\S+)` \|/) }
+        let payload = try #require(guide.only("## Publish a message").blocks.first).text
+        let stock = try await system.stock(of: 1)
+
+        try await browser.click("Exchanges")
+        try await browser.click("orders.events")
+        try await browser.shows("Exchange: orders.events")
+        try await browser.expand("Publish message")
+        for (index, property) in properties.enumerated() {
+            try await browser.fill("props_\(index + 1)_mfkey", with: String(property.1))
+            try await browser.fill("props_\(index + 1)_mfvalue", with: String(property.2))
+            // The UI adds the next row after a key press.
+            try await browser.run("$('#props input').first().keyup()")
+        }
+        try await browser.fill("payload", with: payload)
+        try await browser.submit("Publish message")
+
+        try await eventually("the stock falls") { try await system.stock(of: 1) == stock - 1 }
+        try await system.prints("double: receipt for event test-event-1", "audit")
+        #expect(try await system.orderctl("audit", "--since", "1h").exit == .code(0))
     }
 }
 
