@@ -16,11 +16,14 @@ from deployment import COMPOSE, ROOT, run
 CONTAINER = ROOT / "Config/container"
 
 
+def override_with(text):
+    page = (ROOT / "Sources/Manual/Guides/Containers.md").read_text(encoding="utf-8")
+    return next(block for block in re.findall(r"```yaml\n(.*?)```", page, re.DOTALL) if text in block)
+
+
 def override_for(service):
     """The manual's override, without the file of the secret, which Compose would require."""
-    page = (ROOT / "Sources/Manual/Guides/Containers.md").read_text(encoding="utf-8")
-    block = next(block for block in re.findall(r"```yaml\n(.*?)```", page, re.DOTALL) if f"{service}-login" in block)
-    return block.replace(f"env_file: .env.d/{service}.env", "")
+    return override_with(f"{service}-login").replace(f"env_file: .env.d/{service}.env", "")
 
 
 def mounts(service):
@@ -90,6 +93,12 @@ class Overrides(InFolder):
         self.assertCountEqual(worker["depends_on"], ["proxy", "invoices-handler"])
         self.assertIn(services.pop("invoices-handler")["stop_grace_period"], ["250s", "4m10s"])
         self.assertEqual({service.get("stop_grace_period") for service in services.values()}, {None, "30s", "35s"})
+
+    def test_an_init_process_passes_sigterm_to_the_handler(self):
+        self.assertTrue(self.services(override_for("invoices"))["invoices-handler"]["init"])
+
+    def test_an_override_sets_the_number_of_workers(self):
+        self.assertEqual(self.services(override_with("scale:"))["inventory-worker"]["scale"], 3)
 
     def test_an_override_can_set_the_network_mode_of_a_shipped_worker(self):
         services = self.services("services: {inventory-worker: {network_mode: host}}")

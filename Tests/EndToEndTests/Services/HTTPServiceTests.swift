@@ -24,17 +24,19 @@ struct HTTPServiceTests {
         }
     }
 
-    @Test("the README's service, which is the smallest one of the guide, receives an order")
+    @Test("the README's service, which is the smallest one of the guide, receives an order and is removed")
     func readme() async throws {
         try await inCheckout(DocumentationPage()) { shop, commands in
             let blocks = commands("Add a service")
-            try #require(blocks.count == 3)
+            try #require(blocks.count == 4)
             #expect(try blocks[0] == DocumentationTests.page("Guides/Handlers").blocks[0].text)
             try await shop.paste("printf %s \(blocks[0].shellQuoted) >handler.py")
             try await withSystem(blocks[1], in: shop) { url in
                 _ = try await startHandler(blocks[2], in: shop)
                 let order = try await shop.place(basket("1"), at: url).accepted()
                 try await waitForResult("Received \(order)", in: shop)
+                let removal = try await shop.paste(blocks[3])
+                #expect(removal.output.contains("Delete its settings file, invoices-worker.yaml"))
             }
         }
     }
