@@ -46,6 +46,8 @@ struct JobHandler: Sendable {
             return .deadLetter("the body is not JSON")
         }
         let request = request(for: job, attempt: context.attempt)
+        supersession.noteCall(for: context.eventType)
+        defer { supersession.noteCall(for: context.eventType) }
         let response: HTTPClient.Response
         do {
             response = try await client.send(request)

@@ -31,6 +31,8 @@ def handle(body, headers, port):
     call = job | {"id": identifier, "headers": headers, "port": port, "time": time.time()}
     execute("INSERT INTO calls VALUES (?)", json.dumps(call))
     plan = {"status": 200, "headers": {}} | job["data"].get("metadata", job["data"])
+    for (text,) in execute("SELECT json FROM plans WHERE type = ? ORDER BY rowid DESC LIMIT 1", job["type"]):
+        plan |= json.loads(text)
     if execute("SELECT 1 FROM repairs WHERE id = ?", identifier):
         plan |= plan["repaired"]
     time.sleep(plan.get("sleep", 0))

@@ -37,9 +37,6 @@ class PlannedTest(JobsTest):
     def scheduled(self, *arguments):
         return self.system.report("jobs", "list", "--state", "scheduled", *arguments)
 
-    def start_standard_workers(self):
-        self.system.orderctl("scale", "inventory=1", "notification=1", "analytics=1")
-
     def await_clean_audit(self):
         eventually("the audit", lambda: "CLEAN" in self.system.orderctl("audit"), ignoring=AssertionError)
 
@@ -332,7 +329,9 @@ class Subjects(PlannedTest):
                 self.assertRegex(page, "user-9")
                 self.assertNotIn("bob@", page)
 
-            commands = re.findall(r"Its .*: orderctl (.*)", self.system.orderctl("jobs", "list", "--subject", "user-9"))
+            listing = self.command("jobs", "list", "--subject", "user-9")
+            self.assertRegex(listing.stdout, r"consuming\.\n$")
+            commands = re.findall(r"Its .*: orderctl (.*)", listing.stderr)
             letters, events = (self.system.report(*command.split()) for command in commands)
             self.assertEqual([(letter["id"], letter["subject"]) for letter in letters], [(dead, "user-9")])
             self.assertEqual([event["id"] for event in events], [done, dead])

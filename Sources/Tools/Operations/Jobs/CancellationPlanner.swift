@@ -29,8 +29,10 @@ struct CancellationPlanner {
         selection.subject = try await subject(of: selection)
         let stored: JobCancellation.Candidates = try await receipts.candidates(selection)
         if let timer = stored.timers.first(where: \.isRepeating) {
+            let record: ServiceRecord? = await KnownServices(client, timeout: .seconds(5)).records[service]
+            let origin = record?.isJobsMode == true ? "the setting endpoint.schedule" : "the code"
             throw CommandError.negativeResult(
-                "\(timer.type) is a repeating timer, which cannot be canceled, because the code of \(service) sets it."
+                "\(timer.type) is a repeating timer, which cannot be canceled, because \(origin) of \(service) sets it."
             )
         }
         let timers: [Candidate] = stored.timers.map {

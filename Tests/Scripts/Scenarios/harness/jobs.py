@@ -3,6 +3,7 @@
 import contextlib
 import json
 import os
+import re
 import signal
 import sqlite3
 import subprocess
@@ -10,7 +11,7 @@ import sys
 import tempfile
 from pathlib import Path
 
-from harness.basics import ROOT, TIMEOUT, eventually, http
+from harness.basics import ROOT, TIMEOUT, eventually, http, run
 from harness.ports import reserve
 from harness.scenario import ShopTest
 from harness.system import NO_WORKERS, PROGRAMS, System
@@ -26,7 +27,7 @@ class JobsTest(ShopTest):
         self.program = self.folder / "invoice-worker"
         self.program.symlink_to(PROGRAMS / "webhooks-worker")
         self.port = reserve()
-        for table in ["calls (json)", "effects (id PRIMARY KEY, key, response)", "repairs (id)"]:
+        for table in ["calls (json)", "effects (id PRIMARY KEY, key, response)", "repairs (id)", "plans (type, json)"]:
             self.sql(f"CREATE TABLE {table}")
         self.system = self.enterContext(self.new_system())
 
@@ -77,6 +78,10 @@ class JobsTest(ShopTest):
     def first_call(self, **members):
         return eventually(f"a call with {members}", lambda: self.calls(**members))[0]
 
+    def plan(self, kind, **plan):
+        """Says what the handler does with the jobs of a type that has no data, such as a periodic one."""
+        self.sql("INSERT INTO plans VALUES (?, ?)", kind, json.dumps(plan))
+
     def job(self, **plan):
         return self.post("invoice.requested", plan)
 
@@ -111,6 +116,30 @@ class JobsTest(ShopTest):
     def findings(self, check):
         return [each for each in json.loads(self.command("doctor", "--json").stdout) if each["check"] == check]
 
-    def worker_pid(self):
-        [pid] = [each["pid"] for each in self.system.state["processes"] if "invoice" in each["name"]]
+    def worker_pid(self, name="invoice"):
+        [pid] = [each["pid"] for each in self.system.state["processes"] if name in each["name"]]
         return pid
+
+    def metric(self, name, service="order-service"):
+        """The value of the only series with this name."""
+        [value] = re.findall(rf"(?m)^{name}(?:{{.*}})? (\S+)$", self.system.get("/metrics", service))
+        return float(value)
+
+    def log(self):
+        return (self.system.directory / "up.log").read_text()
+
+    def start_standard_workers(self):
+        self.system.orderctl("scale", "inventory=1", "notification=1", "analytics=1")
+
+    def use_movable_clock(self):
+        """Returns a function that sets the clock of all programs ahead by some seconds. Call it before `up`."""
+        ahead = self.folder / "ahead"
+        run("gcc", "-shared", "-fPIC", "-o", self.folder / "clock.so", ROOT / "Tests/Programs/Servers/clock_ahead.c")
+        self.system.settings |= {
+            "LD_PRELOAD": self.folder / "clock.so",
+            "CLOCK_AHEAD_WHILE": ahead,
+            "CLOCK_AHEAD_DAYS": "0",
+            "CLOCK_AHEAD_BY_SIZE": "1",
+        }
+        ahead.touch()
+        return lambda seconds: os.truncate(ahead, seconds)
