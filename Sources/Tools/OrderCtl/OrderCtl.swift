@@ -22,7 +22,7 @@ struct OrderCtl: AsyncParsableCommand {
               orderctl doctor               reports what is wrong
 
             Exit codes: 0 success; 1 negative result: a check found a problem, or an object does not exist; 64 usage; \
-            69 a required server is unavailable; 70 internal error; 78 configuration.
+            69 a required server is unavailable; 70 internal error, or the result could not be written; 78 configuration.
             """,
         version: ProgramVersion.text,
         groupedSubcommands: [
@@ -65,15 +65,11 @@ struct OrderCtl: AsyncParsableCommand {
         // Writing to a closed pipe then fails with an error instead of ending the process.
         signal(SIGPIPE, SIG_IGN)
         do {
-            var command = try parseAsRoot()
+            let command = try parseAsRoot()
             if let warning = Timestamp.zoneWarning(environment: ProcessInfo.processInfo.environment) {
                 Console.error("Warning: \(warning).")
             }
-            if var command = command as? any AsyncParsableCommand {
-                try await command.run()
-            } else {
-                try command.run()
-            }
+            try await run(command)
         } catch let error as CommandError {
             end(error.message.isEmpty ? "" : "orderctl: \(error.message)", error.code)
         } catch let error as any ExplainedError {

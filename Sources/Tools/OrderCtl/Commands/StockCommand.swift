@@ -50,7 +50,7 @@ struct StockCommand: AsyncParsableCommand {
     @OptionGroup var byteOrderMark: ByteOrderMark
     @OptionGroup var location: LocationOptions
 
-    private var changesProduct: Bool { add != nil || self.set != nil || name != nil }
+    var changesProduct: Bool { add != nil || self.set != nil || name != nil }
 
     @Sendable private static func count(_ text: String) throws -> Int64 {
         if text.lowercased() == CatalogProduct.unlimitedName { return CatalogProduct.unlimited }

@@ -2,20 +2,37 @@ import FoundationEssentials
 import Glibc
 import Operations
 import ServiceKit
+import Synchronization
 import SystemPackage
 
 /// Standard output and standard error, written in whole lines.
 enum Console {
+    /// The first error of standard output, such as a full disk. A closed pipe is not an error.
+    private static let outputError: Mutex<Errno?> = Mutex(nil)
+
     static func line(_ text: String) {
-        write(text, to: .standardOutput)
+        part(text + "\n")
     }
 
     /// Prints a part of a line that is too long to keep in memory.
     static func part(_ text: String) {
-        _ = try? FileDescriptor.standardOutput.writeAll(Array(text.utf8))
+        do {
+            try FileDescriptor.standardOutput.writeAll(Array(text.utf8))
+        } catch Errno.brokenPipe {
+            return
+        } catch {
+            outputError.withLock { $0 = $0 ?? error as? Errno }
+        }
     }
 
-    /// Prints a part of an export, which must not look complete if a full disk has cut it short.
+    /// Nil if all output so far was written.
+    static var outputFailure: CommandError? { outputError.withLock { $0 }.map(failure) }
+
+    private static func failure(_ error: any Error) -> CommandError {
+        .failure("Cannot write to standard output: \(error). The output is incomplete.")
+    }
+
+    /// Prints a part of a long export, which should end as soon as its output cannot be written.
     ///
     /// - Returns: False if the reader, such as `head`, has closed the pipe.
     static func export(_ text: String) throws(CommandError) -> Bool {
@@ -30,14 +47,14 @@ enum Console {
         } catch Errno.brokenPipe {
             return false
         } catch {
-            throw .failure("Cannot write to standard output: \(error). The output is incomplete.")
+            throw failure(error)
         }
     }
 
     /// Prints to standard error. Control characters are escaped, because messages may quote a server's response.
     static func error(_ text: String) {
         let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
-        write(lines.map { LogText.escaped($0) }.joined(separator: "\n"), to: .standardError)
+        _ = try? FileDescriptor.standardError.writeAll(Array(lines.map { LogText.escaped($0) + "\n" }.joined().utf8))
     }
 
     /// Prints a value as JSON with sorted keys in snake case.
@@ -55,9 +72,4 @@ enum Console {
     }
 
     static var usesColor: Bool { isTerminal && ProcessInfo.processInfo.environment["NO_COLOR"] == nil }
-
-    private static func write(_ text: String, to file: FileDescriptor) {
-        // The reader may have closed the pipe.
-        _ = try? file.writeAll(Array((text + "\n").utf8))
-    }
 }

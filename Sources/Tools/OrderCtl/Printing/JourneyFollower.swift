@@ -51,6 +51,7 @@ struct JourneyFollower: Sendable {
                         }
                     }
                 }
+                if let failure = Console.outputFailure { throw failure }
             }
             let reason = await failure
             guard !Task.isCancelled else { return }
