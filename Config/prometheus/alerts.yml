@@ -109,9 +109,14 @@ groups:
           action: 'Run `orderctl doctor`, which shows how to start it. No accepted order is lost. If it is ready, Prometheus may lack its API key.'
       - alert: OrderDatabaseFailing
         # The order service writes every second, also without orders. A single error is too old before `for` has passed.
+        # After a restart, Prometheus still returns the last scrape of the former process, so a scrape must be recent.
         expr: |
-          min(database_last_error_age_seconds{job="order-service",kind!~"constraint|misuse"}) < 30
-          or count(ALERTS{alertname="OrderDatabaseFailing",alertstate="firing"}) unless max(up{job="order-service"}) == 1
+          min(
+            database_last_error_age_seconds{job="order-service",kind!~"constraint|misuse"}
+              and time() - timestamp(database_last_error_age_seconds) < 60
+          ) < 30
+          or count(ALERTS{alertname="OrderDatabaseFailing",alertstate="firing"})
+            unless max(up{job="order-service"} and time() - timestamp(up) < 60) == 1
         for: 1m
         labels: { severity: critical }
         annotations:
@@ -189,6 +194,12 @@ groups:
           summary: 'The dashboard does not respond'
           action: 'Read its log, and start it again; with the Debian package, its unit is order-events-dashboard. Until then, missing events, lost timers and unshipped orders raise no alert.'
 
+      - alert: TimersUnreadable
+        expr: max by (service) (timers_unreadable_seconds) > 300
+        labels: { severity: warning }
+        annotations:
+          summary: '{{ $labels.service }}: its timers or delayed events cannot be read, so none is sent'
+          action: 'The log of the service has the error. Check its database, and its privileges on the table event_timers.'
       - alert: EventsHandledLate
         expr: max by (service) (worker_oldest_event_seconds) > 60
         for: 5m

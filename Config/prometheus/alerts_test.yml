@@ -289,6 +289,39 @@ tests:
               action: 'Run `orderctl doctor`, which shows the error. Check the database server and the free disk space.'
       - { eval_time: 29m, alertname: OrderDatabaseFailing, exp_alerts: *database }
       - { eval_time: 30m, alertname: OrderDatabaseFailing, exp_alerts: [] }
+  - name: the last scrape before a restart raises no alert
+    interval: 1m
+    input_series:
+      - { series: 'database_last_error_age_seconds{job="order-service",instance="a",kind="unavailable"}', values: '_x5 1' }
+      - { series: 'up{job="order-service",instance="a"}', values: '1x5' }
+      - { series: 'up{job="order-service",instance="b"}', values: '_x7 1x10' }
+    promql_expr_test:
+      - { eval_time: 15m, expr: 'count_over_time(ALERTS{alertname="OrderDatabaseFailing",alertstate="firing"}[15m])', exp_samples: [] }
+  - name: an outage of the database continues across a restart
+    interval: 1m
+    input_series:
+      - { series: 'database_last_error_age_seconds{job="order-service",instance="a",kind="unavailable"}', values: '1x5' }
+      - { series: 'up{job="order-service",instance="a"}', values: '1x5' }
+      - { series: 'database_last_error_age_seconds{job="order-service",instance="b",kind="unavailable"}', values: '_x8 1 1 1 61' }
+      - { series: 'up{job="order-service",instance="b"}', values: '_x8 1x10' }
+    alert_rule_test:
+      - { eval_time: 7m, alertname: OrderDatabaseFailing, exp_alerts: *database }
+      - { eval_time: 10m, alertname: OrderDatabaseFailing, exp_alerts: *database }
+      - { eval_time: 11m, alertname: OrderDatabaseFailing, exp_alerts: [] }
+  - name: timers cannot be read
+    interval: 1m
+    input_series:
+      - { series: 'timers_unreadable_seconds{service="invoices",instance="a"}', values: '0+60x10 0' }
+    alert_rule_test:
+      - { eval_time: 5m, alertname: TimersUnreadable, exp_alerts: [] }
+      - eval_time: 6m
+        alertname: TimersUnreadable
+        exp_alerts:
+          - exp_labels: { severity: warning, service: invoices }
+            exp_annotations:
+              summary: 'invoices: its timers or delayed events cannot be read, so none is sent'
+              action: 'The log of the service has the error. Check its database, and its privileges on the table event_timers.'
+      - { eval_time: 11m, alertname: TimersUnreadable, exp_alerts: [] }
   - name: a refund is due, and an event is too large in an idle shop
     interval: 1m
     input_series:

@@ -23,17 +23,23 @@ struct DelayedEventRelay: Service {
 
     func run() async {
         await cancelWhenGracefulShutdown {
-            await waitForPrivileges()
-            await moveRegularly()
+            var monitor = TimerReadMonitor(
+                reading: "delayed events",
+                of: OrderEvents.orderService,
+                metrics: metrics,
+                logger: logger
+            )
+            await waitForPrivileges(&monitor)
+            await moveRegularly(&monitor)
         }
     }
 
-    /// The health checks report a database that cannot be read.
-    private func waitForPrivileges() async {
+    /// Missing privileges do not count as a failed read, because the service accepts no delayed events without them.
+    private func waitForPrivileges(_ monitor: inout TimerReadMonitor) async {
         var isLogged = false
         repeat {
-            let isPermitted: Bool? = try? await database.read(timeout: .seconds(5)) {
-                try DelayedEvents.isPermitted(in: $0)
+            let isPermitted: Bool? = await monitor.read {
+                try await database.read(timeout: .seconds(5)) { try DelayedEvents.isPermitted(in: $0) }
             }
             if isPermitted == true { return }
             guard isPermitted == false, !isLogged, let grants = await database.missingGrants() else { continue }
@@ -42,7 +48,7 @@ struct DelayedEventRelay: Service {
         } while (try? await Task.sleep(for: .seconds(1))) != nil
     }
 
-    private func moveRegularly() async {
+    private func moveRegularly(_ monitor: inout TimerReadMonitor) async {
         let log = OutageLog(
             began: "Sending delayed events failed; retrying",
             ended: "Sending delayed events again",
@@ -56,8 +62,7 @@ struct DelayedEventRelay: Service {
         var count = 0
         repeat {
             count = 0
-            // The health checks report a database that cannot be read.
-            guard let due = try? await dueEvents() else { continue }
+            guard let due = await monitor.read(dueEvents) else { continue }
             overdue.set(due.first.map { Double(Timestamp.now.milliseconds - $0.time.milliseconds) / 1_000 } ?? 0)
             do {
                 count = try await move(due.map(\.id))
@@ -70,20 +75,30 @@ struct DelayedEventRelay: Service {
 
     /// One batch, oldest first.
     private func dueEvents() async throws -> [(id: String, time: Timestamp)] {
-        let rows = try await database.read(timeout: .seconds(5)) {
-            try $0.query(
+        try await database.read(timeout: .seconds(5)) { tx in
+            let due: [(id: String, time: Timestamp)] = try tx.query(
                 sql:
-                    "SELECT id, due_ms, LENGTH(body) FROM event_timers WHERE due_ms <= \(Timestamp.now) ORDER BY due_ms LIMIT \(Self.batchSize)",
-                as: (String, Timestamp, Int).self
+                    "SELECT id, due_ms FROM event_timers WHERE due_ms <= \(Timestamp.now) ORDER BY due_ms LIMIT \(Self.batchSize)",
+                as: (String, Timestamp).self
             )
+            return Array(due.prefix(try Self.countThatFits(due.map(\.id), in: tx)))
         }
-        var batch: [(id: String, time: Timestamp)] = []
+    }
+
+    /// How many of the first events fill a batch. Measuring a body reads all of it, so this measures 1, 2, 4 and so on at a time.
+    private static func countThatFits(_ ids: [String], in tx: Transaction) throws -> Int {
+        var count = 0
         var bytes = 0
-        for (id, time, size) in rows where bytes < Self.batchBytes {
-            batch.append((id, time))
-            bytes += size
+        while count < ids.count, bytes < batchBytes {
+            let next = Array(ids[count...].prefix(count + 1))
+            let select: SQLStatement = "SELECT id, LENGTH(body) FROM event_timers WHERE id \(in: next)"
+            let sizes = Dictionary(uniqueKeysWithValues: try tx.query(sql: select, as: (String, Int).self))
+            for id in next where bytes < batchBytes {
+                count += 1
+                bytes += sizes[id] ?? 0
+            }
         }
-        return batch
+        return count
     }
 
     /// Returns how many it has moved. It fills at most a tenth of the outbox, so that a burst never causes an order to be refused.

@@ -31,6 +31,19 @@ package final class OutageLog: Sendable {
         self.logger = logger
     }
 
+    /// Runs the operation, and records whether it has worked. Returns nil after an error. A cancellation is not logged.
+    @discardableResult
+    package func attempt<Value>(_ operation: () async throws -> Value) async -> Value? {
+        do {
+            let value = try await operation()
+            succeeded()
+            return value
+        } catch {
+            if !Task.isCancelled { failed(["error": "\(error)"]) }
+            return nil
+        }
+    }
+
     /// Logs the first failure, as an error.
     package func failed(_ metadata: @autoclosure () -> Logger.Metadata) {
         let isFirst = state.withLock { state in

@@ -52,15 +52,19 @@ struct TimerRelay: Sendable {
             labels: ["service": service]
         )
         var storedAt: Timestamp?
+        var monitor = TimerReadMonitor(reading: "due timers", of: service, metrics: metrics, logger: logger)
         while !Task.isCancelled {
-            // The health checks report a database that cannot be read, and a broker that is unavailable.
-            let due: [(type: String, delay: Int64)] = (try? await dueTypes()) ?? []
+            guard let due = await monitor.read(dueTypes) else {
+                try? await Task.sleep(for: Self.interval)
+                continue
+            }
             overdue.set(Double(due.first?.delay ?? 0) / 1_000)
             var (hasMore, congested): (Bool, [CircuitBreaker]) = (false, [])
             do {
                 let now = Timestamp.now
                 try await storeOccurrences(at: now, previous: storedAt)
                 storedAt = now
+                // The health checks report a broker that is unavailable.
                 for (type, _) in due where publisher.status.isOpen {
                     let limit: Int = min(servers[type]?.capacity.room ?? .max, Self.batchSize)
                     let (count, failure) = limit > 0 ? try await sendBatch(of: type, limit: limit) : (0, nil)
