@@ -15,7 +15,7 @@ final class RefusalLog: Sendable {
         self.message = "\(message); logged at most once a minute"
     }
 
-    func log(_ problem: HTTPProblem, to logger: Logger, at now: ContinuousClock.Instant) {
+    func log(_ problem: HTTPProblem, keyName: String? = nil, to logger: Logger, at now: ContinuousClock.Instant) {
         let isDue = nextLine.withLock { next in
             guard now >= next else { return false }
             next = now + Self.interval
@@ -23,6 +23,7 @@ final class RefusalLog: Sendable {
         }
         guard isDue else { return }
         var metadata: Logger.Metadata = ["status": "\(problem.status.code)"]
+        if let keyName { metadata["key_name"] = .string(keyName) }
         let fields = problem.invalidFields.prefix(Self.maxFields).map { Self.loggedName($0.name) }
         if !fields.isEmpty { metadata["fields"] = .string(fields.joined(separator: ",")) }
         logger.warning(message, metadata: metadata)

@@ -73,10 +73,7 @@ struct AccessMiddleware: RouterMiddleware {
         do {
             response = try await respond(request, context, next)
         } catch {
-            let problem = error as? HTTPProblem
-            let known = (error as? CommandError)?.message ?? (error as? any ExplainedError)?.explanation
-            let text = problem?.detail ?? known ?? "\(error)"
-            response = .page(pages.error(text, at: request.uri.path), Self.status(of: error))
+            response = .page(pages.error(DashboardPages.text(of: error), at: request.uri.path), Self.status(of: error))
         }
         response.headers[.contentSecurityPolicy] =
             "default-src 'none'; style-src 'self'; script-src 'self'; connect-src 'self'; img-src data:; "

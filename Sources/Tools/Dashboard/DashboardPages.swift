@@ -108,8 +108,35 @@ struct DashboardPages: Sendable {
             case ("failures", _): try await failuresPage(address, state)
             default: loadPage(state)
             }
-        page.regions.insert(region("problems", Problems(state, on: page, root: address.root)), at: 0)
+        // A server may have stopped responding while the page was rendered.
+        page.regions.insert(region("problems", Problems(await monitor.state, on: page, root: address.root)), at: 0)
         return page
+    }
+
+    /// The update of an open page. After an error, only the problems are updated, and the page keeps its other regions.
+    func regions(of address: PageAddress) async -> [Region] {
+        do {
+            return try await page(address).regions
+        } catch {
+            return [problems(ofOutdated: address, reason: Self.text(of: error), await monitor.current())]
+        }
+    }
+
+    /// The update of an open page that is slow to render. If the order service hangs, its requests time out only after 15 s each.
+    func regions(whileWaitingFor address: PageAddress) async -> [Region] {
+        let state = await monitor.current()
+        guard state.orderServiceProblem != nil else { return [] }
+        return [problems(ofOutdated: address, reason: "The order service does not respond.", state)]
+    }
+
+    private func problems(ofOutdated address: PageAddress, reason: String, _ state: SystemMonitor.State) -> Region {
+        let outdated = Problems.Problem("This page is not up to date. \(reason)", isError: false)
+        let page = Page(title: "", section: address.path.first ?? "", regions: [], problems: [outdated])
+        return region("problems", Problems(state, on: page, root: address.root))
+    }
+
+    static func text(of error: any Error) -> String {
+        (error as? HTTPProblem)?.detail ?? (error as? any ExplainedError)?.explanation ?? "\(error)"
     }
 
     /// A region has the name of its template.

@@ -105,8 +105,13 @@ struct DashboardRoutes: Sendable {
             body: ResponseBody { writer in
                 try await request.whileConnected {
                     var sent: [String: String] = [:]
+                    var unfinished: LivePages.Rendering?
                     while !Task.isCancelled, !Task.isShuttingDownGracefully {
-                        let regions = await livePages.regions(of: address)
+                        let rendering = if let unfinished { unfinished } else { await livePages.rendering(of: address) }
+                        let finished = await withTimeout(.seconds(2)) { await rendering.value }
+                        unfinished = finished == nil ? rendering : nil
+                        let regions =
+                            if let finished { finished } else { await pages.regions(whileWaitingFor: address) }
                         var text = ""
                         for region in regions where sent[region.id] != region.html {
                             let json = JSONWriter.object { json in
@@ -128,26 +133,24 @@ struct DashboardRoutes: Sendable {
 
 /// Renders each page at most once per second, however many browsers show it.
 private actor LivePages {
+    typealias Rendering = Task<[DashboardPages.Region], Never>
+
     private let pages: DashboardPages
-    private var rendered: [String: (regions: Task<[DashboardPages.Region], Never>, expiry: ContinuousClock.Instant)] =
-        [:]
+    private var rendered: [String: (regions: Rendering, expiry: ContinuousClock.Instant)] = [:]
 
     init(pages: DashboardPages) {
         self.pages = pages
     }
 
-    func regions(of address: PageAddress) async -> [DashboardPages.Region] {
+    func rendering(of address: PageAddress) -> Rendering {
         rendered = rendered.filter { $0.value.expiry > .now }
         let key = "\(address.mayChange) \(address.text)"
-        if let known = rendered[key] { return await known.regions.value }
+        if let known = rendered[key] { return known.regions }
         // Unstructured because several browsers wait for the same result.
-        let regions = Task { [pages] in
-            // An error, such as a lost connection to the broker, is shown when the page is loaded.
-            (try? await pages.page(address).regions) ?? []
-        }
+        let regions = Task { [pages] in await pages.regions(of: address) }
         // The page of the shop adds up weeks of orders.
         rendered[key] = (regions, .now + .milliseconds(address.path == ["shop"] ? 9_900 : 900))
-        return await regions.value
+        return regions
     }
 }
 

@@ -67,7 +67,7 @@ package enum DashboardServer {
                 for await _ in listening.stream {}
                 if let note = await running?.noteOnEarlierDiscards() { logger.configurationWarning(note) }
                 await withTaskGroup(of: Void.self) { group in
-                    group.addTask { await engine.run() }
+                    group.addTask { await engine.run(logger: logger) }
                     group.addTask { try? await monitor.run() }
                     group.addTask { try? await recorder.run() }
                     group.addTask { try? await missingEvents.run() }

@@ -92,7 +92,7 @@ class Unhandled(JobsTest):
     def test_a_misspelled_type_is_reported_and_never_finished(self):
         types = "invoice.paid,invoice.archived,payment.completed"
         self.system.settings |= {"EVENT_TYPES": types, "WORKER_FILTER": 'type == "order.created"'}
-        with self.up(events="invoice.payed"):
+        with self.up(events="invoice.paud"):
             self.system.orderctl("scale", "inventory=1", "notification=1", "analytics=1")
             self.post("payment.completed", {}, self.place())
             self.assertEqual(self.findings("event.types"), [])
@@ -110,6 +110,36 @@ class Unhandled(JobsTest):
             self.system.broker("PUT", "queues/{}/foreign", {"durable": True})
             self.system.broker("POST", "bindings/{}/e/orders.events/q/foreign", {})
             self.assertEqual(self.findings("event.types"), [])
+
+    def test_a_type_that_is_only_kept_is_no_warning(self):
+        self.system.settings["EVENT_TYPES"] = "page.viewed"
+        with self.up():
+            self.start_standard_workers()
+            self.post("page.viewed", {})
+            [finding] = eventually("a line", lambda: self.findings("event.types"))
+            self.assertEqual(finding["state"], "ok")
+            self.assertIn("Everything is working", self.dashboard())
+
+    def test_the_jobs_of_a_renamed_type_can_be_run_after_it_is_back(self):
+        with self.handler("uvicorn"), self.up():
+            self.start_standard_workers()
+            self.check(done := self.job())
+            self.remove_type()
+            queued = self.job()
+            self.system.orderctl("scale", "invoice=1")
+            [finding] = eventually("a warning", lambda: self.findings("event.types"), timeout=30)
+            self.assertEqual(finding["state"], "warning")
+            self.assertIn("may not have run", finding["detail"])
+            eventually("the dashboard warns", lambda: "may not have run" in self.dashboard())
+
+            self.configure()
+            self.system.orderctl("restart", "invoice")
+            replay = finding["remedy"].partition("#")[0].split()[1:]
+            self.assertEqual((replay[-1], self.calls(id=queued)), ("--dry-run", []))
+            self.assertIn("2 events", self.system.orderctl(*replay))
+            self.system.orderctl(*replay[:-1])
+            self.check(queued)
+            self.check(done)
 
     def test_a_waiting_replay_delays_only_those_of_its_service(self):
         def replay(service, job):

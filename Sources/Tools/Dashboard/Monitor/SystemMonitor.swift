@@ -26,6 +26,7 @@ actor SystemMonitor {
         var waiting = 0
         var workers = 0
         var retrying = 0
+        var hasLongRetries: Bool = false
         var dead = 0
         var metrics = MetricSamples()
         /// The number of workers that `metrics` covers. The address of a worker that was started by hand is unknown.
@@ -77,7 +78,8 @@ actor SystemMonitor {
     private let probes: HTTPClient = HTTPClient(connections: 16)
     private var workerTimeouts: WorkerTimeouts = WorkerTimeouts()
     private var broker: BrokerAdmin?
-    private var state = State()
+    /// The last state that was read, however old it is.
+    private(set) var state = State()
     /// States of the last seconds, from which the rates are calculated.
     private var history: [State] = []
     private var reading: Task<State, Never>?
@@ -175,7 +177,7 @@ actor SystemMonitor {
         for samples in await orders { new.orders.add(samples) }
         if await orders.isEmpty { new.orderServiceProblem = "no response at \(location.orderService)" }
         new.causeOfRefusedOrders = await refusal
-        new.unhandledTypes = unhandledTypes.all
+        new.unhandledTypes = unhandledTypes.all.filter { $0.state != .ok }
         new.frozenWorkers = workerTimeouts.record(new.services.flatMap(\.timedOut), at: .now)
         addRates(to: &new)
         return new
@@ -250,9 +252,12 @@ actor SystemMonitor {
             {
                 (service.waiting, service.workers) = (counts.ready, counts.workers)
                 (service.unacknowledged, service.isCounted) = (counts.unacknowledged, true)
+                var lengths: [String: Int] = [:]
                 for queue in queues where queue.hasPrefix("\(name).retry.") {
-                    service.retrying += try await reader.counts(of: queue, within: .seconds(4))?.ready ?? 0
+                    lengths[queue] = try await reader.counts(of: queue, within: .seconds(4))?.ready
                 }
+                service.retrying = lengths.values.reduce(0, +)
+                service.hasLongRetries = await LongRetries.exist(at: name, lengths: lengths, client)
                 service.dead = try await deadLetterCount(of: name, reader)
             }
             service.isCounted = reader != nil

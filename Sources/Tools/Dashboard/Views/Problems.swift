@@ -43,7 +43,7 @@ struct Problems {
         } else if let cause = state.causeOfRefusedOrders {
             problems.append(Problem("Orders are refused, because the order service cannot store them (\(cause))"))
         }
-        if let refusal = Finding.refusedOrders(in: state.orders, log: "the log of the order service") {
+        for refusal in Finding.refusals(in: state.orders, log: "the log of the order service") {
             problems.append(Problem("\(refusal.check): \(refusal.detail)", isError: false))
         }
         // These pages mark the orders that another problem affects.
@@ -88,6 +88,11 @@ struct Problems {
                     + "\(WorkerTimeouts.limit.shortText); it may be frozen. Run: \(doctor)"
                 problems.append(Problem(text, isError: false))
             }
+            if let seconds = service.metrics.max("timers_unreadable_seconds"), seconds > 60 {
+                let text =
+                    "\(service.name): its timers or delayed events cannot be read, so none is sent. Run: \(doctor)"
+                problems.append(Problem(text, isError: false))
+            }
             if let wait = service.running.waitForRoom(of: service.name) { problems.append(Problem(wait)) }
             if service.dead > 0 {
                 problems.append(
@@ -117,7 +122,8 @@ struct Problems {
                 problems.append(Problem("\(service.name): \(server) is unavailable; \(effect)", isError: false))
             }
             let jobsOf: String? = page.section == "jobs" ? nil : service.name
-            let failures: String? = service.retrying > 0 ? service.running.failuresInARow : nil
+            let longRetries: String? = service.hasLongRetries ? LongRetries.text : nil
+            let failures: String? = service.retrying > 0 ? service.running.failuresInARow ?? longRetries : nil
             if service.retrying >= JobList.manyRetries || failures != nil, service.name != OrderEvents.orderService {
                 let waiting = service.retrying == 1 ? "1 job waits" : "\(service.retrying) jobs wait"
                 let text = "\(service.name): \(waiting) for a retry\(failures.map { "; \($0)" } ?? "")"

@@ -148,10 +148,15 @@ extension ServiceClient {
         return try Self.decode(Value.self, response, to: path, from: service)
     }
 
-    func retries(of service: String, subject: String? = nil, limit: Int) async throws(CommandError) -> Retries {
+    func retries(
+        of service: String,
+        subject: String? = nil,
+        limit: Int,
+        timeout: Duration = Self.timeout
+    ) async throws(CommandError) -> Retries {
         let query: String = "limit=\(limit)" + (subject.map { "&subject=\($0.percentEncoded)" } ?? "")
         let path = "/jobs/\(service.percentEncoded)/retrying?\(query)"
-        return try await get(Retries.self, path, from: OrderEvents.orderService)
+        return try await get(Retries.self, path, from: OrderEvents.orderService, timeout: timeout)
     }
 }
 

@@ -1,3 +1,4 @@
+package import Logging
 import OrderEvents
 import RabbitMQ
 import ServiceKit
@@ -32,19 +33,26 @@ package struct ReplayEngine: Sendable {
     /// Performs all replays of the dashboard, and waits for new ones, until the task is cancelled.
     ///
     /// Each service has one task, because a replay can wait for 20 minutes behind the backlog of its service.
-    package func run() async {
+    package func run(logger: Logger) async {
+        let reads = OutageLog(began: "Reading replays failed; retrying", ended: "Reading replays again", logger: logger)
+        let writes = OutageLog(
+            began: "Storing the progress of a replay failed; its page is not up to date",
+            ended: "Storing the progress of replays again",
+            logger: logger
+        )
         var pruned: ContinuousClock.Instant?
         var clock = RetentionClock()
         var busy: Set<String> = []
         await withTaskGroup(of: String?.self) { group in
             while !Task.isCancelled {
                 if clock.time() != nil, pruned.map({ $0.duration(to: .now) > .seconds(3_600) }) ?? true {
-                    try? await store.prune()
+                    await prune(logger)
                     pruned = .now
                 }
-                for service in (try? await store.servicesWithReplays()) ?? [] where busy.insert(service).inserted {
+                let services: [String]? = await reads.attempt(store.servicesWithReplays)
+                for service in services ?? [] where busy.insert(service).inserted {
                     group.addTask {
-                        await performReplays(of: service)
+                        await performReplays(of: service, reads: reads, writes: writes)
                         return service
                     }
                 }
@@ -58,20 +66,33 @@ package struct ReplayEngine: Sendable {
         }
     }
 
+    private func prune(_ logger: Logger) async {
+        do {
+            try await store.prune()
+        } catch {
+            guard !Task.isCancelled else { return }
+            logger.error("Deleting old discarded messages failed; retrying in an hour", metadata: ["error": "\(error)"])
+        }
+    }
+
     /// Oldest first. Returns if none is left, or after an error.
-    private func performReplays(of service: String) async {
-        while !Task.isCancelled, let (replay, messages) = try? await store.nextReplay(of: service) {
+    private func performReplays(of service: String, reads: OutageLog, writes: OutageLog) async {
+        while !Task.isCancelled,
+            case let (replay, messages)?? = await reads.attempt({ try await store.nextReplay(of: service) })
+        {
             do {
                 try await perform(replay, messages)
+                writes.succeeded()
             } catch is CancellationError {
                 // The replay continues after the next start.
                 return
             } catch let error as RabbitMQError where error.kind == .refused(.notFound) {
-                try? await store.end(replay.id, .stopped, note: "stopped: \(error.detail)")
+                await writes.attempt { try await store.end(replay.id, .stopped, note: "stopped: \(error.detail)") }
                 return
             } catch {
-                // The broker or a service is unavailable. The same replay continues later.
-                try? await store.recordProgress(of: replay, note: "waiting: \(error)")
+                // The broker, a service or the database is unavailable. The same replay continues later.
+                if error is DatabaseError, !Task.isCancelled { writes.failed(["error": "\(error)"]) }
+                await writes.attempt { try await store.recordProgress(of: replay, note: "waiting: \(error)") }
                 return
             }
         }

@@ -10,10 +10,23 @@ extension Finding {
         )
     }
 
-    /// Nil unless the order service has refused all recent orders.
-    ///
     /// - Parameter log: Names the log of the order service.
-    package static func refusedOrders(in metrics: MetricSamples, log: String) -> Finding? {
+    package static func refusals(in metrics: MetricSamples, log: String) -> [Finding] {
+        [refusedOrders(in: metrics, log: log), forbiddenEvents(in: metrics, log: log)].compactMap(\.self)
+    }
+
+    private static func forbiddenEvents(in metrics: MetricSamples, log: String) -> Finding? {
+        guard metrics.max("events_recently_forbidden") == 1 else { return nil }
+        return .warning(
+            "posted events",
+            "an event, such as a payment, got the status 403 in the last 30 minutes. Its API key needs the scope "
+                + "events:write; \"Event refused\" names the key in \(log)",
+            "orderctl key --name events --scopes events:write  # give it to that client, and post its events again"
+        )
+    }
+
+    /// Nil unless the order service has refused all recent orders.
+    private static func refusedOrders(in metrics: MetricSamples, log: String) -> Finding? {
         guard let status = metrics.max("orders_refusal_status").flatMap(Int.init(exactly:)), status > 0 else {
             return nil
         }

@@ -126,8 +126,8 @@ struct ProgramChecks {
             return [.warning(check, detail, "curl \(address)/metrics  # if it requires a key, set ORDER_SERVICE_KEY")]
         }
         let log = log(of: service, instance: instance)
-        let ofRequests: [Finding] = [Finding.refusedOrders(in: metrics, log: log), Finding.overdueEvents(in: metrics)]
-            .compactMap(\.self)
+        let ofRequests: [Finding] =
+            Finding.refusals(in: metrics, log: log) + [Finding.overdueEvents(in: metrics)].compactMap(\.self)
         return Finding.databaseErrors(in: metrics, of: instance, log: log, check: check) + ofRequests
             + Finding.oversizedEvents(in: metrics, of: instance, check: check) + Finding.payments(in: metrics)
             + Finding.heldOutbox(in: metrics, of: instance, check: check)

@@ -68,7 +68,7 @@ struct QueueChecks {
         var (instances, retries, warnings): ([String], [String], [Finding]) = ([], [], [])
         for name in services.names where !unread.values.contains(where: { $0.contains(name) }) {
             let retrying: Int = counts.filter { $0.key.hasPrefix("\(name).retry.") }.map(\.value.ready).reduce(0, +)
-            let failures: String? = retrying > 0 ? await failuresInARow(of: name) : nil
+            let failures: String? = retrying > 0 ? await reasonToReportRetries(of: name) : nil
             if retrying >= JobList.manyRetries || failures != nil {
                 warnings.append(await warning(about: retrying, of: name, failures: failures))
             } else if retrying > 0 {
@@ -119,9 +119,15 @@ struct QueueChecks {
         return nil
     }
 
-    private func failuresInARow(of service: String) async -> String? {
-        guard services.records[service]?.isJobsMode == true else { return nil }
-        return await ServiceClient(location).runningJobs(of: service, within: .seconds(2)).failuresInARow
+    /// Why even a few retries need an operator; nil if they do not.
+    private func reasonToReportRetries(of service: String) async -> String? {
+        let client = ServiceClient(location).waitingForRateLimit()
+        if services.records[service]?.isJobsMode == true,
+            let failures = await client.runningJobs(of: service, within: .seconds(2)).failuresInARow
+        {
+            return failures
+        }
+        return await LongRetries.exist(at: service, lengths: counts.mapValues(\.ready), client) ? LongRetries.text : nil
     }
 
     private func warning(about retries: Int, of service: String, failures: String?) async -> Finding {

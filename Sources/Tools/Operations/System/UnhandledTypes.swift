@@ -3,6 +3,8 @@ import OrderEvents
 import ServiceKit
 
 /// Finds the types of recently posted or delayed events that no service handles. The usual cause is a misspelled or renamed type.
+///
+/// A type can also be listed only to keep its events. So a posted type gets a warning only if there is a sign of a mistake.
 package struct UnhandledTypes: Sendable {
     private static let period: Duration = .seconds(86_400)
 
@@ -33,15 +35,29 @@ package struct UnhandledTypes: Sendable {
         guard !posted.isEmpty || !delayed.isEmpty, await hasRecordOfEachSubscriber(known) else { return [] }
         handled.formUnion(await typesOfRunningWorkers(known))
         guard !handled.contains(HandledTypes.wildcard) else { return [] }
-        return posted.filter { !handled.contains($0) }.map(Self.warning(aboutPosted:))
+        return posted.filter { !handled.contains($0) }.map { Self.finding(aboutPosted: $0, handled: handled, known) }
             + delayed.subtracting(handled).sorted().map(Self.warning(aboutDelayed:))
     }
 
-    private static func warning(aboutPosted type: String) -> Finding {
-        .warning(
+    private static func finding(aboutPosted type: String, handled: Set<String>, _ known: KnownServices) -> Finding {
+        let fact = "no service handles \(type), which was posted in the last day"
+        let announcements: [String: Timestamp] = known.records.compactMapValues { $0.announcedTypes[type] }
+        if let (service, time) = announcements.max(by: { $0.value < $1.value }), .now < time + period {
+            // Jobs that were queued when the type was removed are older than the last announcement.
+            let start: Timestamp = time + (.zero - period)
+            return .warning(
+                "event.types",
+                "\(fact). It was removed from \(service), so jobs of this type may not have run",
+                "orderctl events replay --to \(service.shellQuoted) --type \(type.shellQuoted) --since \(start.text) "
+                    + "--dry-run  # after the type is back in endpoint.events; without --dry-run, it runs those jobs"
+            )
+        }
+        guard let intended = intendedEventType(for: type, among: handled.sorted()), handled.contains(intended) else {
+            return .ok("event.types", "\(fact); its events are only kept")
+        }
+        return .warning(
             "event.types",
-            "no service handles \(type), which was posted in the last day. Check its spelling in the service "
-                + "that should run it. If the type is listed only to keep its events, that is fine",
+            "\(fact). Check its spelling in the service that should run it, because a service handles \(intended)",
             "orderctl events list --type \(type.shellQuoted)"
         )
     }
