@@ -38,6 +38,8 @@ package struct UpPlan: Sendable {
     private(set) var topology = Topology.sharedExchanges
     /// Messages for the user, for example about a default port that is taken.
     private(set) var notes: [String] = []
+    /// The notes about settings files whose services are left out. They are printed again when the system is ready.
+    package let unusedFiles: [String]
     private let logins: BrokerLogins
     private let folder: ProgramFolder
     private let configuration: FilePath
@@ -67,6 +69,7 @@ package struct UpPlan: Sendable {
         let found = folder.httpServices(in: configuration)
         httpServices = found.names
         notes = found.warnings
+        unusedFiles = found.problems
         var folder = folder
         for service in httpServices { folder.added[service] = try Self.link(for: service, to: folder, in: directory) }
         self.folder = folder

@@ -14,7 +14,10 @@ package struct HTTPServices: Sendable {
     /// Sorted.
     package private(set) var names: [String] = []
     /// About files that were probably meant to define such a service.
-    package private(set) var warnings: [String] = []
+    package var warnings: [String] { problems + webhookNotes }
+    /// The warnings about files that cannot be correct.
+    package private(set) var problems: [String] = []
+    private var webhookNotes: [String] = []
 
     /// The services in the configuration directory of this process.
     package static var current: HTTPServices {
@@ -32,23 +35,23 @@ package struct HTTPServices: Sendable {
             var reader = SettingsReader(of: "\(name)-worker", environment: ["CONFIG_DIRECTORY": configuration.string])
             let prefix = "\(configuration.appending(file)) defines no HTTP service"
             if match.2 != "yaml" {
-                warnings.append("\(prefix): its name must end in .yaml.")
+                problems.append("\(prefix): its name must end in .yaml.")
             } else if let problem = reader.fileProblem {
-                warnings.append("\(prefix): \(problem)")
+                problems.append("\(prefix): \(problem)")
             } else if EndpointMode(reading: &reader) != .jobs {
                 if let problem = reader.problems.first {
-                    warnings.append("\(prefix): \(problem)")
+                    problems.append("\(prefix): \(problem)")
                     continue
                 }
                 // Other files can belong to a program in another folder.
                 guard reader.isSet("endpoint.url") else { continue }
-                warnings.append("\(prefix): endpoint.mode is not jobs. For a webhook endpoint, that is correct.")
+                webhookNotes.append("\(prefix): endpoint.mode is not jobs. For a webhook endpoint, that is correct.")
             } else if !name.isServiceName {
-                warnings.append(
+                problems.append(
                     "\(prefix): the name must begin with a letter, and have at most 63 lowercase letters, digits or hyphens."
                 )
             } else if Self.reservedNames.contains(name) {
-                warnings.append("\(prefix): the name \(name) is reserved.")
+                problems.append("\(prefix): the name \(name) is reserved.")
             } else {
                 names.append(name)
             }

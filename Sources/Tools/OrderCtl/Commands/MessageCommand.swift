@@ -89,8 +89,9 @@ struct MessageCommand: ParsableCommand {
             let client = ServiceClient(try await location.locate()).waitingForRateLimit()
             let message = try await CustomerMessage(kind, about: OrderName.id(of: order, client), client)
             let result = try await message.resend(to: to, key: key, client)
-            guard !location.json else { return Console.line(LogText.escapedJSON(result.json.bytes)) }
-            Console.line(result.text + (result.isSent ? "" : " For another one, give a new --key."))
+            let text = result.text + (result.isSent ? "" : " For another one, give a new --key.")
+            Console.line(location.json ? LogText.escapedJSON(result.json.bytes) : text)
+            if to != nil { Console.error("--to is not stored, so later messages still go to the order's address.") }
         }
     }
 }

@@ -5,6 +5,18 @@ import OrderEvents
 import ServiceKit
 
 struct SubmitCommand: AsyncParsableCommand {
+    /// A number, with the spelling in which it was given.
+    struct ProductID: ExpressibleByArgument {
+        let number: Int64
+        let text: String
+
+        init?(argument: String) {
+            guard let number = Int64(argument) else { return nil }
+            self.number = number
+            text = argument
+        }
+    }
+
     static let configuration = CommandConfiguration(
         commandName: "submit",
         abstract: "Places orders.",
@@ -21,7 +33,7 @@ struct SubmitCommand: AsyncParsableCommand {
 
     @Option(help: "JSON Lines file with one order per line, or - for standard input.") var file: String?
     @Option(help: "The user's id.") var user: Int64?
-    @Option(help: "The product's id.") var product: Int64?
+    @Option(help: "The product's id.") var product: ProductID?
     @Option(help: "Number of items.") var quantity: Int?
     @Option(help: "Price of one item, for example 999.99.") var price: String?
     @Option(help: "The user's email address.") var email: String?
@@ -58,7 +70,7 @@ struct SubmitCommand: AsyncParsableCommand {
         try await client.checkLiveness()
         let body = JSONWriter.object { writer in
             writer.member("user_id", user)
-            writer.member("product_id", product)
+            writer.member("product_id", product?.number)
             writer.member("quantity", quantity)
             writer.member("price", price.map { JSONValue.number($0) })
             writer.member("email", email)
@@ -83,7 +95,21 @@ struct SubmitCommand: AsyncParsableCommand {
             for await result in group { collect(result) }
         }
         if !orders.isEmpty { report(orders, in: started.duration(to: .now)) }
+        warnOfChangedSKU()
         if let failure { throw failure }
+    }
+
+    /// A short order names its product by a number, so `01234` is the SKU `1234`.
+    private func warnOfChangedSKU() {
+        guard let product, let user, let quantity, let price, product.text != String(product.number) else { return }
+        let item = #"{"sku":"\#(product.text)","quantity":\#(quantity),"price":\#(price)}"#
+        Console.error(
+            """
+            Warning: --product is a number, so \(product.text) means the SKU \(product.number). To order the SKU \
+            \(product.text), submit a basket:
+              echo '{"customer_id":"\(user)","items":[\(item)]}' | \(Installation.current.orderctl) submit --file -
+            """
+        )
     }
 
     private static func place(_ body: [UInt8], _ client: ServiceClient) async -> Result<JSONValue, CommandError> {

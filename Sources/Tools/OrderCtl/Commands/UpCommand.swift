@@ -55,11 +55,13 @@ struct UpCommand: AsyncParsableCommand {
             output: json ? .standardError : .standardOutput,
             isColored: !json && Console.usesColor
         ) { [json] plan, file, missing in
-            guard json else {
-                return Self.banner(plan, missing: missing, hasManagementUI: await plan.hasManagementUI())
+            var lines: [String] = plan.unusedFiles.map { "Warning: \($0)" }
+            if json {
+                try? Console.json(file.withoutLogins)
+            } else {
+                lines.insert(Self.banner(plan, missing: missing, hasManagementUI: await plan.hasManagementUI()), at: 0)
             }
-            try? Console.json(file.withoutLogins)
-            return nil
+            return lines.isEmpty ? nil : lines.joined(separator: "\n")
         }
     }
 
