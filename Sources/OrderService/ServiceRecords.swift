@@ -23,10 +23,14 @@ enum ServiceRecords {
         let select: SQLStatement = "SELECT record, at_ms FROM services WHERE name = \(service)"
         let row = try tx.queryOne(sql: select, as: (String?, Timestamp).self)
         let stored: ServiceRecord? = row?.0.flatMap(record(in:))
-        let time = min(announcement.announcedAt, .now)
-        let newest = max(time, row?.1 ?? time)
-        guard var record = row.map({ time > $0.1 }) ?? true ? announcement : stored else { return }
-        var types: [String: Timestamp] = stored?.announcedTypes ?? [:]
+        let now = Timestamp.now
+        let time = min(announcement.announcedAt, now)
+        // A time in the future was stored by a wrong clock, and must not block the announcements after its correction.
+        let storedTime: Timestamp? = row.flatMap { $0.1 <= now ? $0.1 : nil }
+        let isNewest: Bool = storedTime.map { time > $0 } ?? true
+        guard var record = isNewest ? announcement : stored else { return }
+        let newest = max(time, storedTime ?? time)
+        var types: [String: Timestamp] = (stored?.announcedTypes ?? [:]).mapValues { min($0, newest) }
         for type in announcement.awaited where announcement.isJobsMode { types[type] = max(time, types[type] ?? time) }
         let kept = types.filter { newest <= $0.value + memoryTime }.sorted { $0.value > $1.value }.prefix(maxTypes)
         record.announcedTypes = Dictionary(uniqueKeysWithValues: kept.map { ($0.key, $0.value) })

@@ -35,7 +35,12 @@ struct JobResultTests {
             ("after", "P3DT00H00M00S", 259_200_000),
             ("after", "P1W", 604_800_000), ("after", "PT1.500000S", 1_500), ("at", "1970-01-01T01:00:01+0100", 1_000),
             ("at", "1970-01-01 01:00:01.5 +0100", 1_500), ("at", "1970-01-01 00:00:01 -01:00", 3_601_000),
-            ("at", "1970-01-01 00:00:01 UTC", 1_000),
+            ("at", "1970-01-01 00:00:01 UTC", 1_000), ("at", "1970-01-01T01:01+01:00", 60_000),
+            ("at", "1970-01-01T00:01Z[UTC]", 60_000), ("at", "1970-01-01 01:00:01+01", 1_000),
+            ("at", "1970-01-01T01:00:01.5+01:00[Europe/Paris][u-ca=iso8601]", 1_500),
+            ("after", "P0Y0M1DT0H", 86_400_000),
+            ("after", "PT1.5H", 5_400_000), ("after", "9m59.5s", 599_500), ("after", "1.5ms", 2), ("after", "-PT1S", 0),
+            ("after", "PT-1H-30M", 0), ("after", "P1DT-1H", 82_800_000),
         ]
     )
     func spellings(member: String, value: String, milliseconds: Int64) throws {
@@ -46,11 +51,30 @@ struct JobResultTests {
 
     @Test(
         "an ambiguous or excessive delay is refused",
-        arguments: ["", "90", "P", "PT", "P1M", "P1Y", "-PT1S", "30m1h", "1.5h", "P3651D", "P99999999999999999999D"]
+        arguments: [
+            ("", "P3DT12H"), ("P", "P3DT12H"), ("PT", "P3DT12H"), ("30m1h", "P3DT12H"), ("1.2.3s", "P3DT12H"),
+            ("PT-S", "P3DT12H"), ("90", "has no unit"), ("P1M", "months vary in length"),
+            ("P0Y10M", "months vary in length"),
+            ("P1Y", "years vary in length"), ("-5s", "can be negative"), ("P3651D", "3,650 days"),
+            ("P99999999999999999999D", "3,650 days"),
+        ]
     )
-    func refusedDelay(text: String) {
+    func refusedDelay(text: String, ending: String) {
         let error = #expect(throws: InvalidValue.self) { try read(#"{"timers":[{"key":"a","after":"\#(text)"}]}"#) }
-        #expect(error?.rule.hasPrefix("timers[0].after") == true)
+        #expect(error?.rule.hasPrefix("timers[0].after") == true && error?.rule.hasSuffix(ending) == true)
+    }
+
+    @Test(
+        "a refused time gets its cause",
+        arguments: [
+            ("2030-01-31T10:00", "is ambiguous"), ("2030-01-31T10:00:00[Europe/Paris]", "is ambiguous"),
+            ("2030-01-31", "no time of day"), ("2030-02-30T10:00Z", "does not exist"),
+            ("2030-01-31T10:00+25", "does not exist"),
+        ]
+    )
+    func refusedTime(text: String, cause: String) {
+        let error = #expect(throws: InvalidValue.self) { try read(#"{"timers":[{"key":"a","at":"\#(text)"}]}"#) }
+        #expect(error?.rule.contains(cause) == true)
     }
 
     @Test("anything else means done", arguments: ["", "\n", "null", "[]", #"{"detail":[7],"timers":null,"id":1}"#])

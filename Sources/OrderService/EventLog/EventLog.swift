@@ -107,6 +107,12 @@ struct EventLog: Sendable {
             .reduce(into: [:]) { $0[try $1.text("subject"), default: []].insert(try $1.text("type")) }
     }
 
+    /// The condition for a row with an `event_id` whose event ``prune(before:limit:)`` keeps because of its id. That is the case for
+    /// a delayed event that was run early, whose results are older than its id.
+    static func outlasts(_ time: Timestamp) -> SQLStatement {
+        "(event_id >= \(UUIDv7(firstAt: time).description) AND EXISTS (SELECT 1 FROM events WHERE events.id = event_id))"
+    }
+
     /// Deletes published events that are older than a time, oldest first, with their keys, and returns how many.
     func prune(before time: Timestamp, limit: Int) async throws -> Int {
         try await database.write { tx in

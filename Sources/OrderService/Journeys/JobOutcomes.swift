@@ -98,7 +98,8 @@ enum JobOutcomes {
             try $0.execute(
                 sql: """
                     DELETE FROM job_outcomes WHERE (\(sql: key)) IN (
-                        SELECT \(sql: key) FROM job_outcomes WHERE arrived_ms < \(time) ORDER BY arrived_ms LIMIT \(limit)
+                        SELECT \(sql: key) FROM job_outcomes WHERE arrived_ms < \(time) AND NOT \(sql: EventLog.outlasts(time))
+                        ORDER BY arrived_ms LIMIT \(limit)
                     )
                     """
             )

@@ -164,7 +164,8 @@ struct JourneyStore: Sendable {
     ///
     /// - Parameter position: The id of the order at which the search begins. It advances for the next batch.
     func prune(before time: Timestamp, limit: Int, from position: inout String) async throws -> Int {
-        let expired: SQLStatement = "at_ms < \(time) ORDER BY order_id LIMIT \(limit)"
+        let expired: SQLStatement =
+            "at_ms < \(time) AND NOT \(sql: EventLog.outlasts(time)) ORDER BY order_id LIMIT \(limit)"
         let search: SQLStatement = """
             SELECT order_id FROM journey
             WHERE order_id >= \(position) AND order_id < \(UUIDv7(firstAt: time)) AND \(sql: expired)

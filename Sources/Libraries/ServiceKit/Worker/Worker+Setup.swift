@@ -57,7 +57,12 @@ extension Worker {
             logger: logger
         )
         timers = definition.hasTimers ? relay : nil
-        metrics = WorkerMetrics(service: definition.service, concurrency: settings.concurrency, metrics: registry)
+        metrics = WorkerMetrics(
+            service: definition.service,
+            handledTypes: Set(definition.handlers.keys),
+            concurrency: settings.concurrency,
+            metrics: registry
+        )
         inProgress = DeliveriesInProgress(metrics: metrics)
         copies = CopyPublisher(
             service: service,

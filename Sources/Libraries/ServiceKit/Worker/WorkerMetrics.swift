@@ -29,12 +29,14 @@ final class WorkerMetrics: Sendable {
     private let age: Metrics.Timer
     private let busyHandlers: Meter
     private let oldestEvent: Meter
-    /// The time of each event that is being handled, in milliseconds since 1970.
-    private let inProgress = Mutex<[DeliveryTag: Int64]>([:])
+    /// The time of each event that is being handled, in milliseconds since 1970; nil if its age does not count.
+    private let inProgress = Mutex<[DeliveryTag: Int64?]>([:])
+    private let handledTypes: Set<String>
     /// An event without a handler is in progress only for an instant, so it counts for a second afterward.
     private let lastIgnored: Mutex<(time: Int64, until: ContinuousClock.Instant)?> = Mutex(nil)
 
-    init(service: String, concurrency: Int, metrics: PrometheusRegistry) {
+    init(service: String, handledTypes: Set<String>, concurrency: Int, metrics: PrometheusRegistry) {
+        self.handledTypes = handledTypes
         age = metrics.timer(
             "worker_event_age_seconds",
             help: "Time from an event to its effect.",
@@ -86,8 +88,16 @@ final class WorkerMetrics: Sendable {
     }
 
     func begin(_ delivery: Delivery) {
-        let time: Int64 = Self.time(of: delivery.shared.value)
-        inProgress.withLock { $0[delivery.tag] = time }
+        let properties: MessageProperties = delivery.shared.value
+        let isCounted = hasHandler(for: properties) || Self.isFromOrderService(properties)
+        let time: Int64? = isCounted ? Self.time(of: properties) : nil
+        inProgress.withLock { $0[delivery.tag] = .some(time) }
+    }
+
+    /// True if the type is unknown, because it is in the body.
+    private func hasHandler(for properties: MessageProperties) -> Bool {
+        guard let type = properties.attribute(.type) ?? properties.type else { return true }
+        return handledTypes.contains(type) || handledTypes.contains(EventHandler.anyType)
     }
 
     func end(_ delivery: Delivery) {
@@ -104,12 +114,18 @@ final class WorkerMetrics: Sendable {
     /// The times of the events in progress, and of one that was just ignored.
     private var times: [Int64] {
         let ignored: [Int64] = lastIgnored.withLock { $0 }.map { .now < $0.until ? [$0.time] : [] } ?? []
-        return inProgress.withLock { Array($0.values) } + ignored
+        return inProgress.withLock { $0.values.compactMap(\.self) } + ignored
     }
 
     func recordIgnored(_ delivery: Delivery) {
-        guard let time = inProgress.withLock({ $0[delivery.tag] }) else { return }
-        lastIgnored.withLock { $0 = (time, .now + .seconds(1)) }
+        let properties: MessageProperties = delivery.shared.value
+        guard Self.isFromOrderService(properties) else { return }
+        lastIgnored.withLock { $0 = (Self.time(of: properties), .now + .seconds(1)) }
+    }
+
+    /// Another publisher may give its events an earlier time, so the age of one that is ignored shows no backlog.
+    private static func isFromOrderService(_ properties: MessageProperties) -> Bool {
+        properties.attribute(.source) == OrderEvents.source
     }
 
     /// The age of the newest event in progress, in milliseconds. Unlike that of the oldest, an old retry does not change it.
@@ -117,7 +133,7 @@ final class WorkerMetrics: Sendable {
 
     /// The time from the event to its effect.
     func recordAge(_ delivery: Delivery) {
-        guard let time = inProgress.withLock({ $0[delivery.tag] }) else { return }
+        guard case let time?? = inProgress.withLock({ $0[delivery.tag] }) else { return }
         age.recordMilliseconds(max(0, Timestamp.now.milliseconds - time))
     }
 

@@ -71,14 +71,16 @@ package struct MissingEventsCheck: Sendable {
         let start: Timestamp = .now + (.zero - Self.maxAge)
         let end: Timestamp = .now + (.zero - Self.minAge)
         let firstID: String = UUIDv7(firstAt: start).description
+        // The id of a delayed event contains its due time, which is still ahead if the event was run early.
+        let endID: String = UUIDv7(firstAt: .now + Timers.maxDelay).description
         var events: [EventSummary] = []
         let pages = Pages<EventSummary.Page> { id throws(CommandError) in
             let limit: Int = min(LoggedEvent.pageSize, Self.maxEvents - events.count)
-            return try await client.eventSummaries(before: id ?? UUIDv7(firstAt: end).description, limit: limit)
+            return try await client.eventSummaries(before: id ?? endID, until: end, limit: limit)
         }
         for try await page in pages {
             // An event that a handler has published has the time of its cause in its id.
-            events += page.events.filter { [last = end.text] in $0.id > firstID && $0.time <= last }
+            events += page.events.filter { [first = start.text] in $0.id > firstID && $0.time >= first }
             guard let next = page.next, next > firstID, events.count < Self.maxEvents else { break }
         }
         return events.reversed()

@@ -28,8 +28,13 @@ extension LoggedEvent {
 
 extension ServiceClient {
     /// Newest first.
-    func eventSummaries(before id: String, limit: Int) async throws(CommandError) -> EventSummary.Page {
-        let path = "/events?data=false&sort=desc&limit=\(limit)&after=\(id.percentEncoded)"
+    func eventSummaries(
+        before id: String,
+        until end: Timestamp,
+        limit: Int
+    ) async throws(CommandError) -> EventSummary.Page {
+        let range = "after=\(id.percentEncoded)&until=\(end.text.percentEncoded)"
+        let path = "/events?data=false&sort=desc&limit=\(limit)&\(range)"
         return try await get(EventSummary.Page.self, path, from: OrderEvents.orderService)
     }
 }

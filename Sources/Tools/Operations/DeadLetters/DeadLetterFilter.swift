@@ -43,14 +43,33 @@ package struct DeadLetterFilter: Hashable, Sendable {
         return now.milliseconds - failedAt.milliseconds >= olderThan.milliseconds
     }
 
-    /// Release 1.9.0 had another wording for one error. Scripts may search for it, and its backups contain it.
-    private static func wordings(of error: String?) -> [String] {
-        guard let error else { return [] }
-        let synonyms: [String] = [
-            DeadLetter.deliveryLimitError,
+    /// Phrases that a release has reworded. Scripts may search for either one, and queues and backups can contain both.
+    private static let synonyms: [(old: String, new: String)] = [
+        (
             "redelivered too often without an ack: a nack with requeue, or the worker crashed or lost its connection "
                 + "each time, or it was read with Get messages in the management UI",
-        ]
-        return synonyms.contains(error) ? synonyms : [error]
+            DeadLetter.deliveryLimitError
+        ),
+        (".key must be a string with", ".key must be an integer, or a string with"),
+        (".after \(Duration.textRule)", ".after must be a string such as 90s, 1h30m, 3d or P3DT12H"),
+        (".at must be an RFC 3339 time with", ".at must be a time with"),
+    ]
+
+    /// The text that 1.10.0 puts before the fault in a job's response, and the text that later releases put after it.
+    private static let invalidResponse: (prefix: String, suffix: String) = (
+        "the job has run, but its response is invalid, so no timer was changed: ",
+        ". The job may have run, but no timer was changed. If the handler stores its responses, correct the stored copy; "
+            + "do not delete it"
+    )
+
+    /// The error as it is, in its old wording, and in its new one.
+    private static func wordings(of error: String?) -> [String] {
+        guard let error else { return [] }
+        var old = synonyms.reduce(error) { $0.replacing($1.new, with: $1.old) }
+        var new = synonyms.reduce(error) { $0.replacing($1.old, with: $1.new) }
+        let (prefix, suffix) = invalidResponse
+        if error.hasSuffix(suffix) { old = prefix + old.dropLast(suffix.count) }
+        if error.hasPrefix(prefix) { new = new.dropFirst(prefix.count) + suffix }
+        return [error, old, new]
     }
 }

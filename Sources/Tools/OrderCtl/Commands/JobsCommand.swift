@@ -64,7 +64,7 @@ struct JobsCommand: AsyncParsableCommand {
                     let title: String = subject == nil ? "Queued" : "Queued, with any subject"
                     Console.line((["", title] + services.map(\.queueSummary)).joined(separator: "\n"))
                 }
-                if let subject, state == nil { Console.line(Self.otherPlaces(of: subject)) }
+                if let subject, state == nil { Console.error(Self.otherPlaces(of: subject)) }
             }
             if let warning { Console.error(warning) }
             guard !lists.contains(where: \.lacksServer), warning == nil || !services.isEmpty else {

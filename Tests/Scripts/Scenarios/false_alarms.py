@@ -1,0 +1,126 @@
+"""A healthy system gets no warning, and the state of a job stays true."""
+
+import datetime
+import json
+import time
+import unittest
+import uuid
+
+from harness.basics import eventually
+from harness.jobs import JobsTest
+
+TYPE = "invoice.requested"
+
+
+class Ages(JobsTest):
+    def test_ignored_events_of_another_publisher_show_no_backlog(self):
+        def publish(source):
+            hour_ago = datetime.datetime.now(datetime.UTC) - datetime.timedelta(hours=1)
+            headers = {"cloudEvents_source": source, "cloudEvents_time": hour_ago.isoformat()}
+            properties = {"message_id": str(uuid.uuid4()), "type": "page.viewed", "headers": headers}
+            message = {"properties": properties, "routing_key": "", "payload": "{}", "payload_encoding": "string"}
+            self.system.broker("POST", "exchanges/{}/orders.events/publish", message)
+            return self.metric("worker_oldest_event_seconds", "invoice")
+
+        with self.up():
+            self.assertEqual(max(publish("/tracker") for _ in range(100)), 0)
+            eventually("those of the order service count", lambda: publish("/order-service") >= 3600)
+
+
+class Clock(JobsTest):
+    def test_a_type_is_accepted_after_the_clock_was_set_back(self):
+        def accepted():
+            return self.system.get("/event-types")["accepted"]
+
+        set_clock = self.use_movable_clock()
+        set_clock(20 * 60)
+        with self.up():
+            eventually("it is announced", lambda: self.system.number("order-service", "SELECT COUNT(*) FROM services"))
+            set_clock(0)
+            self.configure(events=f"{TYPE},mail.send")
+            self.system.orderctl("restart", "invoice")
+            eventually("the new type", accepted, [TYPE, "mail.send"], timeout=20)
+
+
+class DelayedEvents(JobsTest):
+    def delay(self, after, **members):
+        event = {"type": TYPE, "after": after} | members
+        return self.system.request("POST", "/events", event, str(uuid.uuid4())).body["event"]["id"]
+
+    def run_early(self, **members):
+        job = self.delay("200d", **members)
+        self.system.orderctl("jobs", "run", "invoice", "--id", job)
+        eventually("it is published", lambda: self.system.get(f"/events/{job}")["state"], "published")
+        return job
+
+    def test_doctor_finds_the_loss_of_an_event_that_was_run_early(self):
+        def losses():
+            return [finding for finding in self.findings("events") if "1 event is missing" in finding["detail"]]
+
+        with self.handler("uvicorn"), self.up():
+            self.system.orderctl("scale", "invoice=0")
+            job = self.run_early()
+            eventually("it is lost", lambda: self.system.take_messages("invoice"))
+            self.system.orderctl("scale", "invoice=1")
+            [loss] = eventually("the loss is found", losses, timeout=75, pause=5)
+            self.system.orderctl(*loss["remedy"].partition("#")[0].split()[1:])
+            self.check(job)
+
+    def test_the_results_of_an_event_that_was_run_early_stay_as_long_as_the_event(self):
+        def results():
+            both = "SELECT event_id FROM job_outcomes UNION ALL SELECT event_id FROM journey WHERE service = 'invoice'"
+            return self.system.number("order-service", f"SELECT COUNT(DISTINCT event_id) FROM ({both}) AS results")
+
+        set_clock = self.use_movable_clock()
+        self.system.settings |= {"EVENT_RETENTION": "1h", "WORKER_FILTER": 'subject != "skipped"'}
+        with self.handler("uvicorn"):
+            with self.up(events=TYPE):
+                self.start_standard_workers()
+                self.await_status(order := self.place(), "reserved")
+                early = [self.run_early(), self.run_early(subject=order), self.run_early(subject="skipped")]
+                self.check(ordinary := self.job())
+                eventually("all have results", lambda: results() >= 4)
+            set_clock(2 * 3600)
+            with self.up(events=TYPE):
+                self.start_standard_workers()
+                eventually("the retention", lambda: self.system.request("GET", f"/events/{ordinary}").status, 404)
+                eventually("its results are deleted", lambda: ordinary not in self.system.dump("order-service"))
+                self.assertEqual([self.state(job) for job in early], ["done", "done", "skipped"])
+
+    def test_large_events_that_are_due_cost_about_as_much_as_undelayed_ones(self):
+        def bytes_read():
+            with open(f"/proc/{self.worker_pid('order-service')}/io", encoding="utf-8") as file:
+                return int(file.readline().split()[1])
+
+        if self.system.engine != "sqlite":
+            self.skipTest("it counts what the order service reads from its file")
+        self.system.settings["EVENT_TYPES"] = "file.stored"
+        with self.up():
+            for _ in range(60):
+                self.delay("1d", type="file.stored", data={"text": "x" * 1_000_000})
+            before = bytes_read()
+            self.system.execute("order-service", f"UPDATE event_timers SET due_ms = {int(time.time()) * 1000};")
+            eventually("all are moved", lambda: self.system.number("order-service", "SELECT COUNT(*) FROM events"), 60)
+            self.assertLess((bytes_read() - before) / 60_000_000, 10)
+
+
+class Wordings(JobsTest):
+    def test_both_wordings_find_an_invalid_response(self):
+        def found(text):
+            letters = self.system.report("dead-letters", "list", "invoice", "--error", text)
+            return [letter["id"] for letter in letters]
+
+        old = "the job has run, but its response is invalid, so no timer was changed: timers[0].after must be a whole"
+        with self.handler("uvicorn"), self.up():
+            self.check(new := self.job(body={"timers": [{"key": "a", "after": "soon"}]}), "dead-lettered")
+            self.check(self.job(status=422), "dead-lettered")
+            headers = {"retry-error": f"{old} number and a unit: 250ms, 5s, 2m, 1h or 7d"}
+            properties = {"message_id": "old", "type": TYPE, "headers": headers}
+            message = {"properties": properties, "payload": json.dumps({}), "payload_encoding": "string"}
+            self.system.broker("POST", "exchanges/{}/amq.default/publish", message | {"routing_key": "invoice.dead"})
+            for text in ["response is invalid", old, "The job may have run", "after must be a string such as 90s"]:
+                self.assertCountEqual(found(text), [new, "old"], text)
+
+
+if __name__ == "__main__":
+    unittest.main()
