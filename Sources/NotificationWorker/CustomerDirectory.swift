@@ -29,6 +29,7 @@ struct CustomerDirectory: Sendable {
             .init("Last Name", "Surname", "Family Name", replacing: "name"),
         ]
     )
+    .sharingWithKey(["email", "phone"])
 
     private let customers: Table<Customer>
 
@@ -88,15 +89,16 @@ struct CustomerDirectory: Sendable {
         // Existing files can have addresses that a transport accepts but an order does not, such as `ops@localhost`.
         let hasUsableEmail: Bool = customer.email.map { Contact.isEmail($0) || MailAddress($0) != nil } ?? false
         let hasUsablePhone: Bool = customer.phone.map { Contact.isPhone($0) || PhoneNumber.isPlausible($0) } ?? false
+        // If the column is also the customer's id, a value such as `guest` must not make the file invalid.
         if customer.email != nil, !hasUsableEmail {
-            guard hasUsablePhone, customer.channel != .email else {
+            guard customer.email == row.key || hasUsablePhone && customer.channel != .email else {
                 throw InvalidValue("email \(Contact.emailRule), or empty")
             }
             customer.email = nil
             row.warn("email is not a valid address, and is ignored")
         }
         if customer.phone != nil, !hasUsablePhone {
-            guard hasUsableEmail, customer.channel != .sms else {
+            guard customer.phone == row.key || hasUsableEmail && customer.channel != .sms else {
                 throw InvalidValue("phone \(Contact.phoneRule), or empty")
             }
             customer.phone = nil

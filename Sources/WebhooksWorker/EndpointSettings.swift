@@ -75,6 +75,7 @@ struct EndpointSettings: Sendable {
             }
             return types
         }
+        reader.allowMap("endpoint.schedule")
         schedule =
             reader.optional(
                 "endpoint.schedule",

@@ -30,6 +30,8 @@ public struct BrokerSettings: Hashable, Sendable {
     package var topologyWatch: TopologyWatch?
     /// Records whether the connections have created a queue. Their topology must contain that queue.
     package var queueCreation: QueueCreation?
+    /// Logged if the broker refuses the login.
+    package var remedyForRefusedLogin: String?
 
     /// Creates settings with at least one endpoint.
     public init(

@@ -546,6 +546,9 @@ extension Connection {
     private func log(_ level: Logger.Level, _ message: Logger.Message, _ error: RabbitMQError) {
         var metadata = description
         metadata["reason"] = "\(error)"
+        if error.kind == .refused(.accessRefused), error.operation == .logIn {
+            metadata["remedy"] = handle.settings.remedyForRefusedLogin.map { .string($0) }
+        }
         handle.logger.log(level: level, message, metadata: metadata)
     }
 

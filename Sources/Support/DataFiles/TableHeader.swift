@@ -86,8 +86,9 @@ struct TableHeader {
             .map { index, column in
                 if let position = chosen[index] { return position }
                 if chosen.contains(where: { $1 != nil && layout.labels[$0] == replacing[index] }) { return nil }
-                return column.compactMap { names.firstIndex(of: Self.normalized($0)) }
-                    .first { !chosen.values.contains($0) }
+                let candidates: [Int] = column.compactMap { names.firstIndex(of: Self.normalized($0)) }
+                if let free = candidates.first(where: { !chosen.values.contains($0) }) { return free }
+                return layout.sharedWithKey.contains(layout.labels[index]) ? candidates.first { $0 == chosen[0] } : nil
             }
         guard let key = all[0],
             let keyName = layout.chosen.headers[0]?.name

@@ -26,6 +26,8 @@ public struct TableLayout: Sendable {
     let numericKey: String
     let maxKeyLength: Int
     private(set) var chosen: ColumnNames = ColumnNames()
+    /// The labels of the columns that are still read if a user chooses them as the key, as in `customer_id=email`.
+    private(set) var sharedWithKey: Set<String> = []
 
     /// The labels of the columns, followed by those of the extras.
     var labels: [String] { columns.map { $0[0] } + extras.map(\.label) }
@@ -48,6 +50,12 @@ public struct TableLayout: Sendable {
     public func with(_ chosen: ColumnNames) -> TableLayout {
         var layout: TableLayout = self
         layout.chosen = chosen
+        return layout
+    }
+
+    package func sharingWithKey(_ labels: Set<String>) -> TableLayout {
+        var layout: TableLayout = self
+        layout.sharedWithKey = labels
         return layout
     }
 

@@ -6,7 +6,7 @@ enum CatalogColumn: Int {
     case tracker, counted, usesDefault, id, parent, backorders, location, stockOnHand, slug
 
     static let layout: TableLayout = TableLayout(
-        key: ["sku", "Variant SKU", "StockCode", "product_id", "Internal Reference", "Reference"],
+        key: ["sku", "Variant SKU", "StockCode", "product_id", "Internal Reference", "Reference", "product_number"],
         numericKey: "product_id",
         maxKeyLength: 64,
         columns: [

@@ -39,6 +39,16 @@ struct SettingsFile: Sendable {
 
     mutating func remove(_ key: String) { values[key] = nil }
 
+    /// Replaces the entries of a map, in the order of their lines, with one value of the form `name=value,name=value`.
+    mutating func joinMap(_ key: String) {
+        let entries = values.filter { $0.key.hasPrefix(key + ".") }
+            .sorted { ($0.value.line, $0.key) < ($1.value.line, $1.key) }
+        guard let first = entries.first else { return }
+        let pairs: [String] = entries.map { "\($0.key.dropFirst(key.count + 1))=\($0.value.text)" }
+        for entry in entries { values[entry.key] = nil }
+        values[key] = (([values[key]?.text].compactMap(\.self) + pairs).joined(separator: ","), first.value.line)
+    }
+
     /// `line 3 of Config/order-service.yaml`
     func location(of key: String) -> String {
         values[key].map { "line \($0.line) of \(path)" } ?? path

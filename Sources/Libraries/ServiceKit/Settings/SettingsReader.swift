@@ -319,6 +319,12 @@ public struct SettingsReader {
         if ["", "~", "null"].contains(sources.file.text(for: key)) { sources.file.remove(key) }
     }
 
+    /// Call this before reading a value of the form `name=value,name=value`, so that the file can also have it as a map.
+    package mutating func allowMap(_ key: String) {
+        allowEmptySection(key)
+        sources.file.joinMap(key)
+    }
+
     /// Refuses a key that is no longer supported. The help text does not contain it.
     package mutating func reject(_ key: String, because reason: String) {
         ignoredKeys.append(key)

@@ -152,9 +152,14 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
     private func allSettings(reading reader: inout SettingsReader) -> AllSettings {
         let system = reader.useRunningSystem(as: service)
         let jobTimeout = hasEndpointMode ? EndpointMode.jobTimeout(in: reader) : nil
+        var broker = BrokerSettings(reading: &reader, connectionName: name).namedAfterInstance()
+        if !reader.isSet("rabbitmq.url") {
+            broker.remedyForRefusedLogin =
+                "this worker uses the default URL; start it in the folder of Config/run, or set RABBITMQ_URL"
+        }
         return AllSettings(
             system: system,
-            broker: BrokerSettings(reading: &reader, connectionName: name).namedAfterInstance(),
+            broker: broker,
             database: DatabaseLocation(reading: &reader, service: service),
             connections: reader.databaseConnections(),
             retention: reader.dataRetention(),
