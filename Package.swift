@@ -187,7 +187,7 @@ let package = Package(
         .executableTarget(
             name: "Examples",
             dependencies: ["Curl", "OrderEvents", "ServiceKit", hummingbird, metrics],
-            exclude: ["counter.py", "django_jobs.py", "invoices.py", "shipping.py", "stripe_webhooks.py", "tally.py"],
+            exclude: ["counter.py", "invoices.py", "shipping.py", "stripe_webhooks.py", "tally.py"],
             packageAccess: false,
             swiftSettings: settings
         ),

@@ -109,11 +109,6 @@ struct HTTPServiceTests {
         }
     }
 
-    @Test("the example for Django runs the guide's job")
-    func django() async throws {
-        try await Scenario.run("django_example", python: Scenario.pythonWithPackages)
-    }
-
     @Test("a file that defines no service is named, and gets no login")
     func ignoredFiles() async throws {
         let jobs = "endpoint: {mode: jobs}"
