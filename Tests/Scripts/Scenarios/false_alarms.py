@@ -77,8 +77,8 @@ class DelayedEvents(JobsTest):
             with self.up(events=TYPE):
                 self.start_standard_workers()
                 self.await_status(order := self.place(), "reserved")
-                early = [self.run_early(), self.run_early(subject=order), self.run_early(subject="skipped")]
-                self.check(ordinary := self.job())
+                early = [self.run_early(subject=subject) for subject in ["other", order, "skipped"]]
+                self.check(ordinary := self.post(TYPE, {}, "other"))
                 eventually("all have results", lambda: results() >= 4)
             set_clock(2 * 3600)
             with self.up(events=TYPE):
@@ -86,6 +86,7 @@ class DelayedEvents(JobsTest):
                 eventually("the retention", lambda: self.system.request("GET", f"/events/{ordinary}").status, 404)
                 eventually("its results are deleted", lambda: ordinary not in self.system.dump("order-service"))
                 self.assertEqual([self.state(job) for job in early], ["done", "done", "skipped"])
+                self.system.orderctl("audit")
 
     def test_large_events_that_are_due_cost_about_as_much_as_undelayed_ones(self):
         def bytes_read():

@@ -5,6 +5,7 @@ import datetime
 import itertools
 import time
 import unittest
+import urllib.parse
 
 from harness.basics import eventually
 from harness.jobs import JobsTest
@@ -41,13 +42,14 @@ class OneWorker(JobsTest):
     @contextlib.contextmanager
     def without_broker(self):
         def close_connections():
+            """The management API lists a connection only after some seconds."""
             for connection in self.system.broker("GET", "vhosts/{}/connections"):
                 with contextlib.suppress(AssertionError):
-                    self.system.broker("DELETE", "connections/" + connection["name"].replace(" ", "%20"))
-            return self.log().count("Broker connection lost") >= 2 * self.workers + 3
+                    self.system.broker("DELETE", "connections/" + urllib.parse.quote(connection["name"]))
+            return self.count(WAITING) > 8
 
         self.system.broker("PUT", "vhost-limits/{}/max-connections", {"value": 0})
-        eventually("the programs are disconnected", close_connections, pause=1)
+        eventually("runs wait", close_connections, pause=1)
         yield
         self.system.broker("DELETE", "vhost-limits/{}/max-connections")
 
@@ -75,7 +77,6 @@ class OneWorker(JobsTest):
         with self.handler("uvicorn"), self.schedule(delays="1s"):
             self.first_call(type=TICK)
             with self.without_broker():
-                eventually("runs wait", lambda: self.count(WAITING) > 8)
                 since = time.time()
             self.check_that_it_catches_up(since)
 

@@ -157,7 +157,7 @@ class Warnings(JobsTest):
             eventually("a shorter wait is normal", states, ["ok"])
             self.system.orderctl("jobs", "run", "invoice", "--all")
             eventually("doctor warns", states, ["warning"], timeout=30)
-            self.assertRegex(self.system.orderctl("doctor"), "waits an hour or more.*returned 500")
+            self.assertRegex(self.command("doctor").stdout, "waits an hour or more.*returned 500")
             eventually("the dashboard warns", lambda: "waits an hour or more" in self.dashboard())
             self.system.orderctl("jobs", "cancel", "invoice", "--id", job)
             eventually("doctor's warning ends", states, ["ok"])
