@@ -1,3 +1,4 @@
+import BrokerNode
 import Curl
 import TestSupport
 import Testing

@@ -2,7 +2,6 @@
 
 import datetime
 import json
-import time
 import unittest
 import uuid
 
@@ -88,21 +87,36 @@ class DelayedEvents(JobsTest):
                 self.assertEqual([self.state(job) for job in early], ["done", "done", "skipped"])
                 self.system.orderctl("audit")
 
-    def test_large_events_that_are_due_cost_about_as_much_as_undelayed_ones(self):
+    def test_a_batch_of_large_events_does_not_measure_all_that_are_due(self):
         def bytes_read():
             with open(f"/proc/{self.worker_pid('order-service')}/io", encoding="utf-8") as file:
                 return int(file.readline().split()[1])
+
+        def cost_of_a_batch(due):
+            """Each attempt to move a batch fails, so all attempts do the same work."""
+            events = f"SELECT id FROM event_timers ORDER BY id LIMIT {due}"
+            self.system.execute("order-service", f"UPDATE event_timers SET due_ms = 1 WHERE id IN ({events});")
+            samples = []
+            for _ in range(3):
+                eventually("an attempt", lambda last=failures(): failures() > last, pause=0.02)
+                samples.append((bytes_read(), failures()))
+            return (samples[2][0] - samples[1][0]) / (samples[2][1] - samples[1][1])
+
+        def failures():
+            lines = self.system.get("/metrics").splitlines()
+            return sum(float(line.split()[-1]) for line in lines if line.startswith("database_errors_total"))
 
         if self.system.engine != "sqlite":
             self.skipTest("it counts what the order service reads from its file")
         self.system.settings["EVENT_TYPES"] = "file.stored"
         with self.up():
-            for _ in range(60):
+            for _ in range(40):
                 self.delay("1d", type="file.stored", data={"text": "x" * 1_000_000})
-            before = bytes_read()
-            self.system.execute("order-service", f"UPDATE event_timers SET due_ms = {int(time.time()) * 1000};")
-            eventually("all are moved", lambda: self.system.number("order-service", "SELECT COUNT(*) FROM events"), 60)
-            self.assertLess((bytes_read() - before) / 60_000_000, 10)
+            refuse = "CREATE TRIGGER keep BEFORE DELETE ON event_timers BEGIN SELECT RAISE(ABORT, 'kept'); END;"
+            self.system.execute("order-service", refuse)
+            few, many = cost_of_a_batch(4), cost_of_a_batch(40)
+            print(few, many)
+            self.assertLess(many, 2 * few)
 
 
 class Wordings(JobsTest):
