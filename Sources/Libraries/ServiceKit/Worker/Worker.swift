@@ -12,9 +12,10 @@ internal import ServiceLifecycle
 /// * `retry`: a copy waits in a retry queue, and returns to this service only.
 /// * `deadLetter`, or no attempt left: a copy goes to the service's dead letters.
 ///
-/// The broker confirms a copy before the worker acks the original. A crash in between leaves both; handlers apply an
-/// event once, however often it arrives. `Worker+Setup.swift` creates the parts, and `Worker+Run.swift` calls `process`
-/// for up to `worker.concurrency` deliveries at the same time.
+/// The broker confirms a copy before the worker acks the original. A crash between these steps leaves both messages. That is safe,
+/// because a handler stores a receipt with its effect, and skips an event that has one.
+///
+/// `Worker+Setup.swift` creates the parts, and `Worker+Run.swift` calls `process` for up to `worker.concurrency` deliveries at a time.
 package struct Worker: Service {
     let definition: WorkerDefinition
     let service: ServiceTopology
@@ -32,7 +33,8 @@ package struct Worker: Service {
     let logger: Logger
 
     func process(_ delivery: Delivery) async {
-        let hasWaitedTooLong = prefetchDeadlines?.take(delivery.tag) == true
+        // This comes before the decoding, so that the deadline of an undecodable delivery is forgotten, too.
+        let isOverdue = prefetchDeadlines?.take(delivery.tag) == true
         inProgress.begin(delivery)
         defer {
             definition.barrier?.release(delivery.tag)
@@ -44,16 +46,7 @@ package struct Worker: Service {
         } catch {
             return await deadLetter(delivery, nil, .undecodable, error.description)
         }
-        if hasWaitedTooLong, definition.handlers[event.type] != nil {
-            return await replace(delivery, event, with: copies.freshCopy(of: delivery)) {
-                metrics.count(.requeued)
-                logger.warning(
-                    "A job has waited too long in this worker, and moves to the end of the queue; if jobs are slow, lower endpoint.prefetch",
-                    metadata: ["event": "\(event.id)"]
-                )
-            }
-        }
-        switch await admit(delivery, event) {
+        switch await admit(delivery, event, isOverdue: isOverdue) {
         case .run:
             await definition.barrier?.wait(delivery.tag, type: event.type)
             await poisonMessages.beginConcurrentRun()
@@ -66,6 +59,7 @@ package struct Worker: Service {
         case .skip: await settle(delivery, event, after: .filtered)
         case .refuse(let reason): await deadLetter(delivery, event, .permanent, reason)
         case .requeue: consumer.settle(delivery.tag, .requeue)
+        case .overdue: await moveOverdueJobToEndOfQueue(delivery, event)
         }
     }
 
@@ -74,9 +68,12 @@ package struct Worker: Service {
     private enum Admission {
         case run, runAlone, runAsPossiblePoisonMessage, skip, requeue
         case refuse(String)
+        /// The job was prefetched, and has waited so long that it might not finish within the broker's timeout for an ack.
+        case overdue
     }
 
-    private func admit(_ delivery: Delivery, _ event: EventEnvelope) async -> Admission {
+    private func admit(_ delivery: Delivery, _ event: EventEnvelope, isOverdue: Bool) async -> Admission {
+        if isOverdue, definition.handlers[event.type] != nil { return .overdue }
         if let origins = definition.originCheck(for: event, from: delivery.exchange) {
             do {
                 if let reason = try await origins.refusal(event.type, delivery.exchange) { return .refuse(reason) }
@@ -85,7 +82,7 @@ package struct Worker: Service {
             }
         }
         guard event.isTimer || settings.filter?.accepts(event) ?? true else { return .skip }
-        // If it hangs again, the events in the same commit would wait for it.
+        // An event whose handler has hung before runs alone. If it hung in a shared commit, it would block the other events.
         if PoisonMessages.hasOnlyHung(delivery) { return .runAlone }
         return PoisonMessages.isSuspect(delivery) ? .runAsPossiblePoisonMessage : .run
     }
@@ -95,40 +92,17 @@ package struct Worker: Service {
         guard !consumer.isStale(delivery.tag) else { return .stale }
         CrashPoint.reached(.deliveryReceived)
         guard let handler = definition.handlers[event.type] ?? definition.handlers[EventHandler.anyType] else {
-            // During an upgrade, another instance may have the handler.
-            if event.isTimer, await !isPeriodicJob(event) {
-                return .returned(.retry("the worker has no handler for \(event.type)"))
-            }
-            return await definition.isHandledElsewhere(event.type) == false ? resultWithoutHandler(event) : .otherWorker
+            return await resultWithoutHandler(event)
         }
         let start = ContinuousClock.now
         do throws(UndecodableEvent) {
-            // The outcomes that the order service receives do not belong to an order's trace.
+            // Only the order service has no reporter. It consumes the results of other services, which are not traced.
             let report: HandlerReport = try await handler.call(event, from: service.queue, isTraced: reporter != nil)
             metrics.recordDuration(start.duration(to: .now))
             CrashPoint.reached(.outcomeDecided)
             return .returned(report.result, report.note)
         } catch {
             return .undecodable(error.description)
-        }
-    }
-
-    /// A run of `endpoint.schedule` ends with its entry, like an event whose type was removed.
-    private func isPeriodicJob(_ event: EventEnvelope) async -> Bool {
-        guard settings.isJobsMode else { return false }
-        return (try? await database.read(timeout: .seconds(5)) { try RepeatingTimer.isOccurrence(event.id, in: $0) })
-            == true
-    }
-
-    /// A job that is shown as retrying or replayed must not disappear with its handler.
-    private func resultWithoutHandler(_ event: EventEnvelope) async -> HandlerRun {
-        guard event.needsHandler else { return .unknownType }
-        do {
-            let receipt: HandlerResult? = try await definition.receipt(event.id)
-            return .returned(receipt ?? .deadLetter("no worker of this service handles \(event.type)"))
-        } catch {
-            // The job may have been canceled, so it is passed on until the database responds.
-            return .otherWorker
         }
     }
 
@@ -175,7 +149,7 @@ package struct Worker: Service {
             await replace(delivery, event, with: copy, dueIn: delay) {
                 metrics.count(.postponed)
                 reporter?.report(event, .retrying, after: delay ?? .zero, detail: detail)
-                // At debug level, because an outage postpones every event and is logged once.
+                // This line is only for debugging, because an outage postpones every event. The outage itself is logged once.
                 logger.debug("Event postponed", metadata: metadata(event.id, event.attempts, reason))
             }
         case .passOn(let pause, let delay):
@@ -224,7 +198,7 @@ package struct Worker: Service {
     func deadLetter(_ delivery: Delivery, _ event: EventEnvelope?, _ reason: DeadLetterReason, _ error: String) async {
         let attempts = (event?.attempts ?? 0) + (reason == .undecodable ? 0 : 1)
         var error = error
-        // Workers do not decompress.
+        // Workers do not decompress bodies, so the error names the encoding as the likely cause.
         if reason == .undecodable, let encoding = delivery.properties.contentEncoding,
             !["", "identity", "utf-8", "utf8"].contains(encoding.lowercased())
         {
@@ -243,8 +217,19 @@ package struct Worker: Service {
         }
     }
 
-    /// Publishes a copy in place of a message, and records it if that fails. `onSuccess` also runs if a full queue has
-    /// refused the copy, and the worker handles the message again itself.
+    private func moveOverdueJobToEndOfQueue(_ delivery: Delivery, _ event: EventEnvelope) async {
+        await replace(delivery, event, with: copies.freshCopy(of: delivery)) {
+            metrics.count(.requeued)
+            logger.warning(
+                "A job has waited too long in this worker, and moves to the end of the queue; if jobs are slow, lower endpoint.prefetch",
+                metadata: ["event": "\(event.id)"]
+            )
+        }
+    }
+
+    /// Publishes a copy of the message, acks the original after the broker's confirm, and then calls `onSuccess`.
+    ///
+    /// If a full queue refuses the copy, the worker keeps the message, and later handles it again. That also counts as a success.
     func replace(
         _ delivery: Delivery,
         _ event: EventEnvelope?,
@@ -252,7 +237,7 @@ package struct Worker: Service {
         dueIn delay: Duration? = nil,
         onSuccess: () async -> Void = {}
     ) async {
-        // Its handler may not have run, and a full queue can delay the copy.
+        // Other events stop waiting for this one now, because a full queue can delay the copy for a long time.
         definition.barrier?.release(delivery.tag)
         switch await copies.replace(delivery, with: copy, dueIn: delay) {
         case .replaced, .kept: await onSuccess()
