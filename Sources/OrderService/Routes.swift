@@ -19,7 +19,7 @@ extension Router where Context == ServiceRequestContext {
             rate: rate,
             access: RouteAccess.orderService,
             metrics: metrics,
-            onProblem: OrderProblems(database: database, keys: keys, metrics: metrics).record
+            onProblem: FailedRequests(database: database, keys: keys, metrics: metrics).record
         )
         orders.add(to: router, keys: keys)
         OrderStateRoute(database: database, countsPayments: orders.eventTypes.countsPayments).add(to: router)

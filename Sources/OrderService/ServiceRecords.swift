@@ -10,9 +10,6 @@ enum ServiceRecords {
         sql: "CREATE TABLE services (name TEXT PRIMARY KEY, record TEXT, at_ms BIGINT NOT NULL) WITHOUT ROWID"
     )
 
-    /// Old and new workers announce in turn during a deploy, so a type stays accepted until the announcements have lacked it
-    /// for this long.
-    private static let acceptanceTime: Duration = .seconds(300)
     /// For this long, `doctor` can still report the events of a removed type.
     private static let memoryTime: Duration = .seconds(86_400)
     private static let maxTypes: Int = 2_000
@@ -64,30 +61,12 @@ enum ServiceRecords {
         try all(in: tx).reduce(into: [:]) { $0[$1.0] = $1.1.flatMap(record(in:)) }
     }
 
-    /// The types that clients may post because an HTTP service handles them. Any worker's login can announce, so this leaves
-    /// out those that would let a client forge an order's event or a timer.
-    static func announcedTypes(in records: [String: ServiceRecord]) -> Set<String> {
-        let announced: [String] = records.values.flatMap { record in
-            record.announcedTypes.filter { record.announcedAt < $0.value + acceptanceTime }.keys
-        }
-        let timers: [String] = records.flatMap { service, record -> [String] in
-            guard !record.isJobsMode else { return [EndpointMode.timerType(of: service)] }
-            return record.types.filter { $0.hasPrefix("\(service).") }
-        }
-        return Set(announced.filter(ServiceRecord.isAnnounceable)).subtracting(timers)
-    }
-
     /// The name of each service, and its record in JSON unless it is retired.
     static func all(in tx: Transaction) throws -> [(String, String?)] {
         try tx.query(
             sql: "SELECT name, record FROM services ORDER BY at_ms DESC LIMIT 1000",
             as: (String, String?).self
         )
-    }
-
-    /// Whether this is the type of the timers of a service whose `endpoint.mode` is `jobs`.
-    static func isTimerType(_ type: String, in records: [String: ServiceRecord]) -> Bool {
-        records.contains { $1.isJobsMode && EndpointMode.timerType(of: $0) == type }
     }
 
     static func addRoutes(to router: Router<ServiceRequestContext>, database: Database) {

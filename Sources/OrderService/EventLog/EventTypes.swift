@@ -1,9 +1,14 @@
 import OrderEvents
 import ServiceKit
 
-/// The setting `event.types`: the types that the log keeps besides the built-in ones.
+/// Decides which types clients can post: those in the setting `event.types`, and those that HTTP services have announced.
+///
+/// The log keeps the listed types besides the built-in ones.
 struct EventTypes: Sendable {
     static let rule: String = "must be listed in the order service's setting event.types"
+    /// Old and new workers announce in turn during a deploy, so a type stays accepted until the announcements have lacked it
+    /// for this long.
+    private static let acceptanceTime: Duration = .seconds(300)
 
     let listed: [String]
 
@@ -32,14 +37,14 @@ struct EventTypes: Sendable {
 
     /// All types that clients can post.
     func accepted(_ records: [String: ServiceRecord]) -> Set<String> {
-        ServiceRecords.announcedTypes(in: records).union(external)
-            .filter { !ServiceRecords.isTimerType($0, in: records) }
+        Self.announcedTypes(in: records).union(external)
+            .filter { !Self.isTimerType($0, in: records) }
     }
 
     /// Why clients cannot post a type; nil if they can.
     func refusal(of type: String, _ records: [String: ServiceRecord]) -> String? {
-        if ServiceRecords.isTimerType(type, in: records) { return "is reserved for the timers of a service" }
-        if external.contains(type) || ServiceRecords.announcedTypes(in: records).contains(type) { return nil }
+        if Self.isTimerType(type, in: records) { return "is reserved for the timers of a service" }
+        if external.contains(type) || Self.announcedTypes(in: records).contains(type) { return nil }
         if !ServiceRecord.isAnnounceable(type), !PaymentEvent.types.contains(type) {
             return
                 "\(Self.rule); built-in types cannot be posted, so use the routes below /orders, or a type of your own"
@@ -63,4 +68,22 @@ struct EventTypes: Sendable {
     func needsRecords(for type: String) -> Bool { !external.contains(type) || type.hasSuffix(EndpointMode.timerSuffix) }
 
     func isLogged(_ type: String) -> Bool { listed.contains(type) || OrderEvents.builtInTypes.contains(type) }
+
+    /// The types that clients may post because an HTTP service handles them. Any worker's login can announce, so this leaves
+    /// out those that would let a client forge an order's event or a timer.
+    private static func announcedTypes(in records: [String: ServiceRecord]) -> Set<String> {
+        let announced: [String] = records.values.flatMap { record in
+            record.announcedTypes.filter { record.announcedAt < $0.value + acceptanceTime }.keys
+        }
+        let timers: [String] = records.flatMap { service, record -> [String] in
+            guard !record.isJobsMode else { return [EndpointMode.timerType(of: service)] }
+            return record.types.filter { $0.hasPrefix("\(service).") }
+        }
+        return Set(announced.filter(ServiceRecord.isAnnounceable)).subtracting(timers)
+    }
+
+    /// Whether this is the type of the timers of a service whose `endpoint.mode` is `jobs`.
+    private static func isTimerType(_ type: String, in records: [String: ServiceRecord]) -> Bool {
+        records.contains { $1.isJobsMode && EndpointMode.timerType(of: $0) == type }
+    }
 }

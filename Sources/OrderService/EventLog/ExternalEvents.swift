@@ -80,33 +80,45 @@ struct ExternalEvents: Sendable {
                     return .unresolved("matches several orders; send the order's id as the subject")
                 }
             }
-            guard request.due == nil ? hasPlace : mayDelay else {
-                return request.due == nil ? .outboxFull : .cannotDelay
-            }
-            let event = StoredEvent(
-                // Retention and the checks judge an event by the time in its id.
-                id: (request.due.map { UUIDv7(at: $0) } ?? UUIDv7.next()).description,
-                type: request.type,
-                version: request.version,
-                source: OrderEvents.source,
-                subject: subject,
-                at: request.due ?? .now,
-                traceparent: request.traceParent,
-                body: bytes
-            )
-            let entry = EventLog.Entry(event: event, state: request.due == nil ? .pending : .scheduled)
-            if entry.isLogged {
+            let entry: EventLog.Entry
+            if let due = request.due {
+                guard mayDelay else { return .cannotDelay }
+                // The id contains the due time, because retention counts from the time in an event's id.
+                let event = event(of: request, id: UUIDv7(at: due), subject: subject, at: due, body: bytes)
+                try DelayedEvents.add(event, in: tx)
+                entry = EventLog.Entry(event: event, state: .scheduled)
+            } else {
+                guard hasPlace else { return .outboxFull }
+                let event = event(of: request, id: .next(), subject: subject, at: .now, body: bytes)
                 try outbox.append(event, in: tx)
                 published.append(event)
-            } else {
-                try DelayedEvents.add(event, in: tx)
+                entry = EventLog.Entry(event: event, state: .pending)
             }
-            try tx.enqueueInsert(sql: "INSERT INTO event_keys (key, event_id) \(rows: [[request.key, event.id]])")
+            try tx.enqueueInsert(sql: "INSERT INTO event_keys (key, event_id) \(rows: [[request.key, entry.event.id]])")
             keyed[request.key] = (entry, false)
             return .accepted(entry)
         }
         try journeys.recordArrival(of: published, uncounted: Payments.count(published, in: tx), in: tx)
         return results
+    }
+
+    private static func event(
+        of request: EventRequest,
+        id: UUIDv7,
+        subject: String,
+        at time: Timestamp,
+        body: [UInt8]
+    ) -> StoredEvent {
+        StoredEvent(
+            id: id.description,
+            type: request.type,
+            version: request.version,
+            source: OrderEvents.source,
+            subject: subject,
+            at: time,
+            traceparent: request.traceParent,
+            body: body
+        )
     }
 
     /// By key. A canceled event counts as erased, because it has neither its subject nor its data.

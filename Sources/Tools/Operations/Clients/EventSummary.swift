@@ -37,4 +37,22 @@ extension ServiceClient {
         let path = "/events?data=false&sort=desc&limit=\(limit)&\(range)"
         return try await get(EventSummary.Page.self, path, from: OrderEvents.orderService)
     }
+
+    func newestEvents(of subject: String, limit: Int, timeout: Duration) async throws(CommandError) -> [EventSummary] {
+        let path = "/events?data=false&sort=desc&limit=\(limit)&subject=\(subject.percentEncoded)"
+        return try await get(EventSummary.Page.self, path, from: OrderEvents.orderService, timeout: timeout).events
+    }
+
+    /// Returns up to 100 events.
+    func firstEvents(
+        ofType type: String,
+        since start: Timestamp,
+        timeout: Duration
+    ) async throws(CommandError) -> [EventSummary] {
+        // `after` makes the query fast, because the log has an index on the ids, which contain the time. `since` is needed, too,
+        // because the id of a delayed event that was run early is later than its time.
+        let range = "after=\(UUIDv7(firstAt: start))&since=\(start.text.percentEncoded)"
+        let path = "/events?data=false&limit=100&type=\(type.percentEncoded)&\(range)"
+        return try await get(EventSummary.Page.self, path, from: OrderEvents.orderService, timeout: timeout).events
+    }
 }

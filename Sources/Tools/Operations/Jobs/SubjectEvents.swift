@@ -20,14 +20,9 @@ package struct SubjectEvents: Sendable {
     package init(_ subjects: [String], at services: [String], _ client: ServiceClient) async throws {
         var found: [String: EventSummary] = [:]
         for subject in subjects {
-            let path = "/events?data=false&sort=desc&limit=\(Self.limit + 1)&subject=\(subject.percentEncoded)"
-            let page = try await client.get(
-                EventSummary.Page.self,
-                path,
-                from: OrderEvents.orderService,
-                timeout: .seconds(5)
-            )
-            for event in page.events { found[event.id] = event }
+            for event in try await client.newestEvents(of: subject, limit: Self.limit + 1, timeout: .seconds(5)) {
+                found[event.id] = event
+            }
         }
         hasMore = found.count > Self.limit
         events = found.values.sorted { ($0.time, $0.id) > ($1.time, $1.id) }.prefix(Self.limit)

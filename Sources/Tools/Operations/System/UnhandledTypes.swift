@@ -72,13 +72,9 @@ package struct UnhandledTypes: Sendable {
     }
 
     private func wasPosted(_ type: String) async -> Bool {
-        // The log has an index on the ids, which contain the time, but none on the types.
-        // The id of a delayed event that was run early is later than its time.
         let start: Timestamp = .now + (.zero - Self.period)
-        let range: String = "after=\(UUIDv7(firstAt: start))&since=\(start.text.percentEncoded)"
-        let path = "/events?data=false&limit=100&type=\(type.percentEncoded)&\(range)"
-        let page = try? await client.get(EventSummary.Page.self, path, from: OrderEvents.orderService, timeout: timeout)
-        return page?.events.contains { $0.source == OrderEvents.source } == true
+        let events = try? await client.firstEvents(ofType: type, since: start, timeout: timeout)
+        return events?.contains { $0.source == OrderEvents.source } == true
     }
 
     /// A consumer without a record, such as one in another language, may handle any type.

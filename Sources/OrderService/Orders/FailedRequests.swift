@@ -5,7 +5,7 @@ import ServiceKit
 import Synchronization
 
 /// Counts the orders and posted events that get an error response, for the alerts, and logs the refused ones.
-final class OrderProblems: Sendable {
+final class FailedRequests: Sendable {
     private let failed: Counter
     private let refused: Counter
     /// By status. Each has its own log, because anyone can cause a 401, whose line would suppress that of a 403.

@@ -7,7 +7,7 @@ import Testing
 @testable import ServiceKit
 
 @Suite("Failed and refused orders")
-struct OrderProblemsTests {
+struct FailedRequestTests {
     private static let admin = "a-3f7c0e5b5d6a4e0c9d3b"
     private static let reader = "r-2f7c0e5b5d6a4e0c9d3b"
 
