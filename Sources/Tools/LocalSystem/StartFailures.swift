@@ -17,7 +17,10 @@ struct StartFailures {
         error: String
     ) {
         guard .now < start + Self.startTime else { return remove(name) }
-        guard let first = failingSince[name] else { return failingSince[name] = start }
+        guard let first = failingSince[name] else {
+            failingSince[name] = start
+            return
+        }
         guard .now >= first + .seconds(3) else { return }
         all[name] = UpFile.StartFailure(pid: pid, reason: error.isEmpty ? "\(exit)" : "\(exit); \(error)")
     }

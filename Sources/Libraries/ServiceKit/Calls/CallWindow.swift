@@ -34,7 +34,11 @@ struct CallWindow: Sendable {
     mutating func accept(limit: Int) {
         (failuresInARow, remaining) = (0, remaining - 1)
         guard remaining == 0 else { return }
-        guard size < min(limit, 1_000) else { return self = CallWindow() }
-        (size, remaining) = (size + max(1, size / 4), interval)
+        if size < min(limit, 1_000) {
+            size += max(1, size / 4)
+            remaining = interval
+        } else {
+            self = CallWindow()
+        }
     }
 }

@@ -325,9 +325,12 @@ public final class CircuitBreaker: Sendable {
                 return record
             }
         state.withLock { state in
-            if let stored { return state.scheduler.record = stored }
-            state.scheduler.record.time = .milliseconds(Timestamp.now.milliseconds)
-            change(&state.scheduler.record)
+            if let stored {
+                state.scheduler.record = stored
+            } else {
+                state.scheduler.record.time = .milliseconds(Timestamp.now.milliseconds)
+                change(&state.scheduler.record)
+            }
         }
     }
 

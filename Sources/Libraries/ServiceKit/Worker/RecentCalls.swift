@@ -21,7 +21,10 @@ package final class RecentCalls: Sendable {
 
     package func record(_ ending: Ending, of id: String) {
         state.withLock { state in
-            guard ending != .success else { return state = State(lastSuccess: .now) }
+            if ending == .success {
+                state = State(lastSuccess: .now)
+                return
+            }
             state.failures = state.failures.filter { $0.id != id }.suffix(Self.manyFailures - 1) + [(id, .now)]
             state.timeoutsInARow = ending == .timeout ? state.timeoutsInARow + 1 : 0
         }

@@ -12,7 +12,9 @@ extension DashboardPages {
         let client = ServiceClient(try await location(), http: monitor.http).waitingForRateLimit()
         let selected: String? = address.query["service"]
         let all: [SystemMonitor.Service] = state.services.filter { $0.name != OrderEvents.orderService }
-        let services: [JobList.Service] = all.filter { selected ?? $0.name == $0.name }
+        let shown: [SystemMonitor.Service] = all.filter { selected == nil || $0.name == selected }
+        let services: [JobList.Service] =
+            shown
             .map {
                 let isKnown: Bool = $0.isCounted && $0.outage == nil
                 return JobList.Service(
@@ -54,8 +56,7 @@ extension DashboardPages {
         }
         if subject == nil, let index = lists.firstIndex(where: { $0.state == JobState.retrying.rawValue && $0.hasRows })
         {
-            let names: [String] = all.filter { selected ?? $0.name == $0.name && ($0.retrying > 0 || !$0.isCounted) }
-                .map(\.name)
+            let names: [String] = shown.filter { $0.retrying > 0 || !$0.isCounted }.map(\.name)
             // The list reports an order service that does not respond.
             lists[index].causes = (try? await RetryGroups(of: names, limit: RetryGroups.quickLimit, client))
                 .map { JobTables.Causes($0, client.location.installation) }
@@ -82,8 +83,7 @@ extension DashboardPages {
         )
         var regions: [Region] = [region("jobs", tables)]
         if subject != nil, named.isEmpty {
-            let searched = all.filter { selected ?? $0.name == $0.name }
-            regions.append(region("subject", await history(of: subjects, at: searched, root: address.root, client)))
+            regions.append(region("subject", await history(of: subjects, at: shown, root: address.root, client)))
         }
         var result = Page(title: "Jobs", section: "jobs", regions: regions)
         result.problems = try await warnings(aboutSearchFor: subject)

@@ -4,13 +4,11 @@ import ServiceKit
 /// The types of events that a service handles, each with the time since which it does.
 struct HandledTypes: Sendable {
     static let beginning: Timestamp = Timestamp(milliseconds: 0)
-    /// Stands for all types.
-    static let wildcard: String = "*"
 
     var since: [String: Timestamp]
 
     /// Nil if the service ignores the type.
-    func start(of type: String) -> Timestamp? { since[type] ?? since[Self.wildcard] }
+    func start(of type: String) -> Timestamp? { since[type] ?? since[EventHandler.anyType] }
 
     /// Whether the service handled this type at this time.
     func includes(_ type: String, at time: Timestamp) -> Bool { start(of: type).map { $0 <= time } ?? false }

@@ -1,4 +1,5 @@
 package import OrderEvents
+import ServiceKit
 
 /// An order as the order service returns it.
 package struct ListedOrder: Sendable {
@@ -65,7 +66,7 @@ package struct ListedOrder: Sendable {
         }
         let reported = Set(reports.map(\.eventId))
         for arrival in journey.arrivals where !reported.contains(arrival.eventId) {
-            guard let type = arrival.eventType, let types, types.contains(type) || types.contains(HandledTypes.wildcard)
+            guard let type = arrival.eventType, let types, types.contains(type) || types.contains(EventHandler.anyType)
             else { continue }
             events.append(UnreportedEvent(type: type, time: arrival.at, isPosted: true))
         }
@@ -77,7 +78,7 @@ package struct ListedOrder: Sendable {
         guard let types else { return [Order.Created.eventType] }
         let latest: String = status == .rejected ? Order.Rejected.eventType : "order.\(status.rawValue)"
         let own: [String] = [Order.Created.eventType] + ([.accepted, .unknown].contains(status) ? [] : [latest])
-        return types.contains(HandledTypes.wildcard) ? own : own.filter(types.contains)
+        return types.contains(EventHandler.anyType) ? own : own.filter(types.contains)
     }
 
     /// An amount with the decimals of the order's currency.
