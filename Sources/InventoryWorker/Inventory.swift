@@ -6,7 +6,8 @@ import ServiceKit
 
 /// Takes all lines of an order out of the stock, or none, and returns them after a cancellation.
 ///
-/// Orders are handled in batches, because keys would not help: many orders contain the same product.
+/// Each transaction handles a batch of orders. Locking each product instead would not be faster, because many orders contain
+/// the same product.
 struct Inventory: Sendable {
     /// A product of an order, and its stock.
     typealias Line = (quantity: Int, level: Stock.Level)
@@ -85,7 +86,7 @@ struct Inventory: Sendable {
             rejected.increment()
             logger.announce(.rejected(lines, orderID: order.id), level: .warning)
         }
-        // An entry of the journey has at most 256 bytes.
+        // The list of SKUs is shortened, because this text appears in the order's journey, whose entries have at most 256 bytes.
         let detail: String =
             order.isShort
             ? InventoryMessage.shortage(ordered: shortages[0].quantity, left: shortages[0].remaining)
@@ -93,7 +94,7 @@ struct Inventory: Sendable {
         return Reservation(status: .rejected, detail: detail)
     }
 
-    /// The error of a dead letter has at most 1 KiB, so a longer list is also logged.
+    /// Names the unknown SKUs in the dead letter's error. If they do not fit into its 1 KiB, the whole list is logged.
     private func deadLetter(_ orderID: String, unknown skus: [String]) -> HandlerResult {
         let message: InventoryMessage = InventoryMessage(.unknownProduct, skus: skus, maxBytes: 990)
         if !message.isComplete {
@@ -115,7 +116,7 @@ struct Inventory: Sendable {
         let receipts = try EventReceipts(rows[1])
         func taken(by event: Order.Canceled) -> [Order.Product] {
             if let reservation = batch[reservationOf: event.id] { return reservation.products }
-            // Releases without reservations stored only the receipt.
+            // Older versions of inventory stored no reservation. If the order's receipt is `done`, it took all its lines.
             if case .done = receipts[event.createdEventID] { return event.order.products }
             return []
         }
@@ -146,7 +147,8 @@ struct Inventory: Sendable {
         return .done("Units returned to the stock: \(lines.reduce(0) { $0 + $1.quantity })")
     }
 
-    /// The stock does not change, but a count from the shelf no longer includes these orders.
+    /// Records that these orders have left the warehouse. The stock does not change, because it was taken when they were placed.
+    /// `orderctl stock --on-hand` needs this record to subtract only the unshipped orders from a count of the shelves.
     func ship(_ events: [BatchedEvent<Order.Shipped>], in tx: Transaction) throws -> [HandlerResult] {
         let rows: SQLStatement = "\(rows: events.map { [$0.payload.id] })"
         try tx.enqueue(sql: "INSERT INTO shipments (order_id) \(sql: rows) ON CONFLICT DO NOTHING")
@@ -155,8 +157,10 @@ struct Inventory: Sendable {
 
     // MARK: - After a restore
 
-    /// After inventory has lost data, an order is sent again with the decision that the other services have already
-    /// received, and that must not change. Returns nil for a new order, and for a reserved one unless its stock is too low.
+    /// Handles an order that is sent again because inventory has lost data. The event then contains the earlier decision, such as
+    /// `reserved` or `rejected`. That decision must not change, because the other services have already acted on it.
+    ///
+    /// Returns nil if the caller should sell the order as usual: it is new, or it was reserved and the stock still suffices.
     private func followStoredDecision(
         on products: [Order.Product],
         for event: BatchedEvent<Order.Created>,
@@ -173,19 +177,19 @@ struct Inventory: Sendable {
         let error =
             "the order was already reserved, but the stock is too low; enter missing deliveries or recount, "
             + "then replay: \(InventoryMessage.list(lines.filter(isShort).map(\.level.sku), maxBytes: 850))"
-        // There is one retry, because a cancellation that returns the stock may be in another batch.
+        // The order is retried once, because a cancellation that returns the missing stock may be in another batch.
         return event.context.attempt == 1 ? .retry(error) : .deadLetter(error)
     }
 
     // MARK: - Unlimited products
 
-    /// An unlimited product, such as a download, is sold like any other. The reservation notes it for a cancellation.
+    /// Returns the products whose stock is not counted, such as downloads. The reservation lists them for `writeOffUncounted`.
     private func unlimited(_ products: [Order.Product], _ lines: [Line]) -> [Order.Product] {
         zip(products, lines).filter { $1.level.count == nil }.map(\.0)
     }
 
-    /// If a product was sold as unlimited and has since been counted, the order has taken nothing from that count, so a
-    /// cancellation must not add to it. Returns the other lines.
+    /// Returns the lines that a cancellation must put back into the stock. It leaves out a product that was unlimited when it was
+    /// sold, and has a count now, because the order took nothing from that count.
     private func writeOffUncounted(among lines: [Line], of orderID: String, _ batch: inout StockBatch) -> [Line] {
         let uncounted = Set((batch[reservationOf: orderID]?.uncounted ?? []).map { ExactText($0.sku) })
         func wasNotTaken(_ line: Line) -> Bool {

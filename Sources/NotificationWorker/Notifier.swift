@@ -13,12 +13,16 @@ import Tracing
 /// compose ▶ wait for the breaker, a connection and the rate limit ▶ claim ▶ send ▶ announce ▶ write the receipt
 /// ```
 ///
-/// A message is sent twice only if the program crashes, or its database is down for minutes, between the last steps, or if the server
-/// does not respond, or a webhook returns `5xx`, after it has received the message. Both copies have the same id: the email's `Message-ID`, the
-/// webhook's `Idempotency-Key`, the name of the file.
+/// The *receipt* is a row that records that the event was handled. The *claim* is a row that keeps other workers from sending the
+/// message for 60 s, and is renewed during the call. A worker takes the claim only after the waits, so that a waiting event can still
+/// go to another worker. A failed call releases the claim. After a successful call, the receipt replaces the claim.
 ///
-/// The claim is a row that keeps other workers from sending the message for 60 s, and is renewed during the call. It is taken only
-/// after the waits, so that a waiting event can still go to another worker. A failed call releases it, and the receipt replaces it.
+/// A message is sent twice only in these cases:
+///
+/// * After the message was sent, and before its receipt is written, the program crashes, or its database is down for minutes.
+/// * The server has received the message, but does not respond, or is a webhook and responds with `5xx`.
+///
+/// Both copies have the same id, which is the email's `Message-ID`, the webhook's `Idempotency-Key`, or the name of the file.
 final class Notifier: Sendable {
     private let composer: MessageComposer
     private let outlets: Outlets
@@ -30,7 +34,8 @@ final class Notifier: Sendable {
 
     /// The label `outcome` of the metric `notification_mails_total`.
     private enum Outcome: String, CaseIterable {
-        /// `repeated` messages are also `sent` or `failed`; the event of a `duplicate` was handled before.
+        /// `repeated` counts a message that may have been sent before, in addition to `sent` or `failed`. `duplicate` counts an event
+        /// that already has a receipt.
         case sent, repeated, duplicate, failed
         /// No message was needed.
         case skipped
@@ -63,7 +68,7 @@ final class Notifier: Sendable {
     func notify(about event: CustomerEvent, _ context: EventContext) async -> HandlerReport {
         await waitingForDatabase {
             if let report = try await resultWithoutMessage(for: event, eventID: context.eventID) { return report }
-            // The currency is part of the text.
+            // The currency is checked, because it is inserted into the text of the message.
             guard event.order.currency.isCurrencyCode else {
                 return HandlerReport(.deadLetter("currency must be three capital letters"))
             }
@@ -88,7 +93,7 @@ final class Notifier: Sendable {
         case ended(HandlerReport)
     }
 
-    /// Returns the claim if the server has accepted the message.
+    /// Claims the event and sends its message. Returns `claimed` if the server has accepted the message.
     private func send(
         _ message: Message,
         about event: CustomerEvent,
@@ -107,14 +112,14 @@ final class Notifier: Sendable {
             let (claim, failure) = await deliver(message, granted, through: outlet)
             guard let failure else { return .accepted(.claimed(claim)) }
             count(.failed)
-            // If this fails, too, the claim expires.
+            // An error while releasing the claim is ignored, because the claim expires by itself.
             try? await claims.release(claim, mayHaveBeenSent: failure.mayHaveTakenEffect)
-            // After the drain timeout, the failure says nothing about the server.
+            // If the shutdown has canceled the call, the event returns to the queue, and the server is not counted as failing.
             return Task.isCancelled ? released : .failed(failure)
         }
     }
 
-    /// Each claim reads the receipt, and so finds a duplicate or a cancellation.
+    /// Tries to claim the event. That also reads its receipt, so an event that was already handled or canceled ends here.
     private func claim(_ eventID: String, for event: CustomerEvent) async throws -> Progress {
         switch try await claims.claim(eventID, for: event) {
         case .granted(let claim): return .claimed(claim)
@@ -128,7 +133,7 @@ final class Notifier: Sendable {
         }
     }
 
-    /// Renews the claim while a server has not responded, and returns its current form.
+    /// Sends the message, and renews the claim until the server responds. Returns the renewed claim, and the failure, if any.
     private func deliver(
         _ message: Message,
         _ claim: NotificationClaims.Claim,
@@ -148,9 +153,9 @@ final class Notifier: Sendable {
         }
     }
 
-    /// Sends the message in a span, and returns the failure.
+    /// Sends the message inside a tracing span. Returns nil if it was sent.
     private func trace(_ message: Message, through transport: any Transport) async -> CallFailure? {
-        // Only an event in a sampled trace has a context.
+        // There is no span if the event's trace is not sampled, in which case the task has no `ServiceContext`.
         let span = ServiceContext.current == nil ? nil : startSpan("send \(message.channel)", ofKind: .client)
         defer { span?.end() }
         do {
@@ -162,7 +167,7 @@ final class Notifier: Sendable {
         }
     }
 
-    /// Announces a message that was sent, and writes its receipt.
+    /// Logs that the message was sent, and writes its receipt.
     private func finish(
         _ message: Message,
         _ claim: NotificationClaims.Claim,
@@ -171,8 +176,8 @@ final class Notifier: Sendable {
         CrashPoint.reached(.messageSent)
         count(.sent)
         logger.announce(message.announcement)
-        // With the transport `log`, this line is the message, so it must be written before the receipt. After the
-        // yield, one system call writes the lines of all events that have reached this point.
+        // The log is flushed before the receipt is written, because with the transport `log`, the log line is the message.
+        // Yielding first lets other events add their lines, so that one system call writes them all.
         await Task.yield()
         Logger.flush()
 
@@ -180,7 +185,7 @@ final class Notifier: Sendable {
         do {
             try await databaseGuard.record { try await claims.complete(claim, result) }
         } catch {
-            // This uses up an attempt, because the message is sent again each time.
+            // Without a receipt, the retry sends the message again. So it uses up an attempt, which limits the number of copies.
             return .retry("\(error)")
         }
         CrashPoint.reached(.effectCommitted)
@@ -193,15 +198,15 @@ final class Notifier: Sendable {
 
     // MARK: - Outages, and claims of other workers
 
-    /// While the database is unavailable, the event waits, and the work runs again.
+    /// Runs `work`. If the database is unavailable, this waits, and runs `work` again.
     private func waitingForDatabase(_ work: @Sendable () async throws -> HandlerReport) async -> HandlerReport {
         switch await databaseGuard.value(of: work) {
         case .returned(let report), .gaveUp(let report): report
         }
     }
 
-    /// While another delivery of this event, or another message about this order, holds the claim, the work runs again.
-    /// That usually takes less than a second; otherwise, the event is postponed.
+    /// Runs `work` up to four times, while the claim is held by another delivery of this event or by another message about this
+    /// order. If the claim is still held after a second, the event is postponed.
     private func repeatWhileClaimed(
         _ work: () async throws -> Progress,
         then finish: (NotificationClaims.Claim) async throws -> HandlerResult
@@ -235,8 +240,8 @@ final class Notifier: Sendable {
 
     // MARK: - Events without a message
 
-    /// Returns nil if the event needs a message. It needs none if the order's other event causes the confirmation, or
-    /// for a reason such as an erasure.
+    /// Finishes an event that needs no message, and returns nil for any other. For example, only one of `order.created` and
+    /// `order.reserved` causes the confirmation, and a customer whose data was erased gets no message.
     private func resultWithoutMessage(for event: CustomerEvent, eventID: String) async throws -> HandlerReport? {
         if let result = try await choice.skip(eventID, event) {
             count(.skipped)
@@ -261,7 +266,8 @@ final class Notifier: Sendable {
         return result
     }
 
-    /// An operator can add a customer's address to the directory and replay the event, but not a guest's.
+    /// A customer's event becomes a dead letter, so that an operator can add the address to `customers.file` and replay it.
+    /// A guest's event is skipped, because guests are not in that file.
     private func finishWithoutAddress(
         _ message: Message,
         _ claim: NotificationClaims.Claim

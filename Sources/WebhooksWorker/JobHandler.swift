@@ -4,7 +4,8 @@ import ServiceKit
 
 /// Runs a job by posting it to the endpoint, for `endpoint.mode: jobs`.
 ///
-/// Only the job's own response decides, and every request that was sent counts as an attempt.
+/// The response decides whether the job is done, is retried, or becomes a dead letter. Every request that was sent uses up one of
+/// the job's attempts, even if other jobs are failing, too.
 struct JobHandler: Sendable {
     private let settings: EndpointSettings
     private let timerType: String
@@ -16,7 +17,7 @@ struct JobHandler: Sendable {
     private let supersession: Supersession
 
     static func register(_ settings: EndpointSettings, of service: String, in worker: WorkerSetup) {
-        // A job cannot be the cause of a failed connection, so one failure shows an outage.
+        // The circuit breaker opens after one failed connection, because a bad job cannot cause that failure.
         let policy = BreakerPolicy(failures: 1, pause: .seconds(1), maxPause: .seconds(30))
         let breaker = worker.circuitBreaker("endpoint", policy: policy)
         let handler = JobHandler(
@@ -80,12 +81,13 @@ struct JobHandler: Sendable {
         var request = job.signedRequest(settings)
         request.headers.append(("webhook-attempt", "\(attempt)"))
         if !settings.headers.keys.contains(where: { $0.lowercased() == "accept" }) {
-            // Laravel otherwise responds to invalid input with a redirect.
+            // Without this header, the PHP framework Laravel responds to invalid input with a redirect, not with an error.
             request.headers.append(("Accept", "application/json"))
         }
-        // The additional byte shows that a body is too large.
+        // One byte more than the limit is read, so that `JobResult` can detect a body that is too large.
         request.responseLimit = .truncate(at: JobResult.maxBodySize + 1)
-        // After an outage, the first job can take minutes. The others need not wait for its response.
+        // The breaker closes as soon as a connection succeeds. If it closed only after the response, all jobs would wait for the
+        // first job after an outage, which can take minutes.
         request.jobRules = HTTPClient.Request.JobRules {
             supersession.noteOutageIfAny()
             breaker.close()
@@ -105,7 +107,7 @@ struct JobHandler: Sendable {
     private func reason(for response: HTTPClient.Response, to request: HTTPClient.Request) -> String {
         let summary = "the endpoint returned \(response.status)"
         if response.status < 400, let change = response.changeOfURL(of: request, setting: "endpoint.url") {
-            // Django and Rails redirect to HTTPS unless a proxy reports that it has ended TLS.
+            // The error suggests this header, because Django and Rails can redirect every request without it to HTTPS.
             let header = ", or if that port has no TLS, add X-Forwarded-Proto=https to endpoint.headers"
             return "\(summary): \(change)\(response.redirectsToHTTPS(request) ? header : "")"
         }
@@ -121,7 +123,10 @@ struct JobHandler: Sendable {
         return quotation.isEmpty ? summary : "\(summary): \(quotation)"
     }
 
-    /// Decides about a `2xx` response. Without `endpoint.strict`, each one that was done in 1.10.0 is still done.
+    /// Reads the body of a `2xx` response, and stores the timers that it sets.
+    ///
+    /// With `endpoint.strict`, an unexpected body fails the job. Without that setting, only an invalid body with a JSON
+    /// `Content-Type` does, because existing handlers respond with text or HTML.
     private func finish(
         _ context: ExternalContext,
         with response: HTTPClient.Response,
@@ -153,7 +158,8 @@ struct JobHandler: Sendable {
         return store(result, of: context, to: request)
     }
 
-    /// The fault comes first, because lists cut the text. If the stored response were deleted, the job would run twice.
+    /// The error begins with the fault, because `orderctl dead-letters list` shows only the beginning. It ends with a warning for
+    /// handlers that recognize a repeat by their stored response: deleting that response would run the job twice.
     private func invalidResponse(_ fault: String) -> HandlerResult {
         .deadLetter(
             "\(fault). The job may have run, but no timer was changed. If the handler stores its responses, correct the "
@@ -167,7 +173,7 @@ struct JobHandler: Sendable {
         to request: HTTPClient.Request
     ) -> HandlerResult {
         let subject = context.subject ?? ""
-        // A write locks the whole database, whereas a receipt alone does not.
+        // `store` is called only if timers change, because it locks the whole database.
         if !result.timers.isEmpty || !result.canceledKeys.isEmpty {
             context.store { tx in
                 for key in result.canceledKeys { try tx.cancelScheduled(type: timerType, key: key) }

@@ -83,7 +83,8 @@ struct OrderRoutes: Sendable {
         }
     }
 
-    /// The same request always gives the same bytes, so the status is `accepted` even if it has changed since.
+    /// The response to a new order, and to each repeat of its request. A repeat must get the same body, so the order's status is
+    /// always `accepted` here, even if it has changed since.
     private func created(_ order: Order, ignored: [String]) -> Response {
         var writer = JSONWriter()
         writer.object { writer in
@@ -102,7 +103,8 @@ struct OrderRoutes: Sendable {
         response.status = .created
         response.headers[.location] = "/orders/\(order.id)"
         #if CRASH_POINTS
-        // Hummingbird writes a body that is a buffer together with the head, and does not report when.
+        // Fault tests crash the service just after this response. So this code writes the body itself, because Hummingbird does not
+        // report when it has written one.
         let buffer = ByteBuffer(bytes: writer.bytes)
         response.body = ResponseBody(contentLength: buffer.readableBytes) { writer in
             try await writer.write(buffer)
@@ -119,7 +121,8 @@ struct OrderRoutes: Sendable {
         of request: Request,
         _ respond: ([UInt8]) async throws -> Response
     ) async throws -> Response {
-        // Any web page can make a browser send an empty POST, but not one with a key or the type JSON.
+        // A browser's request without an API key must have a JSON body. Any web page can make a browser send an empty POST, and
+        // could otherwise cancel an order.
         let isFromPage = request.headers[.origin] != nil && request.bearerToken == nil
         return try await request.withJSONBody(isOptional: !isFromPage, timeout: bodyTimeout) { body in
             try await respond(body.isEmpty ? Array("{}".utf8) : body)
@@ -130,7 +133,7 @@ struct OrderRoutes: Sendable {
         let id = try id(context)
         var reader = try FieldReader(requestBody: body)
         let reason = reader.text("reason", limit: 500)
-        // The log has no events of other types, so the condition would never prevent a cancellation.
+        // `unless` must name a type that the event log keeps. With any other type, it could never prevent the cancellation.
         let unless = reader.text(
             "unless",
             "must be listed in the order service's setting event.types",
@@ -174,7 +177,7 @@ struct OrderRoutes: Sendable {
         switch change {
         case .changed(let order):
             counter.increment()
-            // The change is stored, so the response must not report a failure.
+            // If the journey cannot be read, the response omits it. The change is stored, so the response must not be an error.
             return show(order, journey: (try? await journeys.entries(of: order.id)) ?? [])
         case .unchanged(let order) where order.status == status:
             return show(order, journey: try await journeys.entries(of: order.id))

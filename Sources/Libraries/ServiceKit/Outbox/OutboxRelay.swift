@@ -6,14 +6,15 @@ internal import RabbitMQ
 internal import ServiceLifecycle
 internal import Synchronization
 
-/// Publishes the events that this instance owns in an ``Outbox``, oldest first, until the broker confirms them.
+/// Publishes the events that wait in an ``Outbox``, oldest first, and deletes each from it after the broker's confirm.
 ///
-/// Events that exceed the broker's `max_message_size` are passed over for as long as the publisher knows that limit.
+/// Several instances of a program can share an outbox, so each publishes only the events of which it is the `owner`.
+/// An event that exceeds the broker's `max_message_size` stays in the outbox, and later events pass it.
 final class OutboxRelay: Sendable {
     typealias Failure = Outbox.Failure
 
     private static let batchSize = 1_024
-    /// A batch ends with the event that exceeds this size. One order can have 1 MiB.
+    /// A batch also ends when its bodies reach this size, because a single order can have 1 MiB.
     private static let batchBytes = 4 << 20
     private static let backoff = Backoff(base: .milliseconds(100), limit: .seconds(5))
 
@@ -70,7 +71,7 @@ final class OutboxRelay: Sendable {
 
     var failure: Failure? { state.withLock { $0.failure } }
 
-    /// Reports that the outbox may contain events.
+    /// Makes the relay read the outbox again. Call it after events were added.
     func wake() { wakeUp.yield() }
 
     /// Makes `run` return when the outbox is empty or publishing fails.
@@ -129,7 +130,7 @@ final class OutboxRelay: Sendable {
                 }
                 try await storeSizes(of: zip(batch, outcomes).filter { $0.1.exceedsSizeLimit }.map { $0.0 })
             } catch {
-                // The broker may have confirmed events whose rows still exist: the same delete is repeated.
+                // `confirmed` keeps its ids, so the next round tries again to delete those events from the outbox.
                 failure = .database("\(error)")
                 onDatabaseError(error as? DatabaseError)
             }
@@ -142,7 +143,8 @@ final class OutboxRelay: Sendable {
             let delay = Self.backoff.delay(attempt: attempt)
             let hasWaited = (try? await cancelWhenGracefulShutdown { try await Task.sleep(for: delay) }) != nil
             if !hasWaited || isStopping {
-                // If the rows cannot be deleted, their events are published again, and the workers recognize them.
+                // This is a last attempt to delete the confirmed events. If it fails, they are published again after the restart,
+                // and the workers skip them as duplicates.
                 _ = try? await nextBatch(removing: confirmed, onRemoved)
                 return
             }
@@ -185,7 +187,8 @@ final class OutboxRelay: Sendable {
         return batch
     }
 
-    /// The rows of earlier releases have the size 0, so every batch would contain them again.
+    /// Stores the sizes of events that are too large for the broker, so that later batches leave them out. Older versions of this
+    /// program stored the size 0 for every event.
     private func storeSizes(of events: [StoredEvent]) async throws {
         guard !events.isEmpty else { return }
         try await database.write(lock: .none) { tx in
@@ -226,7 +229,7 @@ final class OutboxRelay: Sendable {
             failureLog.succeeded()
         case .unroutable(let reason): unroutableLog.failed(["reason": "\(reason)"])
         case .broker(let reason): failureLog.failed(["reason": "\(reason)"])
-        // Logged once for all users of the database.
+        // The database logs its own outage, so this code does not.
         case .database: break
         }
     }

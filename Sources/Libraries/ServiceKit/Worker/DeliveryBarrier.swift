@@ -1,18 +1,19 @@
 import RabbitMQ
 import Synchronization
 
-/// Makes the events of one type wait for those of another type that this worker has received before them.
+/// Makes the events of one type wait for the earlier events of another type. Inventory uses it so that an order waits for the
+/// cancellations that were ahead of it in the queue, because they may return the item that the order needs.
 ///
-/// Tasks take deliveries in the order of the queue, but can overtake each other afterward. So the blocking events are noted on
-/// the connection's thread. They never wait here themselves, and tasks take them first, so there is no deadlock at any
-/// concurrency.
+/// Here, the cancellations are the *blockers*, and the orders are the *waiters*. The tasks that handle deliveries can overtake each
+/// other, so the connection's thread notes each blocker as it arrives. There is no deadlock: a blocker never waits here, and it
+/// gets a task before any later waiter does.
 ///
-/// The waiting events form one line, so that buyers are served in turn. Each wakes the next as soon as it resumes, because
-/// they must still share a commit. See `DeliveryBarrierTests` and `CanceledItemTests`.
+/// The waiters form one line, so that buyers are served in turn. A waiter wakes the next one before its own handler runs. That lets
+/// inventory store their orders in one commit, instead of one commit each. See `DeliveryBarrierTests` and `CanceledItemTests`.
 package final class DeliveryBarrier: Sendable {
     private struct Blocker {
         let tag: DeliveryTag
-        /// Runs from the first wait, so that a handler that hangs delays the worker only once.
+        /// Releases the blocker after a timeout. It starts with the first waiter, so a handler that hangs delays the line only once.
         var timer: Task<Void, Never>?
     }
 
@@ -21,12 +22,12 @@ package final class DeliveryBarrier: Sendable {
         let turn: Promise<Void>
     }
 
-    /// Both lists are sorted by tag. The prefetch limits their length.
+    /// Both lists are sorted by delivery tag. The consumer's prefetch count limits their length.
     private struct State {
         var blockers: [Blocker] = []
         var line: [Waiter] = []
 
-        /// The turn of the first waiter, unless it is blocked.
+        /// The promise that wakes the first waiter; nil if there is no waiter, or if a blocker is ahead of it.
         var nextTurn: Promise<Void>? {
             guard let first = line.first, blockers.first?.tag.precedes(first.tag) != true else { return nil }
             return first.turn
@@ -46,7 +47,7 @@ package final class DeliveryBarrier: Sendable {
 
     /// Call it for each delivery, in the order of arrival.
     func note(_ delivery: Delivery) {
-        // The consumer has discarded the deliveries of a lost connection.
+        // After a reconnect, this releases the blockers of the lost connection, because no task will handle them.
         while let oldest = state.withLock({ $0.blockers.first?.tag }), oldest.epoch != delivery.tag.epoch {
             release(oldest)
         }
@@ -54,8 +55,8 @@ package final class DeliveryBarrier: Sendable {
         state.withLock { $0.blockers.append(Blocker(tag: delivery.tag)) }
     }
 
-    /// Returns when the earlier blocking events are released or have timed out, and the earlier waiters have resumed. It also
-    /// returns if the task is cancelled.
+    /// Waits until the earlier blockers are released or have timed out, and the earlier waiters have resumed. It also returns
+    /// if the task is canceled.
     func wait(_ tag: DeliveryTag, type: String) async {
         guard type == waitingType, let turn = joinLine(tag) else { return }
         _ = await turn.wait()
@@ -66,7 +67,7 @@ package final class DeliveryBarrier: Sendable {
         next?.fulfill(())
     }
 
-    /// Has no effect if the delivery is not blocking.
+    /// Lets the waiters behind this delivery continue. Has no effect if the delivery is not a blocker.
     func release(_ tag: DeliveryTag) {
         let next: Promise<Void>? = state.withLock { state in
             guard let index = state.blockers.firstIndex(where: { $0.tag == tag }) else { return nil }
@@ -83,7 +84,7 @@ package final class DeliveryBarrier: Sendable {
             let waitersAhead = state.line.count { $0.tag.precedes(tag) }
             guard blockersAhead + waitersAhead > 0 else { return nil }
             for index in 0..<blockersAhead where state.blockers[index].timer == nil {
-                // Unstructured because all events that wait for this one share it.
+                // The task is unstructured, because all waiters behind this blocker share its timer.
                 state.blockers[index].timer = Task { [blocking = state.blockers[index].tag] in
                     try? await Task.sleep(for: Self.timeout)
                     release(blocking)

@@ -2,10 +2,10 @@ import FoundationEssentials
 import ServiceKit
 import SystemPackage
 
-/// The services that have a file `<name>-worker.yaml` with `endpoint.mode: jobs`, and no program of that name.
-/// `webhooks-worker` runs each of them under its name.
+/// Finds the HTTP services in a configuration directory. Each has a file `<name>-worker.yaml` with `endpoint.mode: jobs`, but no
+/// program of its own. The program `webhooks-worker` runs once for each of them, under that service's name.
 package struct HTTPServices: Sendable {
-    /// Exchanges, logins, files or variables of the form `<NAME>_URL` already use these.
+    /// A service cannot have these names, because its exchange, login, file or variable `<NAME>_URL` would collide with one of ours.
     private static let reservedNames: Set<String> = [
         "broker", "dashboard", "database", "management", "operator", "order-service", "orderctl", "orders",
         "postgresql", "rabbitmq",
@@ -13,7 +13,7 @@ package struct HTTPServices: Sendable {
 
     /// Sorted.
     package private(set) var names: [String] = []
-    /// About files that were probably meant to define such a service.
+    /// One warning for each file that looks like the settings of an HTTP service, but does not define one.
     package var warnings: [String] { problems + webhookNotes }
     /// The warnings about files that cannot be correct.
     package private(set) var problems: [String] = []
@@ -43,7 +43,7 @@ package struct HTTPServices: Sendable {
                     problems.append("\(prefix): \(problem)")
                     continue
                 }
-                // Other files can belong to a program in another folder.
+                // A file without `endpoint.url` gets no warning, because it can belong to a user's own worker.
                 guard reader.isSet("endpoint.url") else { continue }
                 webhookNotes.append("\(prefix): endpoint.mode is not jobs. For a webhook endpoint, that is correct.")
             } else if !name.isServiceName {
@@ -58,10 +58,10 @@ package struct HTTPServices: Sendable {
         }
     }
 
-    /// The folder can also have the files of other programs, such as `celery-worker.yaml`.
+    /// Returns false for a file without the word "endpoint". It belongs to another program, as `celery-worker.yaml` would.
     private static func mayHaveEndpoint(_ file: FilePath) -> Bool {
         guard let data = FileManager.default.contents(atPath: file.string) else { return true }
-        // Without its NUL bytes, the word is also found in UTF-16.
+        // NUL bytes are removed, so that the word is also found in a file that is encoded in UTF-16.
         return String(decoding: data.filter { $0 != 0 }, as: UTF8.self).contains("endpoint")
     }
 }
