@@ -6,9 +6,7 @@ import unittest
 import uuid
 
 from harness.basics import eventually
-from harness.jobs import JobsTest
-
-TYPE = "invoice.requested"
+from harness.jobs import TYPE, JobsTest
 
 
 class Ages(JobsTest):
@@ -42,10 +40,6 @@ class Clock(JobsTest):
 
 
 class DelayedEvents(JobsTest):
-    def delay(self, after, **members):
-        event = {"type": TYPE, "after": after} | members
-        return self.system.request("POST", "/events", event, str(uuid.uuid4())).body["event"]["id"]
-
     def run_early(self, **members):
         job = self.delay("200d", **members)
         self.system.orderctl("jobs", "run", "invoice", "--id", job)

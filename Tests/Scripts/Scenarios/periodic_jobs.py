@@ -1,26 +1,25 @@
 """The runs of `endpoint.schedule` do not pile up, and do not starve."""
 
 import contextlib
-import datetime
 import itertools
 import time
 import unittest
 import urllib.parse
 
 from harness.basics import eventually
-from harness.jobs import JobsTest
+from harness.jobs import JobsTest, seconds
 
 TICK = "shop.tick"
 WAITING = f"event_timers WHERE type = '{TICK}'"
 
 
 def due(call):
-    return datetime.datetime.fromisoformat(call["timestamp"]).timestamp()
+    return seconds(call["timestamp"])
 
 
-def let_pass(seconds):
+def let_pass(duration):
     """For a time that is the input of a test."""
-    time.sleep(seconds)
+    time.sleep(duration)
 
 
 class OneWorker(JobsTest):

@@ -1,6 +1,7 @@
 """A system with the HTTP service `invoice`, whose handler is Tests/Programs/Servers/job_handler.py."""
 
 import contextlib
+import datetime
 import json
 import os
 import re
@@ -9,6 +10,7 @@ import sqlite3
 import subprocess
 import sys
 import tempfile
+import uuid
 from pathlib import Path
 
 from harness.basics import ROOT, TIMEOUT, eventually, http, run
@@ -17,6 +19,11 @@ from harness.scenario import ShopTest
 from harness.system import NO_WORKERS, PROGRAMS, System
 
 SECRET = "whsec_" + "A" * 32
+TYPE = "invoice.requested"
+
+
+def seconds(text):
+    return datetime.datetime.fromisoformat(text).timestamp()
 
 
 class JobsTest(ShopTest):
@@ -84,6 +91,20 @@ class JobsTest(ShopTest):
 
     def job(self, **plan):
         return self.post("invoice.requested", plan)
+
+    def request(self, key=None, **members):
+        return self.system.request("POST", "/events", {"type": TYPE} | members, key or str(uuid.uuid4()))
+
+    def delay(self, after, **members):
+        response = self.request(after=after, **members)
+        self.assertEqual(response.status, 201, response.body)
+        return response.body["event"]["id"]
+
+    def scheduled(self, *arguments):
+        return self.system.report("jobs", "list", "--state", "scheduled", *arguments)
+
+    def await_clean_audit(self):
+        eventually("the audit", lambda: "CLEAN" in self.system.orderctl("audit"), ignoring=AssertionError)
 
     def check(self, job, state="done", attempts=1, detail=""):
         path = f"/events/{job}/state?service=invoice"

@@ -13,14 +13,14 @@ import unittest
 
 from harness import basics
 from harness.basics import ROOT, TIMEOUT, eventually
+from harness.jobs import TYPE, JobsTest, seconds
 from harness.ports import reserve
 from harness.system import PROGRAMS, System
-from planned_jobs import TYPE, PlannedTest, seconds
 
 KILLS = ["second", "order-service", "invoice-worker-1", "invoice-worker-2", "invoice-worker-3"] * 3 + ["rabbitmq"]
 
 
-class Faults(PlannedTest):
+class Faults(JobsTest):
     def new_system(self):
         """It has a broker of its own."""
         return System(ROOT, PROGRAMS, postgres=os.environ.get("TEST_POSTGRES_URL"))
@@ -67,7 +67,7 @@ class Faults(PlannedTest):
                 with contextlib.suppress(ProcessLookupError):
                     os.kill(process["pid"], signal.SIGKILL)
 
-    def test_random_kills(self):
+    def test_each_event_takes_effect_once_and_never_early(self):
         self.ports, stop = [reserve(), reserve()], threading.Event()
         self.system.settings["HTTP_PORT"] = str(self.ports[0])
         with self.handler("uvicorn"), self.up("--workers", "invoice=3", schedule="shop.tick=2s", delays="1s,1s,1s"):

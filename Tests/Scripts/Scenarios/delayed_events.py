@@ -1,85 +1,20 @@
-"""New types, delayed events, periodic jobs and subjects, with the HTTP service `invoice`."""
+"""Events that are posted with `after` or `at`, and the tools for them."""
 
-import concurrent.futures
 import contextlib
-import datetime
-import itertools
 import json
 import os
 import re
-import subprocess
-import threading
 import time
 import unittest
 import urllib.parse
-import uuid
 
-from harness.basics import TIMEOUT, eventually, http, run
-from harness.jobs import JobsTest
+from harness.basics import eventually, http, run
+from harness.jobs import TYPE, JobsTest, seconds
 from harness.system import System
 
-TYPE = "invoice.requested"
 
-
-def seconds(text):
-    return datetime.datetime.fromisoformat(text).timestamp()
-
-
-class PlannedTest(JobsTest):
-    def request(self, key=None, **members):
-        return self.system.request("POST", "/events", {"type": TYPE} | members, key or str(uuid.uuid4()))
-
-    def delay(self, after, **members):
-        response = self.request(after=after, **members)
-        self.assertEqual(response.status, 201, response.body)
-        return response.body["event"]["id"]
-
-    def scheduled(self, *arguments):
-        return self.system.report("jobs", "list", "--state", "scheduled", *arguments)
-
-    def await_clean_audit(self):
-        eventually("the audit", lambda: "CLEAN" in self.system.orderctl("audit"), ignoring=AssertionError)
-
-
-class Types(PlannedTest):
-    def test_a_type_is_added_while_orders_arrive(self):
-        stop, statuses = threading.Event(), []
-
-        def load():
-            while not stop.wait(0.1) and len(statuses) < 1000:
-                self.place()
-                statuses.append(self.request(type="mail.send").status)
-
-        with self.handler("uvicorn"), self.up("--workers", "invoice=2", events=TYPE, delays="1s"):
-            self.start_standard_workers()
-            self.assertNotIn("EVENT_TYPES", json.dumps(self.request(type="mail.send").body))
-            self.configure(events=f"{TYPE},mail.send", delays="1s")
-            with concurrent.futures.ThreadPoolExecutor() as pool:
-                loading = pool.submit(load)
-                try:
-                    self.assertEqual(self.command("restart", "invoice").stderr, "")
-                    self.check(job := self.post("mail.send", {}))
-                finally:
-                    stop.set()
-                loading.result()
-            self.assertEqual(statuses, sorted(statuses, reverse=True))
-            eventually("all have run", lambda: len(self.calls()), statuses.count(201) + 1)
-            types = self.system.get("/event-types")
-            self.assertEqual((types["listed"], types["accepted"]), ([TYPE], [TYPE, "mail.send"]))
-            self.assertEqual(self.findings("invoice"), [])
-            self.await_clean_audit()
-            self.system.execute("order-service", "ALTER TABLE services RENAME TO unreadable;")
-            self.assertNotIn("does not list", self.command("doctor").stdout)
-            self.system.execute("order-service", "ALTER TABLE unreadable RENAME TO services;")
-            self.system.orderctl("scale", "invoice=0")
-            self.post("mail.send", {})
-            self.system.orderctl("services", "retire", "invoice", "--force")
-            self.assertEqual(self.request(type="mail.send").status, 422)
-            self.assertTrue(self.system.get(f"/events/{job}/state")["finished"])
-
-
-class Delays(PlannedTest):
-    def test_tools(self):
+class Delays(JobsTest):
+    def test_an_event_runs_when_it_is_due_unless_an_operator_runs_or_cancels_it(self):
         with self.handler("uvicorn"), self.up():
             self.start_standard_workers()
             soon = self.request(after="2s", subject="user-9", data={"a": 1}).body["event"]
@@ -153,7 +88,7 @@ class Delays(PlannedTest):
             self.assertIn("canceled already", self.command(*cancel).stderr)
             self.assertIn("was canceled", self.system.orderctl(*publish))
 
-    def test_an_erasure_a_restore_and_downtime(self):
+    def test_a_restore_brings_back_waiting_events_without_erased_data_and_sends_the_missed_ones(self):
         with self.handler("uvicorn"):
             with self.up():
                 self.start_standard_workers()
@@ -191,7 +126,7 @@ class Delays(PlannedTest):
 
 
 @unittest.skipUnless("TEST_POSTGRES_URL" in os.environ, "needs PostgreSQL")
-class PostgreSQL(PlannedTest):
+class PostgreSQL(JobsTest):
     @contextlib.contextmanager
     def order_service(self, url):
         settings = self.system.settings | {"DATABASE_URL": url, "EVENT_TYPES": TYPE, "UP_DIRECTORY": self.folder}
@@ -235,116 +170,6 @@ class PostgreSQL(PlannedTest):
             self.system.execute("order-service", grant.replace('\\"', '"'))
             job = self.delay("1s")
             eventually("it is published", lambda: self.system.get(f"/events/{job}")["state"], "published")
-
-
-class Schedules(PlannedTest):
-    def runs(self, kind="shop.tick"):
-        return [seconds(call["timestamp"]) for call in self.calls(type=kind)]
-
-    def test_three_workers_run_each_period_once_also_after_a_failure(self):
-        self.system.settings["TZ"] = "Asia/Kolkata"
-        schedule = "shop.tick=1s,shop.report=03:30"
-        with self.handler("uvicorn"), self.up("--workers", "invoice=3", events=None, schedule=schedule):
-            self.assertEqual(self.first_call(type="shop.tick")["data"], {})
-            self.sql("ALTER TABLE repairs RENAME TO broken")
-            eventually("a run fails", lambda: "shop.tick" in self.dead_letters("invoice"))
-            self.sql("ALTER TABLE broken RENAME TO repairs")
-            count = len(self.runs())
-            eventually("further runs", lambda: len(self.runs()) > count + 4)
-            self.assertEqual({later - earlier for earlier, later in itertools.pairwise(sorted(self.runs()))}, {1})
-            [report] = [job for job in self.scheduled() if job["type"] == "shop.report"]
-            self.assertIn("T22:00:00", report["due_at"])
-            self.assertEqual(self.system.get("/event-types"), {"listed": [], "accepted": []})
-            self.assertIn("is a periodic job", json.dumps(self.request(type="shop.tick").body))
-        with self.system.up("--workers", "invoice=0", "--inventory-workers=0", "--notification-workers=0"):
-            self.assertEqual(self.system.get("/event-types")["listed"], [])
-
-    def test_runs_do_not_pile_up_while_the_handler_is_down(self):
-        with self.up(schedule="shop.tick=1s", delays="1s"):
-            job = self.job()
-            started = time.time()
-            eventually("the outage lasts", lambda: time.time() > started + 8)
-            with self.handler("uvicorn"):
-                self.check(job)
-                call = self.first_call(type="shop.tick")
-                self.assertLess(call["time"] - seconds(call["timestamp"]), 3)
-            superseded = "event_receipts WHERE state = 'rejected' AND detail LIKE 'Superseded%'"
-            self.assertGreaterEqual(self.count(superseded), 6)
-            self.assertEqual(self.dead_letters("invoice"), "[]")
-
-    def test_a_removed_entry_has_no_run(self):
-        with self.handler("uvicorn"), self.up(schedule="shop.tick=1s,shop.report=1000d", delays="1s"):
-            self.first_call(type="shop.tick")
-            self.system.execute("invoice", "CREATE TABLE stored AS SELECT * FROM event_timers;")
-            self.configure(delays="1s")
-            self.system.orderctl("restart", "invoice")
-            eventually("the run is removed", lambda: self.count("event_timers WHERE type = 'shop.report'"), 0)
-            # As an old worker would, before its lease expires.
-            again = "INSERT INTO event_timers SELECT * FROM stored WHERE type = 'shop.report';"
-            self.system.execute("invoice", again + "DELETE FROM handler_leases WHERE type LIKE 'shop.%';")
-            eventually("no run is left", lambda: self.count("event_timers"), 0, timeout=30)
-            self.assertEqual(self.dead_letters("invoice"), "[]")
-
-    def test_invalid_entries(self):
-        for schedule, error in [
-            (f"{TYPE}=1h", "also in endpoint.events"),
-            ("order.created=1h", "reserved"),
-            ("payment.completed=1h", "reserved"),
-            ("a.timer=1h", "reserved"),
-            ("a=1h,a=2h", "twice"),
-            *((text, "such as shop.cleanup=1h") for text in ["a", "a=60", "a=24:00", "a=0s", "a=0 3 * * *"]),
-        ]:
-            self.configure(schedule=schedule)
-            command = [self.program, "--check-settings", f"--config-directory={self.folder}"]
-            result = subprocess.run(command, capture_output=True, text=True, timeout=TIMEOUT, check=False)
-            self.assertEqual(result.returncode, 78)
-            self.assertIn(error, result.stderr)
-
-
-class Subjects(PlannedTest):
-    def check_added_column(self, command, last_heading, flag, heading, cell):
-        """Scripts read the last column of the released tables, so only the flag may add one."""
-        for released in [command, [*command, "--wide"]]:
-            with self.subTest(released):
-                self.assertIn(f"  {last_heading}\n", self.system.orderctl(*released))
-                table = self.system.orderctl(*released, flag)
-                self.assertRegex(table, f"{last_heading} +{heading}\n")
-                self.assertRegex(table, f"(?m)  {re.escape(cell)}$")
-                self.assertNotRegex(table, "ann@|bob@")
-
-    def test_a_failed_job_is_found(self):
-        timer = {"key": "remind-ann@example.com", "after": "3d", "data": {"invoice": 1042, "email": "a@b.example"}}
-        with self.handler("uvicorn"), self.up():
-            done = self.post(TYPE, {"body": {"detail": "Sent once", "timers": [timer]}}, "user-9")
-            dead, other = (self.post(TYPE, {"status": 422}, subject) for subject in ["user-9", "bob@example.com"])
-            self.check(other, "dead-lettered")
-
-            page = self.dashboard("search?q=user-9")
-            for text in [f"failures/invoice/message/{dead}", f"id={done}", "Sent once", "dead-lettered"]:
-                self.assertIn(text, page)
-            self.assertNotIn(other, page)
-            self.assertRegex(self.dashboard("search?q=bob@example.com"), f"(?s)orderctl orders --email.*{other}")
-            failures = self.dashboard("failures")
-            for page in [failures, self.dashboard(re.search(r"failures/invoice/\w+", failures)[0])]:
-                self.assertRegex(page, "user-9")
-                self.assertNotIn("bob@", page)
-
-            listing = self.command("jobs", "list", "--subject", "user-9")
-            self.assertRegex(listing.stdout, r"consuming\.\n$")
-            commands = re.findall(r"Its .*: orderctl (.*)", listing.stderr)
-            letters, events = (self.system.report(*command.split()) for command in commands)
-            self.assertEqual([(letter["id"], letter["subject"]) for letter in letters], [(dead, "user-9")])
-            self.assertEqual([event["id"] for event in events], [done, dead])
-            self.check_added_column(["dead-letters", "list"], "ERROR", "--show-subject", "SUBJECT", "user-9")
-            self.assertIn("1 discarded", self.system.orderctl("dead-letters", "discard", "invoice", "--subject=user-9"))
-
-            [job] = self.scheduled()
-            self.assertNotIn("ann@", job["key"])
-            self.check_added_column(["jobs", "list"], "LAST RESULT", "--show-key", "KEY", job["key"])
-            self.assertNotIn("email", json.dumps(self.system.get(f"/live-jobs/scheduled?id={job['id']}", "invoice")))
-            page = self.dashboard(f"jobs?service=invoice&id={job['id']}")
-            self.assertRegex(page, "(?s)Data.*1042")
-            self.assertNotIn("a@b.example", page)
 
 
 if __name__ == "__main__":
