@@ -92,7 +92,8 @@ class DelayedEvents(JobsTest):
             self.system.execute("order-service", f"UPDATE event_timers SET due_ms = 1 WHERE id IN ({events});")
             samples = []
             for _ in range(3):
-                eventually("an attempt", lambda last=failures(): failures() > last, pause=0.02)
+                last = failures()
+                eventually("an attempt", lambda last=last: failures() > last, pause=0.02)
                 samples.append((bytes_read(), failures()))
             return (samples[2][0] - samples[1][0]) / (samples[2][1] - samples[1][1])
 
