@@ -4,14 +4,16 @@ import OrderEvents
 import RabbitMQ
 import ServiceKit
 
-/// Holds the outbox after the broker has lost its queues or the exchange of the events, so that the workers can bind their
-/// queues again. One binding is enough for a confirm, so otherwise only the first of them would get the waiting events.
+/// Holds the outbox (pauses publishing) after the broker has lost its queues or the exchange of the events, so that the
+/// workers can bind their queues again. The broker confirms an event as soon as one queue is bound, so without the
+/// hold, only the first service to reconnect would get the waiting events.
 struct BrokerLoss: Sendable {
     private static let maxHold: Duration = .seconds(60)
-    /// Time for consumers that do not register, such as those in other languages.
+    /// Gives consumers that do not register with the order service, such as those in other languages, time to bind their queues.
     private static let minHold: Duration = .seconds(20)
 
-    /// For all connections of the order service. Its own queue is the only one that its login may check.
+    /// Detects the loss, on all connections of the order service. Of the queues, it checks only the order service's
+    /// own, because the service's login may check no other.
     let watch: TopologyWatch
     private let database: Database
     private let logger: Logger
@@ -60,8 +62,8 @@ struct BrokerLoss: Sendable {
         return false
     }
 
-    /// A worker registers again when it has reconnected. Nil if the services are unknown; the health check reports a
-    /// database that cannot be read.
+    /// The services that have not registered since the loss; a worker registers again when it has reconnected. Nil if
+    /// no service is registered, or if the database cannot be read, which the health check reports.
     private func servicesWithoutWorker(since loss: Timestamp) async -> [String]? {
         let rows: [(String, Timestamp)]? = try? await database.read(timeout: .seconds(5)) {
             try $0.query(sql: "SELECT name, at_ms FROM services WHERE record IS NOT NULL", as: (String, Timestamp).self)

@@ -63,7 +63,7 @@ struct OutcomeConsumer: Sendable {
             }
     }
 
-    /// Writes a large message in parts. If one fails, the message is handled again, and the others then change nothing.
+    /// Writes a large message in parts. If a part fails, the whole message is handled again; repeating a part changes nothing.
     private func write(
         _ message: OutcomeBatch,
         inPartsOf size: Int,
@@ -74,7 +74,7 @@ struct OutcomeConsumer: Sendable {
             for start in stride(from: 0, to: message.outcomes.count, by: size) {
                 let outcomes: [Outcome] = Array(message.outcomes[start...].prefix(size))
                 let part = OutcomeBatch(service: message.service, outcomes: outcomes)
-                // Immediately, so that the journeys get the outcomes in the order of the message.
+                // Starts each task immediately, so that the journeys get the outcomes in the order of the message.
                 group.addImmediateTask { _ = try await writer.write(part) }
             }
         }

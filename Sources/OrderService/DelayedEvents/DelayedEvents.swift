@@ -6,10 +6,10 @@ import ServiceKit
 ///     POST /events ──▶ waiting ──▶ DelayedEventRelay ──▶ the log and the outbox
 ///                         └──▶ canceled: a marker without subject or data, which keeps its key from being used again
 ///
-/// Each has its row in `event_keys` from the start. Orders and undelayed events never use this table, because a login that
-/// got its privileges table by table has none for it.
+/// The key of a delayed event is stored in `event_keys` when the event is posted. Orders and undelayed events never use the table
+/// `event_timers`, because a PostgreSQL login that was granted its privileges table by table may have none for that table.
 enum DelayedEvents {
-    /// A marker has no `due_ms`.
+    /// `due_ms` is NULL in the marker of a canceled event.
     static let migration: Migration = Migration(
         "delayed-events-1",
         sql: """
@@ -26,7 +26,8 @@ enum DelayedEvents {
             """
     )
 
-    /// Asks first, because a refused statement would count as an error of the database, and raise an alert.
+    /// Whether the database login may use `event_timers`. This queries the privileges instead of trying a statement,
+    /// because a refused statement would count as an error of the database, and raise an alert.
     static func isPermitted(in tx: Transaction) throws -> Bool {
         guard tx.isPostgreSQL else { return true }
         let privileges: [SQLStatement] = ["SELECT", "INSERT", "UPDATE", "DELETE"]
@@ -34,7 +35,7 @@ enum DelayedEvents {
         return try tx.queryOne(sql: "SELECT 1 WHERE \(sql: privileges.joined(separator: " AND "))") != nil
     }
 
-    /// - Parameter event: Its time is the one at which it is due.
+    /// - Parameter event: `event.at` is the time at which the event is due.
     static func add(_ event: StoredEvent, in tx: Transaction) throws {
         try tx.enqueue(
             sql: """
@@ -58,14 +59,14 @@ enum DelayedEvents {
             .map { try event(in: $0, at: .now) }
     }
 
-    /// Returns false if the event is neither waiting nor canceled.
+    /// Replaces a waiting event with its marker. Returns false if the event is neither waiting nor canceled.
     static func cancel(_ id: String, in tx: Transaction) throws -> Bool {
         try tx.execute(
             sql: "UPDATE event_timers SET due_ms = NULL, subject = '', traceparent = NULL, body = '{}' WHERE id = \(id)"
         ) > 0
     }
 
-    /// Has no effect unless the event is due later.
+    /// Makes a waiting event due now. Has no effect if the event is already due or canceled.
     static func makeDue(_ id: String, in tx: Transaction) throws {
         let now = Timestamp.now
         try tx.enqueue(sql: "UPDATE event_timers SET due_ms = \(now) WHERE id = \(id) AND due_ms > \(now)")

@@ -16,7 +16,8 @@ struct JobRoutes: Sendable {
         }
     }
 
-    /// A job whose retry is due has left its retry queue, so a lost outcome cannot keep it in the list.
+    /// Lists the jobs whose last outcome is `retrying` and whose retry is not due yet. A job leaves the list when its retry is
+    /// due, because it has then left its retry queue. So a job does not stay listed if its next outcome is lost.
     private func retrying(_ request: Request, of service: String) async throws -> Response {
         var query = QueryReader(request)
         let limit: Int = query.integer("limit", in: 1...100_000, default: 50)
@@ -68,7 +69,8 @@ struct JobRoutes: Sendable {
         }
     }
 
-    /// The last outcome of one event, or that of all events of a type that concern no order.
+    /// Returns the last outcome of one event. With `event_type`, returns the last outcome among that type's events
+    /// without an order.
     private func last(_ request: Request, of service: String) async throws -> Response {
         var query = QueryReader(request)
         let id: String? = query.text("event_id")
@@ -82,7 +84,7 @@ struct JobRoutes: Sendable {
                     """
                 return try tx.queryOne(sql: select).flatMap { try JourneyEntry(withSubject: $0) }
             }
-            // The timer of an order is not in the event log.
+            // Finds the event's order. The query also searches the journeys, because an order's timer is not in the event log.
             let orders: SQLStatement = """
                 SELECT subject FROM events WHERE id = \(id)
                 UNION SELECT order_id FROM journey WHERE state IN ('retrying', 'dead-lettered') AND event_id = \(id)

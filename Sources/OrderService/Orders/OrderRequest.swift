@@ -7,15 +7,16 @@ struct OrderDraft: Sendable {
     var order: Order
     /// Nil if the order has the default currency because the request names none.
     var requestedCurrency: String?
-    /// The members that have no effect: unknown ones of a short order, or a basket's invalid telephone number.
+    /// The JSON members that have no effect: unknown members of a short order (one with `product_id`), or the invalid
+    /// telephone number of a basket (an order with `items`).
     var ignored: [String] = []
 }
 
 extension OrderDraft {
     private static let maxMetadataBytes: Int = 16_384
-    /// Responses embed the metadata, and ``JSONValue`` reads 32 levels.
+    /// Lower than the 32 levels that ``JSONValue`` reads, because responses nest the metadata in further objects.
     private static let maxMetadataDepth: Int = 24
-    /// In the currency's smallest unit.
+    /// The largest difference in a total that counts as rounding, in the currency's smallest unit.
     private static let maxRounding: Int = 100
     private static let zero: Money = Money(minorUnits: 0)
     private static let orderSynonyms: [String: String] = [
@@ -51,13 +52,15 @@ extension OrderDraft {
         guard reader.errors.isEmpty else { return nil }
     }
 
-    /// A request with neither `product_id` nor `items` gets the errors of the form that it resembles.
+    /// Whether the request has the short form. A request with neither `product_id` nor `items` counts as the form that
+    /// its other members resemble, so that it gets the errors of that form.
     private static func isShort(_ object: JSONObject) -> Bool {
         if object["product_id"] != nil || object.members.isEmpty { return true }
         return object["items"] == nil && ["user_id", "quantity", "price"].contains { object[$0] != nil }
     }
 
-    /// A mistake in an optional field of the checkout must not lose a basket whose customer gets an email anyway.
+    /// Reads `phone`. In a basket with an email address, an invalid number is ignored instead of refused: the customer
+    /// gets an email anyway, so a mistake in this optional field must not lose the order.
     private mutating func readPhone(_ reader: inout FieldReader) {
         let isDispensable = !order.isShort && order.email != nil
         let phone = reader.value("phone", Contact.phoneRule) { value -> String? in
@@ -124,14 +127,15 @@ extension OrderDraft {
         order.isTaxIncluded = reader.boolean("tax_included") ?? false
         order.discount = reader.amount("discount", currency) ?? Self.zero
         let statedTotal = reader.amount("total", currency, upTo: Order.maxTotal)
-        // Only the sum of valid amounts is meaningful, and certain to fit 64 bits.
+        // Skips the total if an amount is invalid, because the sum would be meaningless and might not fit 64 bits.
         guard reader.errors.count == errorCount else { return }
         let charges = order.items.reduce(order.shipping.minorUnits) { $0 + $1.total.minorUnits }
         let beforeTax = Money(minorUnits: charges - order.discount.minorUnits)
         let withTax = Money(minorUnits: beforeTax.minorUnits + order.tax.minorUnits)
         let total = order.isTaxIncluded ? beforeTax : withTax
         let other: Money = order.isTaxIncluded ? withTax : beforeTax
-        // A small tax can be within the rounding, but a total that is exact the other way shows a wrong `tax_included`.
+        // Accepts a stated total that differs only by rounding, unless it equals `other`, the total with the opposite
+        // `tax_included`. That match shows a wrong `tax_included`, even if the tax is small enough to pass as rounding.
         let isAccepted: Bool =
             statedTotal.map {
                 $0 == total || $0 != other && isRounded($0, from: total, addingTax: !order.isTaxIncluded)
@@ -184,7 +188,7 @@ extension FieldReader {
             if let text = value.string {
                 let digits = text.prefix { $0 != "." }
                 let zeros = text[digits.endIndex...].dropFirst()
-                // In many languages, "3.000" is three thousand.
+                // Refuses exactly three zeros after the point, because in many languages, "3.000" is three thousand.
                 guard zeros.allSatisfy({ $0 == "0" }), zeros.count != 3, text.last != "." else { return nil }
                 number = Int64(digits).flatMap { String($0) == digits ? $0 : nil }
             }

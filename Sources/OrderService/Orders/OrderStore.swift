@@ -23,7 +23,7 @@ struct OrderStore: Sendable {
         case changed(StoredOrder)
         /// The order has the requested status already, or one that does not allow the change.
         case unchanged(StoredOrder)
-        /// The order has an event of the type in `unless`.
+        /// The order was not canceled, because it has an event of the type that the request names in `unless`.
         case prevented(StoredOrder)
         case notFound
         /// The outbox is full. Nothing was stored.
@@ -38,7 +38,7 @@ struct OrderStore: Sendable {
         case ship(Shipment)
     }
 
-    /// A stalled disk must not hold requests for longer.
+    /// The longest wait of a request for the database, for example if the disk stalls.
     private static let timeout = Duration.seconds(10)
 
     private let database: Database
@@ -54,7 +54,7 @@ struct OrderStore: Sendable {
         placements = BatchedWrite(database, size: { $0.draft.order.items.count * 100 }) {
             try Self.place($0, outbox, in: $1)
         }
-        // The size of an order is not known before it is read, so a batch has at most 32 of them.
+        // Each change counts as 32 KiB, which limits a batch to 32, because an order's size is unknown until the order is read.
         changes = BatchedWrite(database, size: { _ in 32 << 10 }) { try Self.change($0, outbox, in: $1) }
     }
 
@@ -64,7 +64,7 @@ struct OrderStore: Sendable {
     ///   been stored.
     func place(_ draft: OrderDraft, key: IdempotencyKey?, traceParent: String?) async throws -> Placement {
         guard outbox.reserve() else {
-            // A repeated request needs no place in the outbox.
+            // The outbox is full, but a repeated request still gets its earlier order, because it adds no event.
             guard let key else { return .outboxFull }
             let earlier = try await database.read(timeout: Self.timeout) { tx in
                 try KeyedOrder.find([key.text], in: tx).orders[key.text]?.placement(of: draft)
@@ -90,7 +90,8 @@ struct OrderStore: Sendable {
         let placements: [Placement] = try requests.map { draft, key, traceParent in
             if let key, let earlier = keyed[key.text] { return earlier.placement(of: draft) }
             var order = draft.order
-            // Another instance may have a later clock. Ids of one process always increase.
+            // The batch's first id follows the newest stored id, because the clock of another instance may be ahead.
+            // The remaining ids need no such bound, because the ids of one process always increase.
             order.id = UUIDv7.next(after: newest.take()).description
             let now = Timestamp.now
             order.createdAt = now.text
@@ -169,7 +170,7 @@ struct OrderStore: Sendable {
             )
             let eventID = UUIDv7.next(after: UUIDv7(stored.eventID))
             try outbox.append(StoredEvent(payload, id: eventID, at: now, traceParent: traceParent), in: tx)
-            // The database derives that a refund is due.
+            // Reads a canceled order with payments again, because the database derives whether a refund is due.
             if stored.status == .canceled, stored.payment.status != .unpaid {
                 stored = try StoredOrder.find(id, in: tx) ?? stored
             }
@@ -182,7 +183,7 @@ struct OrderStore: Sendable {
         try await database.read(timeout: Self.timeout) { try StoredOrder.find(id.description, in: $0) }
     }
 
-    /// The body of an order's `order.shipped`; nil if it has expired.
+    /// The body of an order's `order.shipped`; nil if the event log does not have that event, for example after it has expired.
     func shipment(of id: String) async throws -> JSONObject? {
         try await database.read(timeout: Self.timeout) { tx in
             try tx.queryOne(sql: "SELECT body FROM events WHERE subject = \(id) AND type = \(Order.Shipped.eventType)")?

@@ -3,14 +3,14 @@ import OrderEvents
 import ServiceLifecycle
 import Synchronization
 
-/// The types of events that any worker of the service handles, so that during a deploy, a worker without a handler passes
-/// an event on instead of skipping it.
+/// Records which event types the workers of a service handle. During a deploy, a worker that lacks a handler uses these
+/// leases to pass an event on to another worker instead of skipping it.
 ///
 /// Each worker renews a row of `handler_leases` for each of its types. A type counts as handled for as long as its row
 /// exists, and the workers delete the rows that are no longer renewed.
 ///
-/// Services with different types can share a SQLite file, so `service_leases` says whose type it is. Workers of 1.4.0 use
-/// only the first table; a type without a row in the second one counts for every service.
+/// `service_leases` records which service handles each type, because several services can share a SQLite file. A type
+/// without a row in `service_leases` counts for every service, because workers of 1.4.0 write only `handler_leases`.
 final class HandlerLeases: Service {
     static let migrations: [Migration] = [
         Migration(
@@ -51,7 +51,7 @@ final class HandlerLeases: Service {
 
     /// Stores this worker's types if one is new, and waits until the caches of the other workers have expired.
     ///
-    /// - Returns: The period in which it has stored the types; nil if the service already had a lease.
+    /// - Returns: The period in which the types were stored; nil if the service already had a lease.
     @discardableResult
     func acquire() async throws -> ClosedRange<Timestamp>? {
         let select: SQLStatement = """
@@ -93,11 +93,13 @@ final class HandlerLeases: Service {
         await cancelWhenGracefulShutdown {
             var renewedAt: ContinuousClock.Instant?
             while !Task.isCancelled {
-                // The write's own timeout would count as a database error, although it may only wait for a long handler.
+                // Limits the wait here, not with the write's own timeout. That timeout would count as a database error,
+                // although the write may only be waiting for a long handler.
                 let isRenewed: Bool? = await withTimeout(Self.renewalInterval) {
                     (try? await self.database.writeUnlessBusy { try self.renew(in: $0) }) != nil
                 }
-                // After an outage of the database, the other workers need time to renew their rows.
+                // Deletes expired leases only after two renewals in a row, because after an outage of the database, the
+                // other workers need time to renew their rows.
                 if isRenewed == true, let renewedAt, .now < renewedAt + Self.renewalInterval * 2 {
                     _ = await withTimeout(Self.renewalInterval) { try? await self.deleteExpired() }
                 }
@@ -108,13 +110,13 @@ final class HandlerLeases: Service {
         }
     }
 
-    /// The condition for a row of `event_subscriptions` whose type has a running worker. The audit must not expect the
-    /// events of a type whose lease is about to expire.
+    /// The SQL condition for a row of `event_subscriptions` whose type has a running worker. A lease counts only for the first
+    /// half of its lifetime, because the audit must not expect the events of a type whose lease is about to expire.
     static func isRenewed(by service: String, in tx: Transaction) -> SQLStatement {
         "type IN (\(sql: selectTypes(of: service)) AND \(sql: age(in: tx)) < \((lifetime / 2).milliseconds))"
     }
 
-    /// ABS also expires rows that were written before the clock was set back.
+    /// The age of a lease in milliseconds. ABS also expires rows that were written before the clock was set back.
     private static func age(in tx: Transaction) -> SQLStatement { "ABS(renewed_ms - \(unescaped: tx.currentTime))" }
 
     private static func selectTypes(of service: String) -> SQLStatement {
@@ -162,7 +164,8 @@ final class HandlerLeases: Service {
         }
     }
 
-    /// It also keeps the types of other services in the same file.
+    /// Stores this worker's types in `event_subscriptions`, and keeps every leased type, also those of other services
+    /// in the file.
     private func storeSubscriptions() async throws {
         let leased: [String] = try await database.read(timeout: .seconds(10)) {
             try $0.query(sql: "SELECT type FROM handler_leases", as: String.self)

@@ -4,9 +4,13 @@
 /// has a clock, a lock or a database; ``CircuitBreaker`` provides them, and `CallSimulation` runs them against many
 /// kinds of servers.
 ///
-/// An event that uses up no attempts could wait forever, so failed events get every fifth call, and take turns as the probe. Once
-/// the server would accept an event, it is sent within the sum of these times, where *T* is the longest pause of the breaker or the
-/// longest of `retry.delays`:
+/// An event is *new* until one of its calls fails, and *refused* after a failure that the event itself may have caused.
+/// An *acceptance* is a successful call. The *probe* is the one call that tests the server while the breaker is open.
+/// An event *makes room* by leaving for a retry queue, which frees its handler.
+///
+/// Failed events get every fifth call, and take turns as the probe, because an event that uses up no attempts could
+/// otherwise wait forever. Once the server would accept an event, the event is sent within the sum of these times,
+/// where *T* is the longest pause of the breaker or the longest of `retry.delays`:
 ///
 /// * 3 *T*
 /// * 4 *T* for each other event that the server refuses in the meantime, because each takes its turns as the probe
@@ -19,7 +23,7 @@
 ///
 /// * Ten or more events fail in a row, and the replies do not name the recipient. That looks like an outage.
 /// * The server was down, or at its quota. The pause can outlast the outage.
-/// * Several workers have a backlog, and the breaker of one opens. It returns its events to the end of the queue.
+/// * Several workers have a backlog, and the breaker of one opens. That worker returns its events to the end of the queue.
 /// * The server is nearly at its capacity. Repeats that use no attempt add to its load.
 /// * The events are timers, which stay in the database while failed ones occupy the server's share.
 ///
@@ -48,7 +52,7 @@ struct CallScheduler: Sendable {
         let id: Int
         /// The time between two calls that its rate limit requires; zero without a limit.
         fileprivate let spacing: Duration
-        /// False if the caller expects it to wait for as long as it may.
+        /// False if the ticket must keep waiting in the worker, instead of leaving for another instance or to make room.
         fileprivate let mayMakeRoom: Bool
         fileprivate let arrival: Duration
         /// Whether an earlier delivery was refused.
@@ -87,18 +91,18 @@ struct CallScheduler: Sendable {
         var connections: Int = .max
         /// Handlers that the events may occupy, whether they call or wait.
         var handlers: Int = .max
-        /// Whether half of them are for another server while the breaker is open.
+        /// Whether half of the handlers are reserved for the events of another server while the breaker is open.
         var sharesOutages: Bool = false
-        /// How long the first refusal of an event waits for the next event.
+        /// How long an event waits after its first refusal for another event, whose response shows whether the server works.
         var comparisonTime: Duration = .seconds(6)
     }
 
     private enum Time {
         /// Earlier than any reading of the clock.
         static let beforeStart: Duration = .seconds(-1)
-        /// Only enough tickets for this time wait for a rate limit, so that their order is still decided here.
+        /// Tickets are admitted to a rate limit only this far ahead, so that the scheduler still decides the order of the rest.
         static let rateLimitLead: Duration = .milliseconds(100)
-        /// How long a refusal other than an event's first waits for the next event.
+        /// Replaces `Limits.comparisonTime` after an event's later refusals, and during an outage.
         static let shortComparison: Duration = .seconds(1)
         /// How often an acceptance is written to the record while nothing fails.
         static let recordInterval: Duration = .seconds(1)
@@ -106,15 +110,15 @@ struct CallScheduler: Sendable {
         static let recentAcceptance: Duration = .seconds(10)
         /// How long an event stays behind an open breaker if the server works at another instance.
         static let stayIfWorksElsewhere: Duration = .seconds(1)
-        /// The same if the queue is empty, so that the other instances have no event with which to try.
+        /// How long an event stays behind an open breaker if the queue is empty, so that other instances have no event to try.
         static let stayIfQueueIsEmpty: Duration = .seconds(15)
         /// How long an event waits for its turn before it makes room for others.
         static let stayIfFull: Duration = .milliseconds(250)
-        /// The least value of that time while new events would have to wait, too.
+        /// The least time that a refused event waits before it makes room, while new events would have to wait, too.
         static let stayIfAllWait: Duration = .seconds(1)
         /// The least delay of an event that has made room.
         static let shortDelay: Duration = .seconds(1)
-        /// Its delay if the rate limit needs at least this long for the events in the worker.
+        /// Replaces `shortDelay` if the rate limit needs at least this long for the events in the worker.
         static let longDelay: Duration = .seconds(5)
     }
 
@@ -125,9 +129,9 @@ struct CallScheduler: Sendable {
             if isOpen, record.acceptedAt > oldValue.acceptedAt { breaker.noteAcceptanceElsewhere() }
         }
     }
-    /// The caller removes and logs them.
+    /// The changes that are not logged yet. The caller removes and logs them.
     var notices: [Notice] = []
-    /// With the beginning of the current run of failures, unless the handler has declared the outage.
+    /// `since` is the beginning of the current run of failures; nil if there is none, or if the handler has declared the outage.
     private(set) var lastFailure: (summary: String, since: Duration?) = ("no response from the server", nil)
     private(set) var finishedCalls: Int = 0
 
@@ -151,14 +155,14 @@ struct CallScheduler: Sendable {
 
     var isOpen: Bool { breaker.pause != nil }
 
-    /// Whether all waiting events need the acceptance of a new one.
+    /// Whether all waiting events are held (see `isHeld`), so that only a new event can test the server.
     var needsNewEvent: Bool { !waiting.isEmpty && waiting.allSatisfy(isHeld) }
 
     /// How many further events can arrive without having to make room.
     var room: Int {
         let waitingCount: Int = waiting.count { !$0.isRefused }
         let free: Int = max(1, handlers) - admitted.count - waitingCount
-        // The rest is for events that return from a retry queue.
+        // Waiting events get at most half of the handlers. The other half is for events that return from a retry queue.
         return max(0, min(free, max(1, handlers / 2) - waitingCount))
     }
 
@@ -223,7 +227,7 @@ struct CallScheduler: Sendable {
     func candidate(at now: Duration) -> Int? {
         let calls: Int = min(window.size, limits.connections)
         guard !waiting.isEmpty, admitted.count < calls else { return nil }
-        // Retries may hang, so some connections remain for new events.
+        // Refused events get only about three quarters of the connections, because their calls may hang and block new events.
         let usable: Int = min(calls, limits.handlers)
         let maxRetries: Int = max(1, usable - max(1, usable / 4))
         func isReady(_ ticket: Ticket) -> Bool {
@@ -241,7 +245,8 @@ struct CallScheduler: Sendable {
         }
         // The newest event is the best probe.
         if let newest = waiting.last(where: { $0.isNew && isReady($0) }) { return newest.id }
-        // The others take turns. In the order of their arrival, the same one could be the first before each probe.
+        // Failed events take turns as the probe. If they went in the order of their arrival, the same event could be
+        // first each time.
         let failed: [Ticket] = waiting.filter(isReady)
             .sorted { $0.history.refusedAt ?? .zero < $1.history.refusedAt ?? .zero }
         return failed.isEmpty ? nil : failed[finishedCalls % failed.count].id
@@ -253,7 +258,8 @@ struct CallScheduler: Sendable {
         return admitted.values.count { $0.phase != .starting } < min(window.size, limits.connections)
     }
 
-    /// An event that may have arrived has only one repeat, which a server that fails for all events would waste.
+    /// Whether the event must not call until the outage ends. If an earlier call may have reached the server, the event
+    /// is sent only once more, and a server that fails for all events would waste that repeat.
     private func isHeld(_ ticket: Ticket) -> Bool { ticket.history.unknownOutcomes > 0 && record.isOutage }
 
     private mutating func enqueue(_ ticket: inout Ticket, _ phase: Ticket.Phase, at now: Duration) -> Step {
@@ -263,7 +269,8 @@ struct CallScheduler: Sendable {
         return .wait
     }
 
-    /// Without other events to compare with, the response decides.
+    /// The result with which a `comparing` ticket leaves; nil while it waits. If no other event follows to compare
+    /// with, the ticket's own response decides the result.
     private func endOfComparison(_ ticket: Ticket, at now: Duration) -> HandlerResult? {
         guard !record.hasAcceptance(since: ticket.history) else { return isOpen ? reasonToLeave(ticket, at: now) : nil }
         let isFirst: Bool = !record.isOutage && !ticket.arrivedRefused && ticket.refusals == 1
@@ -274,7 +281,8 @@ struct CallScheduler: Sendable {
         return ticket.failure?.result(record.isOutage ? .postpone : isRepeated ? .deadLetter : .attempt)
     }
 
-    /// Without one of these two reasons, an event waits in the worker, and so leaves the backlog in its queue.
+    /// The result with which a waiting event leaves the worker, for another instance or to make room. Otherwise nil:
+    /// the event keeps its handler, so that the backlog stays in the queue instead of circulating.
     private func reasonToLeave(_ ticket: Ticket, at now: Duration) -> HandlerResult? {
         guard ticket.mayMakeRoom, limits.handlers < .max else { return nil }
         if mayPassElsewhere(ticket, at: now) { return .release }
@@ -287,7 +295,7 @@ struct CallScheduler: Sendable {
         if pause.elsewhere != nil, record.time < record.acceptedAt + Time.recentAcceptance {
             return now >= ticket.arrival + Time.stayIfWorksElsewhere
         }
-        // Only a handler that stays free shows that the queue is empty, because the broker can be slow to deliver.
+        // The queue counts as empty only after a handler has been free for the whole time, because the broker can deliver slowly.
         return now >= max(ticket.arrival, fullAt) + Time.stayIfQueueIsEmpty
     }
 
@@ -303,18 +311,20 @@ struct CallScheduler: Sendable {
         return waited >= (movesSlowly(ticket) ? max(breaker.policy.pause, Time.stayIfAllWait) : Time.stayIfFull)
     }
 
-    /// While other events wait anyway, the first refused ones stay. Otherwise, a backlog would never give them a turn.
+    /// Whether a refused event stays in a full worker. While other events wait too, the first refused events keep up to
+    /// a quarter of the handlers. Otherwise, they would never get a turn during a backlog.
     private func keepsPlace(_ ticket: Ticket) -> Bool {
         waiting.contains { !$0.isRefused }
             && waiting.filter(\.isRefused).prefix(max(1, handlers / 4)).contains { $0.id == ticket.id }
     }
 
-    /// A new event may be behind a refused one. If that would have to wait, too, it is enough to make room slowly.
+    /// Whether a refused event makes room only after a longer wait. It makes room for a new event that may be in the
+    /// queue, which is not urgent while the breaker makes new events wait, too.
     private func movesSlowly(_ ticket: Ticket) -> Bool {
         ticket.isRefused && breaker.holdsNewEvents && occupied == handlers
     }
 
-    /// The longer an outage or a backlog lasts, the less often its events circulate.
+    /// Postpones an event that makes room. The delay grows with the outage or the backlog, so that events circulate less often.
     private func postponement(of ticket: Ticket, at now: Duration) -> HandlerResult {
         guard let pause = breaker.pause else {
             let isSlow: Bool = ticket.spacing * handlers >= Time.longDelay
@@ -338,7 +348,8 @@ struct CallScheduler: Sendable {
         return .call
     }
 
-    /// Returns when an accepted call began, if the record needs that: once per second, and after each failure.
+    /// Returns the start time of an accepted call if the caller must write it to the shared record: once per second,
+    /// after each failure, and during an outage. Otherwise nil.
     mutating func acceptanceToShare(_ ticket: Ticket) -> Duration? {
         let followsFailure: Bool = latest.shared < latest.failed && latest.failed <= ticket.since
         guard followsFailure || record.isOutage || ticket.since >= latest.shared + Time.recordInterval else {
@@ -358,7 +369,7 @@ struct CallScheduler: Sendable {
         close()
     }
 
-    /// Without events, only the other instances can show that the outage is over.
+    /// Closes the breaker if this worker has no event to probe with, and the server has accepted a call of another instance.
     mutating func closeIfRecoveredElsewhere() {
         if breaker.pause?.elsewhere == .works, waiting.isEmpty, admitted.isEmpty { close() }
     }
@@ -369,7 +380,7 @@ struct CallScheduler: Sendable {
         lastFailure.since = nil
     }
 
-    /// Decides about a failure that is part of `record` already.
+    /// Decides whether the event waits or leaves after a failed call. The caller has already added the failure to `record`.
     mutating func failed(_ ticket: inout Ticket, _ failure: CallFailure, at now: Duration) -> Step {
         let isNew: Bool = ticket.isNew
         let isProbe: Bool = breaker.isProbe(ticket.id)
@@ -409,7 +420,8 @@ struct CallScheduler: Sendable {
             if verdict != .compare || record.isOutage,
                 let pause = breaker.fail(failure, isNew: isNew, isProbe: isProbe, mayOpen: !hasNarrowed, at: now)
             {
-                // If even a single call fails, the load is not the cause. Timeouts can be the result of earlier load.
+                // Resets the window, because the load is not the cause if even a single call fails. A timeout resets
+                // the window only if the call was the probe, because earlier load can cause timeouts.
                 if isProbe || failure.kind == .busy || failure.status != nil { window = CallWindow() }
                 notices.append(wasOpen ? .probeFailed(pause: pause) : .opened(pause: pause))
             }

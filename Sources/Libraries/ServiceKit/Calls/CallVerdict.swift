@@ -10,23 +10,23 @@ enum CallVerdict: Equatable {
     case attempt
     /// The server is the cause. The event waits in a retry queue, and uses up no attempt.
     case postpone
-    /// The server has not looked at the event, which keeps its place in the worker.
+    /// The event keeps its place in the worker and calls again, because the server has not processed it.
     case keep
-    /// The event waits in the worker for the responses to other events.
+    /// The event waits in the worker until the responses to other events show whether the event or the server is the cause.
     case compare
 
     struct Evidence {
         /// Whether a call was accepted between an earlier failure of the event and this call.
         var othersPassed: Bool
-        /// Whether the window is narrowed, and this call was one of several.
+        /// Whether ``CallWindow`` has reduced the number of concurrent calls, and this call was one of several.
         var mayBeOverload: Bool
-        /// Whether other calls are running, so that the window limits its repeats.
+        /// Whether other calls are running, so that ``CallWindow`` limits how fast the event is repeated.
         var hasOtherCalls: Bool
         var isBreakerOpen: Bool
-        /// Including this one.
+        /// The event's calls that may have reached the server without a reply, counting the current call as one.
         var unknownOutcomes: Int
-        /// The event's refusals, including this one, if all of them and an acceptance were at this instance. Otherwise,
-        /// the server may refuse only this instance, or have had two outages.
+        /// The number of the event's refusals, including this one. Nil unless this instance saw all of them and also an
+        /// accepted call, because otherwise the server may refuse only this instance, or may have had two outages.
         var refusalsHere: Int?
     }
 
@@ -63,12 +63,14 @@ extension CallFailure {
 }
 
 extension CallHistory {
-    /// - Parameter isCounted: Whether it has counted against the event, so that the next one needs a new acceptance.
+    /// - Parameter isCounted: Whether the failure has counted against the event. The next failure then counts only after the
+    ///   server has accepted another event.
     mutating func add(_ failure: CallFailure, isCounted: Bool, at time: Duration) {
         failures += 1
         if failure.kind == .unknownOutcome { unknownOutcomes += 1 }
         guard failure.mayConcernEvent else { return }
-        // A server that names the recipient, and has accepted another one, needs no further comparison.
+        // If the server has deferred a named recipient, `refusedAt` keeps the time of the first refusal. One accepted
+        // call after that time is then enough for all later failures to count.
         refusedAt = isCounted && failure.kind != .recipientDeferred ? time : min(refusedAt ?? time, time)
     }
 }

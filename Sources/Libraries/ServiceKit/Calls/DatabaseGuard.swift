@@ -10,8 +10,8 @@ public final class DatabaseGuard: Sendable {
         logger: Logger,
         metrics: PrometheusRegistry
     ) {
-        // The breaker itself does not log, because a full disk accepts a small write now and then, which closes it
-        // briefly.
+        // `outage` logs instead of the breaker. A full disk accepts a small write now and then, which closes the
+        // breaker briefly, so the breaker would log one outage many times.
         breaker = CircuitBreaker("database", policy, logger: nil, metrics: metrics)
         outage = OutageLog(
             began: "Database unavailable: events wait in the queue",
@@ -33,8 +33,8 @@ public final class DatabaseGuard: Sendable {
         await value(of: work).result
     }
 
-    /// Repeats the write that records an effect outside the database, for up to 5 minutes of an outage, and also while the
-    /// worker drains. If the event left the worker instead, its effect would be repeated.
+    /// Runs the write that records an external effect, such as a sent email. During an outage, repeats the write for up to 5
+    /// minutes, even while the worker drains. If the event returned to its queue instead, the effect would be repeated.
     package func record<Value>(_ write: () async throws -> Value) async throws -> Value {
         let deadline: ContinuousClock.Instant = .now + .seconds(300)
         while true {

@@ -2,10 +2,10 @@ import Synchronization
 
 /// Passes the items of concurrent callers to one function, so that a batch needs as few statements as a single item.
 ///
-/// One batch is written at a time. It contains the items that arrived during the previous one, so a single item does
-/// not wait. If the function throws, each half of the batch is written separately, until the error concerns one item.
+/// One batch is written at a time, with the items that arrived during the previous batch. If no batch is running, an item is
+/// written at once. If the function throws, each half of the batch is written separately, until the error concerns one item.
 public final class BatchedWrite<Item: Sendable, Output: Sendable>: Sendable {
-    /// Rolls a batch of several items back. The suspects are then written one by one, after all others.
+    /// Thrown to roll back a batch of several items. The items marked as suspects are then written one by one, after the others.
     struct Suspects: Error {
         let isSuspect: [Bool]
     }
@@ -29,7 +29,7 @@ public final class BatchedWrite<Item: Sendable, Output: Sendable>: Sendable {
         var waiting: [Entry] = []
         /// Parts of a failed batch; the next one is last.
         var retries: [[Entry]] = []
-        /// Nil until the transaction needs the items.
+        /// The batch that is being written; nil until its lock or its transaction needs the items.
         var current: [Entry]?
         var isRunning: Bool = false
     }
@@ -111,8 +111,8 @@ public final class BatchedWrite<Item: Sendable, Output: Sendable>: Sendable {
         }
     }
 
-    /// Lets the tasks that are ready to run add their items, because a commit resumes many callers at once. Otherwise,
-    /// the first of them would be a batch of its own, which lowers notification's rate in `Config/bench scale`.
+    /// Yields until no more items arrive, because a commit resumes many callers at once. Otherwise, the first caller's
+    /// item would be a batch of its own, which lowers the notification worker's rate in `Config/bench scale`.
     private func gatherItems() async {
         var count = 0
         while case let waiting = state.withLock({ $0.waiting.count }), waiting > count, waiting < Self.itemLimit {
@@ -121,8 +121,8 @@ public final class BatchedWrite<Item: Sendable, Output: Sendable>: Sendable {
         }
     }
 
-    /// Unless the lock needs its keys, the batch is formed after the lock is taken, and includes the items that arrive
-    /// until then.
+    /// Queues the write of the next batch. The batch is formed only after the lock is taken, so it includes the items
+    /// that arrive until then. The exception is a lock on keys, for which `start` has already formed the batch.
     private func enqueue(_ lock: WriteLock) {
         let write = PendingWrite(lock, isBackground: isBackground) { [self] transaction in
             let items = batch().map { $0.item }
@@ -197,8 +197,9 @@ public final class BatchedWrite<Item: Sendable, Output: Sendable>: Sendable {
 }
 
 extension DatabaseError {
-    /// A slow item can exceed the server's timeout for a statement, or that for an idle transaction, which ends the
-    /// connection.
+    /// Whether one item may have caused the error, so that splitting the batch can help. This includes two errors that
+    /// look like an outage: a slow item can exceed the server's statement timeout, or its timeout for idle
+    /// transactions, which ends the connection.
     fileprivate var mayBeDueToOneItem: Bool {
         guard isOutage || kind == .closed else { return true }
         return operation == .statement && (kind == .unavailable || hasSQLState("57014"))

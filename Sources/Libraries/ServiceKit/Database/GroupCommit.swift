@@ -4,9 +4,9 @@ import Synchronization
 protocol WritingSession: SQLSession {
     /// False if the database has rolled back the transaction itself.
     var isInTransaction: Bool { get }
-    /// The error of the statement that made it do so, even if the caller has ignored that error.
+    /// The error of the statement that caused that rollback, even if the caller has ignored the error.
     var rollbackCause: DatabaseError? { get }
-    /// Whether a statement has failed because its tables were altered. It is prepared again in the next transaction.
+    /// Whether a statement has failed because its tables were altered. The next transaction prepares the statement again.
     var hasOutdatedStatements: Bool { get }
     /// Waits for the results of all statements that were enqueued.
     func flush() throws(DatabaseError)
@@ -33,8 +33,9 @@ final class GroupCommit: Sendable {
         var isClosed = false
         var hasDeferred: Bool = false
 
-        /// Moves background writes behind the others, and returns the number of those others; nil if no write is
-        /// deferred. That happens to a write only once, so it cannot starve. See `Config/bench drain`.
+        /// Moves background writes behind the urgent ones, and returns the number of urgent writes; nil if nothing is
+        /// deferred. Writes are not deferred again until a background write has run, so background writes cannot
+        /// starve. See `Config/bench drain`.
         mutating func deferBackgroundWrites() -> Int? {
             guard !hasDeferred, waiting.contains(where: \.isBackground), !waiting.allSatisfy(\.isBackground) else {
                 return nil
@@ -58,8 +59,8 @@ final class GroupCommit: Sendable {
     private let concurrency: Int
 
     /// - Parameters:
-    ///   - groupLimit: A group takes only the lock of its first write. The default is enough to make the flush cheap for
-    ///     each write, and small enough to hold the lock briefly.
+    ///   - groupLimit: The most writes in a group; a group takes only the lock of its first write. The default is large
+    ///     enough to make the flush cheap for each write, and small enough to hold the lock briefly.
     ///   - concurrency: The number of groups that are written at the same time.
     init(groupLimit: Int = 256, concurrency: Int = 1) {
         self.groupLimit = groupLimit
@@ -86,7 +87,7 @@ final class GroupCommit: Sendable {
         return mustRun
     }
 
-    /// - Returns: Whether it was open.
+    /// Refuses all further writes. Returns false if `close` was called before.
     func close() -> Bool {
         state.withLock { !exchange(&$0.isClosed, with: true) }
     }
@@ -136,7 +137,8 @@ final class GroupCommit: Sendable {
                 try finish(group, on: session)
                 return []
             } catch {
-                // A failed commit may have taken effect, and savepoints would not prevent the failure.
+                // If the commit itself has failed, the retry with savepoints is skipped: the commit may have taken
+                // effect, and savepoints would not prevent the failure.
                 guard error.operation == .statement else {
                     return abandon(group, at: group.endIndex - 1, error, on: session)
                 }
@@ -157,7 +159,8 @@ final class GroupCommit: Sendable {
             do throws(DatabaseError) {
                 _ = try session.execute("SAVEPOINT write", [])
                 var error = group[index].run(on: session)
-                // Also after an error, because an enqueued statement that fails would prevent the rollback.
+                // Flushes even if the write has thrown, because an enqueued statement that fails later would prevent
+                // the rollback to the savepoint.
                 do throws(DatabaseError) {
                     try session.flush()
                 } catch let failure {
@@ -179,7 +182,7 @@ final class GroupCommit: Sendable {
         }
     }
 
-    /// Returns false after replying to all writes that the transaction could not begin.
+    /// Begins the group's transaction. If that fails, the group's writes fail with the error, and the result is false.
     private func begin(_ group: Group, on session: some WritingSession) -> Bool {
         let lock = group[group.startIndex].lock
         do throws(DatabaseError) {
@@ -195,9 +198,9 @@ final class GroupCommit: Sendable {
 
     /// Ends a transaction that has failed as a whole, during or after the write at `index`.
     ///
-    /// After an outage, the writes that have run fail, and do not run again. Any other error, such as that of a deferred
-    /// constraint or of `INSERT OR ROLLBACK`, is due to one of them and has committed nothing. Then each half runs in a
-    /// transaction of its own, until the error concerns one write.
+    /// If the error is an outage, the writes that have run fail, and do not run again. Any other error, such as that of
+    /// a deferred constraint or of `INSERT OR ROLLBACK`, is due to one write, and nothing was committed. Each half of
+    /// the group then runs in a transaction of its own, until the error concerns one write.
     ///
     /// - Returns: The groups that still have to run.
     private func abandon(

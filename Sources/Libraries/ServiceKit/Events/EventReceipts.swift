@@ -7,7 +7,8 @@ package import OrderEvents
 /// A receipt is written in the transaction of the effect. If the event arrives again (after a crash, at another
 /// instance, or through a replay), the stored result is used and the handler does not run.
 ///
-/// The worker does this for its handlers. Only a handler of `WorkerSetup.onExternalWithoutReceipt(_:_:)` must do it itself.
+/// The worker reads and writes the receipts for its handlers. Only a handler of
+/// `WorkerSetup.onExternalWithoutReceipt(_:_:)` must use this type itself.
 public struct EventReceipts: Sendable {
     static let migrations = [
         Migration(
@@ -80,7 +81,8 @@ public struct EventReceipts: Sendable {
 
     /// The results of those events that must not reach their handler, by id: they have a receipt, or have expired.
     ///
-    /// - Parameter events: An event also expires with its `order`, if the service has deleted its rows about that.
+    /// - Parameter events: If an event has an `order`, the event also expires once `data.retention` may have deleted the
+    ///   service's rows about that order.
     static func settledResults(
         of events: [(id: String, order: String?)],
         in transaction: Transaction
@@ -134,7 +136,7 @@ public struct EventReceipts: Sendable {
         )
     }
 
-    /// JSON for `GET /receipts?only=ids`. The database writes it, because `doctor` reads 10,000 ids from each service.
+    /// JSON for `GET /receipts?only=ids`. The database builds the array, because `doctor` reads 10,000 ids from each service.
     static func pageOfIDs(after eventID: String, limit: Int, in database: Database) async throws -> [UInt8] {
         try await database.read { tx in
             let ids: SQLStatement = tx.isPostgreSQL ? "CAST(json_agg(event_id) AS TEXT)" : "json_group_array(event_id)"

@@ -18,14 +18,15 @@ struct TransactionalHandlers: Sendable {
     /// Whether `events replay --again` runs the external handlers for events that have a receipt.
     var permitsRepeats: Bool = false
 
-    /// - Parameter key: Without this function, the handler runs while no other one writes.
+    /// - Parameter key: Returns the key to lock for an event. If the function is nil, the handler runs while no other one writes.
     func single<Event: EventPayload>(
         _ type: Event.Type,
         key: (@Sendable (Event) -> String?)? = nil,
         _ handle: @escaping @Sendable (Event, Transaction, EventContext) throws -> HandlerResult
     ) -> EventHandler {
         EventHandler(type) { event, context in
-            // The id of the event protects its receipt, also if the key of a repeated event differs.
+            // Also locks the event's id, so that two deliveries of one event never run at the same time, even if their
+            // keys differ.
             let lock: WriteLock = key.map { .keys([context.eventID, $0(event)].compactMap(\.self)) } ?? .exclusive
             return await commit {
                 try await applyOnce(event, context, lock: lock, isExternal: false) { try handle(event, $0, context) }
@@ -44,7 +45,8 @@ struct TransactionalHandlers: Sendable {
         try await database.write(lock: lock) { transaction in
             try Timers.remove([context.envelope], in: transaction)
             if let earlier = try settledResults(of: [DecodedEvent(event, context)], in: transaction).values.first {
-                // The call was repeated on request, so it does not matter that its receipt has expired.
+                // An expired receipt counts as `done` if `events replay --again` requested the external call, which has
+                // run by now.
                 return isExternal && isRepeat(context) && earlier == EventReceipts.expired ? .done : earlier
             }
             let own = publishing(context, in: transaction)
@@ -111,7 +113,8 @@ struct TransactionalHandlers: Sendable {
         let receipts = zip(events.map(\.0.id), new)
         for (id, result) in receipts { results[id] = result }
         let all = batch.compactMap { results[$0.id] }
-        // The writes for one event cannot be undone separately, and they may have caused the failure of another.
+        // If any event fails, the whole batch is rolled back, because the writes for one event cannot be undone separately. Each
+        // failed event then runs again alone, because the writes for another event may have caused its failure.
         guard new.allSatisfy(\.keepsEffect) else {
             throw all.count == 1 ? Rollback(result: all[0]) : Batches.Suspects(isSuspect: all.map { !$0.keepsEffect })
         }
@@ -119,7 +122,7 @@ struct TransactionalHandlers: Sendable {
         return zip(all, actions).map { ($0, $1.list) }
     }
 
-    /// Nil if the event must reach its external handler.
+    /// The result of an event that has a receipt or has expired; nil if the external handler must run.
     func settledResult(
         of event: some EventPayload,
         _ context: EventContext,
@@ -173,8 +176,8 @@ extension Transaction {
     }
 }
 
-/// An event of any type. Code that is generic over a service's own types cannot be specialized in this library, which
-/// `Config/bench cost` shows as copies and lookups of metadata.
+/// An event of any type. This class is not generic, because the compiler cannot specialize this library's code for a
+/// service's own types. `Config/bench cost` shows unspecialized code as copies and lookups of metadata.
 private final class DecodedEvent: Sendable {
     let payload: any EventPayload
     let context: EventContext
@@ -186,7 +189,8 @@ private final class DecodedEvent: Sendable {
 
     var id: String { context.eventID }
 
-    /// The body of an event such as a payment may not name its order. A timer outlives the retention.
+    /// The order with which the event expires. If the body names no order, as a payment's may not, this is the envelope's
+    /// subject. A timer does not use the envelope's subject, because a timer can wait for longer than `data.retention`.
     var orderID: String? {
         payload.subject.isEmpty && !context.envelope.isTimer ? context.envelope.subject : payload.subject
     }

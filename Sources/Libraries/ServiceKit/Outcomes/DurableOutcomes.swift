@@ -3,15 +3,15 @@ import Synchronization
 
 /// The outbox for outcomes that must reach the order service: inventory's decisions, which set the status of orders.
 ///
-/// The handler's transaction stores the outcome. `OutcomeReporter` publishes it like any other, and the row is deleted
-/// after the broker's confirm. Any instance publishes a row again that still exists after 5 s.
+/// The handler's transaction stores the outcome in a row. `OutcomeReporter` publishes the outcome like any other, and deletes the
+/// row after the broker's confirm. If a row still exists after 5 s, any instance publishes its outcome again.
 package final class DurableOutcomes: Sendable {
     private static let overdueMilliseconds: Int64 = 5_000
     private static let timeout: Duration = .seconds(5)
 
     let eventType: String
     private let database: Database
-    /// The event ids since the last ``deleteConfirmed()``.
+    /// The ids of the events whose outcomes the broker has confirmed since the last ``deleteConfirmed()``.
     private let confirmed: Mutex<[String]> = Mutex([])
 
     init(eventType: String, database: Database) {
@@ -38,7 +38,7 @@ package final class DurableOutcomes: Sendable {
         confirmed.withLock { $0 += ids }
     }
 
-    /// If this fails, the outcomes are published again later, which changes nothing.
+    /// Deletes the rows of confirmed outcomes. If that fails, the outcomes are published again later, which changes nothing.
     func deleteConfirmed() async throws {
         let ids = confirmed.withLock { exchange(&$0, with: []) }
         guard !ids.isEmpty else { return }

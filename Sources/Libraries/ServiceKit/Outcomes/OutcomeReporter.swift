@@ -3,7 +3,7 @@ import OrderEvents
 import RabbitMQ
 import Synchronization
 
-/// Publishes outcomes in batches. Acks do not wait for it, and no effect depends on it.
+/// Publishes outcomes in batches. The worker acks an event without waiting for its outcome, and no effect depends on an outcome.
 ///
 /// If the broker is unavailable and the buffer is full, the oldest outcomes are dropped. If the process is killed, its
 /// unpublished outcomes are lost. Only ``DurableOutcomes`` are published again.
@@ -80,8 +80,8 @@ final class OutcomeReporter: Sendable {
             return buffer.count
         }
         if count == 1 { wake.yield() }
-        // Events arrive, so the broker is available. After an outage, the publisher may not know that yet, and a
-        // backlog fills the buffer in less time than its backoff lasts.
+        // While outcomes pile up, makes the publisher reconnect at once: events arrive, so the broker is available
+        // again. Otherwise, the backlog after an outage would fill the buffer before the publisher's backoff ends.
         if count.isMultiple(of: 4 * Self.batchLimit) { publisher.skipBackoff() }
     }
 
@@ -110,7 +110,8 @@ final class OutcomeReporter: Sendable {
         }
     }
 
-    /// After a failure, the outcomes stay in the database. The health checks report the cause.
+    /// Each second, deletes the confirmed outcomes from the database and publishes the overdue ones again. After a
+    /// failure, the outcomes stay for the next round, and the health checks report the cause.
     private func republishOverdue(_ durable: DurableOutcomes) async {
         while (try? await Task.sleep(for: .seconds(1))) != nil {
             while (try? await durable.deleteConfirmed()) != nil,
@@ -121,7 +122,8 @@ final class OutcomeReporter: Sendable {
         }
     }
 
-    /// Announces the service when it connects, when it gets its first timer, and each minute, until it is canceled.
+    /// Sends the service's record to the order service: when the worker connects, when the service gets its first
+    /// timer, and each minute. Runs until the task is canceled.
     ///
     /// - Parameter isReady: Whether the worker consumes, which shows that the exchanges exist.
     func announce(_ record: ServiceRecord, database: Database, isReady: () -> Bool) async {
@@ -158,7 +160,7 @@ final class OutcomeReporter: Sendable {
                 return await publish(Array(batch[(batch.count / 2)...])) && isFirstConfirmed
             // No order service has declared its queue yet, or the message can never be sent.
             case .unroutable, .unsendable: return false
-            // A delay that grew during an outage would let the buffer overflow afterwards.
+            // Retries after a fixed delay, because a backoff that grew during an outage would let the buffer overflow afterwards.
             case .refused, .unknown, .notSent: try? await Task.sleep(for: .milliseconds(200))
             }
         }

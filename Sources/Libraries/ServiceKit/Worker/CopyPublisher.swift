@@ -8,7 +8,7 @@ final class CopyPublisher: Sendable {
     enum Result {
         /// The broker has confirmed the copy, and the original is acked.
         case replaced
-        /// A full queue refuses the copy, so the original takes its place; see ``CopyPublisher/takeKeptEvent(_:)``.
+        /// A full queue refuses the copy, so the worker handles the original again; see ``CopyPublisher/takeKeptEvent(_:)``.
         case kept
         /// The copy cannot be sent, so the original is rejected, and the broker dead-letters it.
         case rejected(PublishOutcome)
@@ -24,7 +24,7 @@ final class CopyPublisher: Sendable {
     private let publisher: Publisher
     private let metrics: WorkerMetrics
     private let failures: OutageLog
-    /// False after the broker has not confirmed a copy during the shutdown, so that an outage delays it only once.
+    /// Whether `returnToQueue` still publishes copies. False after a missing confirm, so an outage delays the shutdown only once.
     private let returnsCopies: Atomic<Bool> = Atomic(true)
     private let keptEvents: Mutex<[DeliveryTag: Delivery]> = Mutex([:])
     private let refused: Mutex<Set<DeliveryTag>> = Mutex([])
@@ -49,11 +49,11 @@ final class CopyPublisher: Sendable {
         delivery.copy(exchange: service.failures, routingKey: ServiceTopology.retryKey(delay))
     }
 
-    /// A copy for the end of the service's queue, which the broker has never returned.
+    /// A copy for the end of the service's queue. The copy is a new message, so the broker's delivery count starts again.
     func freshCopy(of delivery: Delivery) -> OutgoingMessage {
         var copy: OutgoingMessage = delayedCopy(of: delivery, by: nil)
-        // With this header, the copy remains a possible poison message. Otherwise, copies that crash the worker while
-        // they are handled together would use up the returns of the messages behind them.
+        // The header keeps the copy marked as a possible poison message, so that it is handled alone. Unmarked copies
+        // could crash the worker again, and each crash brings all prefetched messages closer to the delivery limit.
         if PoisonMessages.isSuspect(delivery) {
             copy.properties.headers[RetryHeaders.crashes] = .int64(Int64(RetryHeaders.crashes(in: delivery.headers)))
         }
@@ -62,10 +62,11 @@ final class CopyPublisher: Sendable {
 
     /// Publishes a copy until the broker confirms it, then acks the original.
     ///
-    /// A full queue refuses the copy, and only this service's handlers can make room in it. So if the copy is still refused
-    /// when it is due, the worker keeps the message, and handles it again as if it were the copy. A dead letter has to wait.
+    /// If a full queue still refuses the copy when the retry is due, the worker keeps the original and handles it again
+    /// as if it were the copy, because only this service's handlers can make room in the queue. A refused dead letter
+    /// is never handled again: its copy is published until the dead-letter queue has room.
     ///
-    /// - Parameter delay: That of the copy's retry queue.
+    /// - Parameter delay: The delay of the copy's retry queue.
     func replace(_ delivery: Delivery, with copy: OutgoingMessage, dueIn delay: Duration?) async -> Result {
         let due: ContinuousClock.Instant = .now + max(delay ?? .zero, .seconds(1))
         var attempt = 0
@@ -104,8 +105,8 @@ final class CopyPublisher: Sendable {
         keptEvents.withLock { $0.removeValue(forKey: tag) }
     }
 
-    /// Replaces messages with copies while the worker stops. RabbitMQ before 4.3 would count a requeued message like
-    /// one of a worker that has crashed. If it does not confirm a copy, the original is requeued nevertheless.
+    /// Replaces messages with copies while the worker stops, because RabbitMQ before 4.3 counts a requeued message like
+    /// one whose worker has crashed. If the broker does not confirm a copy, the original is requeued after all.
     func returnToQueue(_ deliveries: [Delivery]) async {
         let deliveries: [Delivery] = deliveries.filter { !consumer.isStale($0.tag) }
         var outcomes: [PublishOutcome] = []

@@ -13,9 +13,10 @@ enum Disposition: Equatable {
     case retry(error: String, delay: Duration)
     /// Retries without counting the attempt. The reason is for the log, and the detail for the journey.
     case postpone(reason: String, detail: String, pause: Duration, delay: Duration?)
-    /// Leaves the event to another worker. This reports no outcome, because none would follow if the handler has been removed.
+    /// Publishes a copy for another worker, which may have the handler. No outcome is reported: if the handler has been
+    /// removed, no final outcome would follow, and the job would be shown as retrying forever.
     case passOn(pause: Duration, delay: Duration?)
-    /// Lets other events go first. During an outage, the detail reports that the event waits for its server.
+    /// Publishes a copy at the end of the queue. During an outage, the detail reports that the event waits for its server.
     case moveToEndOfQueue(detail: String?)
     case deadLetter(DeadLetterReason, error: String)
     /// Publishes a copy, because the broker counts a requeued message like one of a worker that has crashed.
@@ -26,7 +27,7 @@ enum Disposition: Equatable {
     enum Shutdown {
         case notBegun, graceful, canceled
 
-        /// That of the current task. A graceful shutdown stays graceful when the drain timeout cancels the task.
+        /// The shutdown state of the current task. A graceful shutdown stays graceful when the drain timeout cancels the task.
         static var current: Shutdown {
             if Task.isShuttingDownGracefully { .graceful } else if Task.isCancelled { .canceled } else { .notBegun }
         }
@@ -34,13 +35,13 @@ enum Disposition: Equatable {
 
     /// - Parameters:
     ///   - attempt: The number of this attempt, starting at 1.
-    ///   - isJobsMode: A job that has not run then takes the shortest delay, because the next one can be hours.
+    ///   - isJobsMode: If true, a postponed job takes the shortest retry delay, because the next longer delay can be hours.
     init(after run: HandlerRun, attempt: Int, schedule: RetrySchedule, shutdown: Shutdown, isJobsMode: Bool = false) {
         switch run {
         case .returned(.done(let detail), _): self = .acknowledge(.done, detail: detail)
         case .returned(.rejected(let detail), _): self = .acknowledge(.rejected, detail: detail)
         case .returned(.retry(let error, var requested), let note):
-            // A server's `Retry-After` only extends the delay, whereas a handler may shorten it.
+            // A server's `Retry-After` can only extend the scheduled delay. A handler's own request can also shorten it.
             if note?.failure?.isDeclaredOutage == false {
                 requested = requested.map { max($0, schedule.delay(afterAttempts: attempt) ?? .zero) }
             }
@@ -66,9 +67,9 @@ enum Disposition: Equatable {
         }
     }
 
-    /// Makes up for a retry queue that is missing or too short.
+    /// How long a postponed event waits in the worker first, because there is no retry queue or its delay is too short.
     private static func pause(requested: Duration, delay: Duration?, _ note: CallNote?) -> Duration {
-        // After a single failure, the pause would only occupy a handler.
+        // No pause after the event's first server error without `Retry-After`, because the pause would only occupy a handler.
         if note?.history.failures == 1, note?.failure?.kind == .server, note?.failure?.retryAfter == nil {
             return .zero
         }

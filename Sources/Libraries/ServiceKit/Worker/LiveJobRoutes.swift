@@ -4,8 +4,9 @@ import RabbitMQ
 
 /// The routes with which `orderctl jobs` lists and changes the running jobs of this worker, and the timers of its service.
 ///
-/// Without `http.keys`, the lists need no key, so they mask subjects, keys and results. A list that is limited to one
-/// subject repeats it, so that a client can detect an earlier release, which ignores that parameter.
+/// The lists mask personal data in subjects, timer keys and results, because without `http.keys` any client can read
+/// them. A list that is limited to one subject includes that subject in its response. A client can thus detect a worker
+/// of an older version, which ignores the parameter.
 struct LiveJobRoutes: Sendable {
     private static let timeout: Duration = .seconds(10)
 
@@ -19,7 +20,7 @@ struct LiveJobRoutes: Sendable {
     let database: Database
 
     func add(to routes: Router<ServiceRequestContext>) {
-        // A service that was written for an earlier release may have these paths itself.
+        // Adds nothing if the service has its own routes under `/live-jobs`, as one written for an older version may have.
         guard !routes.routes.contains(where: { $0.path.description.hasPrefix("/live-jobs") }) else { return }
         routes.get("/live-jobs/running") { request, _ in try running(request) }
         routes.get("/live-jobs/scheduled") { request, _ in try await scheduled(request) }
@@ -27,7 +28,7 @@ struct LiveJobRoutes: Sendable {
             let hasOverdue: Bool = try await durableOutcomes?.hasOverdue() ?? false
             return Response.json { $0.member("has_overdue", hasOverdue) }
         }
-        // A POST, because that always needs a key.
+        // A timer's data is read with POST, because a POST always needs an API key.
         routes.post("/live-jobs/data") { request, _ in try await request.withJSONBody { try await timerData($0) } }
         routes.post("/live-jobs/{action}") { request, context in
             try await request.withJSONBody { body in
@@ -57,7 +58,7 @@ struct LiveJobRoutes: Sendable {
         let subject: String? = query.text("subject")
         let withPrefetched: Bool = query.text("prefetched") == "true"
         try query.finish()
-        // First, because an event moves from here to a handler.
+        // Reads the prefetched events before the running jobs, so that an event that moves to a handler in between is not missed.
         let prefetched: [String]? =
             withPrefetched ? worker.consumer.prefetched.compactMap { try? EventEnvelope($0).id } : nil
         let jobs = worker.inProgress.jobs.filter { subject == nil || $0.event.subject == subject }
@@ -91,13 +92,14 @@ struct LiveJobRoutes: Sendable {
                 json.member("waits_for", cause?.rawValue)
                 json.member("rate_limit", waits[job.event.id]?.rateLimit)
                 json.member("can_stop", stoppable.contains(job.event.id))
-                // Handlers read the receipt again after these waits.
+                // A cancellation stores a receipt, and a running handler reads the receipt again only after these two waits.
                 json.member("can_cancel", cause == .server || cause == .rateLimit)
             }
         }
     }
 
-    /// Returns the job's state afterwards; nil if it has no handler that can be stopped.
+    /// Stops the job's handler, and returns the job's state afterwards. If no handler can be stopped, returns the state
+    /// in the job's receipt, or nil without a receipt.
     private func stop(_ id: String) async throws -> JobState? {
         let stopped: [DeliveryTag] = worker.inProgress.jobs.filter { $0.event.id == id }.map(\.delivery.tag)
         guard attempts.stop(id) else { return try await result(of: id) }
@@ -107,7 +109,7 @@ struct LiveJobRoutes: Sendable {
             try await Task.sleep(for: .milliseconds(20))
         }
         if let result = try await result(of: id) { return result }
-        // After a lost connection, the broker delivers the event again.
+        // A stopped job is dead-lettered, unless the connection was lost: then the broker delivers the event again.
         return stopped.contains(where: worker.consumer.isStale) ? .unknown : .deadLettered
     }
 
@@ -122,7 +124,7 @@ struct LiveJobRoutes: Sendable {
 
     // MARK: - Timers
 
-    /// The next timers of each type or of one subject, or the one with an id. For an id, it adds the event's receipt.
+    /// Lists the next timers of each type or of one subject. With an id, returns that timer and the receipt of its event.
     private func scheduled(_ request: Request) async throws -> Response {
         var query = QueryReader(request)
         let id: String? = query.text("id")
@@ -166,7 +168,7 @@ struct LiveJobRoutes: Sendable {
         return Response.json { $0.member("body", body) }
     }
 
-    /// Makes a timer due. With a new id, it adds a copy that is due instead. Repeating it changes nothing.
+    /// Makes a timer due. With a new id, adds a copy of the timer that is due instead. Repeating the request changes nothing.
     ///
     /// - Returns: Nil if there is no such timer.
     private func runTimer(_ id: String, as newID: String?) async throws -> JobState? {

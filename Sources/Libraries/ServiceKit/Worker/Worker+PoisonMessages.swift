@@ -4,7 +4,8 @@ import RabbitMQ
 /// Messages that may crash or hang their worker. `PoisonMessages` explains how they are recognized.
 extension Worker {
     func processPossiblePoisonMessage(_ delivery: Delivery, _ event: EventEnvelope) async {
-        // If other messages caused the redeliveries, republishing keeps this one below the broker's delivery limit.
+        // Replaces a message that was redelivered often but has no recorded crash with a copy. Other messages caused
+        // those redeliveries, and the copy's fresh count keeps the event below the broker's delivery limit.
         if PoisonMessages.returns(of: delivery) >= PoisonMessages.returnLimit {
             let hasCrashed = await poisonMessages.runFirst {
                 let hasCrashed = await poisonMessages.hasCrashed(event.id) { !consumer.isStale(delivery.tag) }
@@ -14,7 +15,7 @@ extension Worker {
                 }
                 return hasCrashed
             }
-            // Otherwise, a copy has replaced the message, or the broker delivers it again on a new connection.
+            // Goes on only after a recorded crash. Otherwise, a copy has replaced the message, or the broker will redeliver it.
             guard hasCrashed == true else { return }
         }
         await definition.barrier?.wait(delivery.tag, type: event.type)
@@ -24,8 +25,8 @@ extension Worker {
         }
     }
 
-    /// The consumer sends an ack within 5 ms. If the next event crashed the worker before that, both a message and its
-    /// copy would remain.
+    /// Waits until the consumer has sent the ack, which takes up to 5 ms. If the next event crashed the worker before
+    /// the ack, both the message and its copy would remain in the broker.
     private func waitUntilSettled() async {
         try? await Task.sleep(for: .milliseconds(20))
     }
@@ -35,8 +36,8 @@ extension Worker {
         guard let hasCrashed = await poisonMessages.begin(event.id, while: { !consumer.isStale(delivery.tag) }) else {
             return
         }
-        // The record is always deleted before the message or its copy returns to the queue. Otherwise, another worker
-        // would interpret it as a crash.
+        // `end` deletes the row that `begin` has stored, always before the message or its copy returns to the queue.
+        // Otherwise, another worker would find the row and count a crash.
         if hasCrashed {
             await poisonMessages.end(event.id)
             await recordCrash(delivery, event)
@@ -92,7 +93,7 @@ extension Worker {
                 var delivery = job.delivery
                 delivery.properties.headers[RetryHeaders.hung] = .bool(true)
                 group.addTask { [self, delivery] in
-                    // It is unknown which event of a batch is the cause, so none uses up an attempt.
+                    // If several events hang together, none uses up an attempt, because it is unknown which one is the cause.
                     guard ids.count == 1 else {
                         return await replace(delivery, job.event, with: copies.freshCopy(of: delivery))
                     }
@@ -101,7 +102,7 @@ extension Worker {
                 }
             }
         }
-        // This takes at least 200 ms, in which the outcome is published.
+        // Stopping the consumer takes at least 200 ms, which gives the reporter time to publish the outcome.
         consumer.stop()
         while consumer.status != .stopped, (try? await Task.sleep(for: .milliseconds(20))) != nil {}
     }

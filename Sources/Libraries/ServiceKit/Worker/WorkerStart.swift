@@ -60,7 +60,8 @@ struct WorkerStart<Settings: Sendable> {
         return database
     }
 
-    /// Runs the setup on a temporary database, because only the setup registers the handlers, and it needs the tables.
+    /// Returns the event types that the service handles, without changing its database. Only the service's setup
+    /// registers the handlers, and the setup needs the tables, so it runs on a temporary database.
     private func handledTypes() async throws -> [String] {
         let folder: URL = URL.temporaryDirectory.appending(path: "\(program.name)-\(UUIDv7.next())")
         defer { try? FileManager.default.removeItem(at: folder) }
@@ -74,7 +75,7 @@ struct WorkerStart<Settings: Sendable> {
             .subscriptions.handled
     }
 
-    /// Runs the service's setup, which also adds its routes, so the API keys are completed first.
+    /// Completes the API keys, and then runs the service's setup. The keys come first because the setup adds the HTTP routes.
     private func registerHandlers(
         database: Database,
         outbox: Outbox,

@@ -8,7 +8,7 @@ struct CancellationPlan {
         let id: String
         let type: String
         let subject: String
-        /// For a confirmation, the id of the order's `order.created`.
+        /// If the job can send an order confirmation, the id of the order's `order.created`.
         var confirmation: String?
         var isTimer: Bool = false
         var due: Timestamp?
@@ -21,9 +21,11 @@ struct CancellationPlan {
     var report: CancellationReport
     /// The jobs to cancel, oldest first.
     private(set) var open: [Candidate] = []
-    /// An interrupted run may not have reported their outcomes.
+    /// The jobs that were already canceled. Their outcomes are reported again, because an interrupted command may have
+    /// omitted that.
     private(set) var canceledEarlier: [Candidate] = []
-    /// By the id of `order.created`: the other event that can cause the same confirmation.
+    /// Both `order.created` and `order.reserved` can cause an order's confirmation, so a job is canceled together with
+    /// its partner, the other of the two events. The key is the id of `order.created`.
     var partners: [String: Candidate] = [:]
     /// Set if the job with the selected id has ended. The command then cancels nothing, and ends with this error.
     private(set) var refusal: CommandError?

@@ -5,7 +5,7 @@ package import ServiceKit
 ///
 ///     make a plan ▶ store receipts ▶ report outcomes
 ///
-/// The messages stay in their queues. A worker acks each one when it finds its receipt.
+/// The messages stay in their queues. When a worker finds a job's receipt, it acks the message without running the handler.
 package struct JobCanceler {
     private typealias Candidate = CancellationPlan.Candidate
 
@@ -30,7 +30,7 @@ package struct JobCanceler {
         } catch {
             if refusal == nil { throw error }
         }
-        // No service has seen a delayed event, so none depends on it yet.
+        // The refusal does not apply to a delayed event: no service has received that event, so none depends on it yet.
         if let refusal, delayed == nil {
             if let id = selection.id, await client.isCanceledEvent(id) {
                 throw CancellationPlan.canceledAlready(id, at: service)
@@ -68,8 +68,8 @@ package struct JobCanceler {
         return report
     }
 
-    /// Cancels the newest jobs first. Workers take the oldest, so the two meet only once, and only the jobs that are running
-    /// at that moment can be canceled after they have begun.
+    /// Cancels the newest jobs first. Workers take the oldest first, so the command and the workers reach the same jobs
+    /// only once. Only the jobs that are running at that moment can be canceled after they have begun.
     package func cancel() async throws -> CancellationReport {
         if let refusal = plan.refusal {
             _ = await reportOutcomes(of: plan.canceledEarlier, retries: [:])
@@ -81,7 +81,8 @@ package struct JobCanceler {
             report.dryRun = false
             return report
         }
-        // Without them, only the numbers of the attempts are wrong.
+        // If the retries cannot be read, the command goes on, because they only supply the attempt numbers and times of
+        // the outcomes.
         let failures: [Journey.Entry] =
             (try? await client.retries(of: service, limit: JobCancellation.maxJobs).outcomes) ?? []
         let retries: [String: Journey.Entry] = Dictionary(failures.map { ($0.eventId ?? "", $0) }) { $1 }
@@ -89,7 +90,7 @@ package struct JobCanceler {
         report.dryRun = false
         report.count = 0
         var canceled: [Candidate] = []
-        // Each job can have a partner.
+        // The batches are half as large if there are partners, because each job can add its partner to the request.
         for batch in plan.open.batches(of: JobCancellation.batchSize / (plan.partners.isEmpty ? 1 : 2)).reversed() {
             let all: [Candidate] = batch + batch.compactMap { $0.confirmation.flatMap { plan.partners[$0] } }
             let results: [JobCancellation.Receipt]
@@ -110,7 +111,7 @@ package struct JobCanceler {
         return report
     }
 
-    /// Returns a note if the journeys do not show the outcomes yet.
+    /// Publishes a `rejected` outcome for each job. Returns a note for the user if the journeys do not show the outcomes yet.
     private func reportOutcomes(of jobs: [Candidate], retries: [String: Journey.Entry]) async -> String? {
         guard let last = jobs.last else { return nil }
         let now: Timestamp = .now
@@ -122,7 +123,7 @@ package struct JobCanceler {
                 subject: job.subject,
                 state: .rejected,
                 attempt: (failure?.attempt ?? 0) + 1,
-                // The worker's clock may be ahead, and this outcome must be the last one.
+                // Dates the outcome after the last failure, even if the worker's clock is ahead, because it must be the last one.
                 at: max(now, failure.map { $0.at + .milliseconds(1) } ?? now),
                 detail: JobCancellation.detail
             )
@@ -139,7 +140,8 @@ package struct JobCanceler {
         return "The order service is still storing the outcomes, so journeys and lists show some of them later."
     }
 
-    /// The outcome of an order's timer is only in that order's journey.
+    /// Whether the order service has stored the job's `rejected` outcome. If the event has no journey, this reads the
+    /// journey of its order, because the outcome of an order's timer is only there.
     private func isInJourney(_ job: Candidate) async -> Bool {
         var journey: Journey? = try? await client.eventWithJourney(job.id)?.journey
         if journey == nil, let order = UUIDv7(job.subject) { journey = try? await client.order(order)?.journey }

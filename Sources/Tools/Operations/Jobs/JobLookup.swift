@@ -1,7 +1,8 @@
 import OrderEvents
 import ServiceKit
 
-/// What the workers and the order service report about one job. No single place stores its state, so it follows from these.
+/// What the workers and the order service report about one job. `state` is derived from these reports, because no table
+/// stores it.
 struct JobLookup {
     var time: Timestamp = .now
     /// The job, if a worker is running it.
@@ -10,11 +11,11 @@ struct JobLookup {
     var hasSilentWorker: Bool = false
     /// The last outcome that the order service has stored.
     var lastOutcome: Journey.Entry?
-    /// Why that could not be read.
+    /// Why `lastOutcome` could not be read.
     var outcomeError: CommandError?
-    /// Nil if no worker has responded.
+    /// The job's timer and receipt, as a worker has read them from the database; nil if no worker was asked or has responded.
     var stored: StoredJobs?
-    /// The worker that was asked for `stored`. Ask it for further details, because another one may be frozen.
+    /// The worker that was asked for `stored`. Send further requests to this worker, because another one may be frozen.
     var worker: WorkerAddress?
     /// The job, if its event still waits in the order service.
     var delayed: (job: Job, event: DelayedEvent)?
@@ -35,7 +36,7 @@ struct JobLookup {
 
     var timer: Job? { stored?.jobs.first ?? delayed?.job }
 
-    /// Nil unless it is running, retrying or scheduled.
+    /// Nil unless the job is running, retrying or scheduled.
     var job: Job? { running?.job ?? retry.map(Job.init(retrying:)) ?? timer }
 
     /// Why the state is unknown.
@@ -55,7 +56,7 @@ struct JobLookup {
 extension ServiceClient {
     /// Asks the sources in the order in which a job passes them, and only until one of them has the job.
     ///
-    /// - Parameter timeout: The wait for a frozen worker.
+    /// - Parameter timeout: How long to wait for a worker that does not respond.
     func lookUp(job id: String, at service: String, within timeout: Duration = .seconds(5)) async -> JobLookup {
         let running: RunningJobs = await runningJobs(of: service, within: timeout)
         for worker in running.workers {

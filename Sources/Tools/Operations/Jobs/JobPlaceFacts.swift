@@ -15,7 +15,8 @@ struct JobPlaceFacts: Sendable {
     var inOutbox: Set<String> = []
     var lastOutcomes: [String: (state: JobState, at: Timestamp)] = [:]
 
-    /// An outcome survives a purge, so it never shows by itself that a message exists.
+    /// Where a job is now. An outcome alone never counts as proof that the job's message exists, because outcomes
+    /// survive a purge.
     func place(of id: String) -> JobPlace {
         if receipts.contains(id) { return .finished }
         if horizon.covers(id) { return .expired }
@@ -33,12 +34,12 @@ struct JobPlaceFacts: Sendable {
         return inOutbox.contains(id) ? .inOutbox : .queuedOrMissing
     }
 
-    /// Adds to ``retrying``. If a queue has fewer messages than jobs, they are those of the newest jobs, because a purge removes all
-    /// earlier ones.
+    /// Adds the jobs whose messages are in a retry queue to ``retrying``. If a queue has fewer messages than jobs, the
+    /// messages are assigned to the newest jobs, because a purge removes all earlier messages.
     ///
     /// - Parameters:
     ///   - failures: The last outcome of every job of the service whose retry is not due yet.
-    ///   - messages: The number in each retry queue, by its name.
+    ///   - messages: The number of messages in each retry queue, by the queue's name.
     mutating func locateRetries(_ failures: [Journey.Entry], messages: [String: Int]) {
         var remaining: [String: Int] = messages
         for failure in failures.sorted(by: { $0.at > $1.at }) {
@@ -49,7 +50,7 @@ struct JobPlaceFacts: Sendable {
         }
     }
 
-    /// Also true if the copy is dead or was discarded.
+    /// Whether an edited copy has replaced the job's dead letter, even if that copy is now dead or discarded.
     func isEdited(_ id: String) -> Bool { lastCopy(of: id) != id }
 
     private func lastCopy(of id: String) -> String { repairs?.lastCopy(of: id, for: service) ?? id }

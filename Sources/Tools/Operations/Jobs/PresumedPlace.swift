@@ -2,17 +2,19 @@ import ServiceKit
 
 /// Where the audit presumes a job without a receipt to be. These rules are not part of ``JobPlaceFacts``, because:
 ///
-/// * The audit counts every job, so it must divide ``JobPlace/queuedOrMissing`` by the lengths of the queues. That is a
-///   presumption, on which no tool may send or cancel a job.
-/// * It follows an edited event to the result of its copy. It reads that from the journey, so it needs no record of the edit.
-/// * It counts an unconfirmed event as waiting even if it is a dead letter, because the outbox will publish it again.
+/// * The audit counts every job, so it uses the lengths of the queues to split ``JobPlace/queuedOrMissing`` into queued and
+///   missing jobs. The split is only a presumption, so no tool may send or cancel a job because of it.
+/// * The audit follows an edited event to the result of its copy. That result is in the journey, so the audit needs no record
+///   of the edit.
+/// * The audit counts an unconfirmed event as waiting even if it is a dead letter, because the outbox will publish it again.
 enum PresumedPlace: Equatable {
     case inOutbox, queued, missing, skipped
     case dead(reason: String)
     /// An edited copy has a receipt.
     case copyDone, copyRejected
 
-    /// One place per event. Queues are first in, first out, so their messages are those of the last events.
+    /// Returns one place per event. The waiting messages are assigned to the newest events, because queues are first
+    /// in, first out.
     static func of(_ events: [LoggedEvent], in queues: ServiceQueues) -> [PresumedPlace] {
         var messages: Int = queues.waiting
         return events.reversed()
