@@ -32,11 +32,11 @@ class OneWorker(JobsTest):
         calls = self.calls(type=TICK)
         return [call for call in calls if call["time"] > since and call["headers"]["webhook-attempt"] == "1"]
 
-    def check_that_it_catches_up(self, since):
+    def check_that_it_catches_up(self, since, missed=0):
         """Each worker may begin one stale run, because it has not called the handler since that run was due."""
         eventually("a current run", lambda: [call for call in self.regular_runs(since) if due(call) > since])
         stale = [call for call in self.regular_runs(since) if due(call) < since - 1]
-        self.assertLessEqual(len(stale), self.workers)
+        self.assertLessEqual(len(stale), self.workers + missed)
 
     @contextlib.contextmanager
     def without_broker(self):
@@ -90,7 +90,8 @@ class OneWorker(JobsTest):
             with self.handler("uvicorn"):
                 since = time.time()
                 self.system.orderctl("scale", f"invoice={self.workers}")
-                self.check_that_it_catches_up(since)
+                # The first run that was missed while no worker ran has no successor that is due, so it executes, too.
+                self.check_that_it_catches_up(since, missed=1)
 
     def test_runs_keep_executing_under_a_standing_backlog(self):
         def keep_backlog():
