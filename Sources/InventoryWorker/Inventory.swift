@@ -116,7 +116,8 @@ struct Inventory: Sendable {
         let receipts = try EventReceipts(rows[1])
         func taken(by event: Order.Canceled) -> [Order.Product] {
             if let reservation = batch[reservationOf: event.id] { return reservation.products }
-            // Older versions of inventory stored no reservation. If the order's receipt is `done`, it took all its lines.
+            // Older versions of inventory stored no reservation, only the result of `order.created`. If that result is `done`, the
+            // order took all its lines from the stock.
             if case .done = receipts[event.createdEventID] { return event.order.products }
             return []
         }

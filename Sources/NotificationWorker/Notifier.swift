@@ -22,7 +22,7 @@ import Tracing
 /// * After the message was sent, and before its receipt is written, the program crashes, or its database is down for minutes.
 /// * The server has received the message, but does not respond, or is a webhook and responds with `5xx`.
 ///
-/// Both copies have the same id, which is the email's `Message-ID`, the webhook's `Idempotency-Key`, or the name of the file.
+/// Both copies have the same id: an email's `Message-ID`, a webhook's `Idempotency-Key`, or with the transport `file`, the file's name.
 final class Notifier: Sendable {
     private let composer: MessageComposer
     private let outlets: Outlets
@@ -34,8 +34,8 @@ final class Notifier: Sendable {
 
     /// The label `outcome` of the metric `notification_mails_total`.
     private enum Outcome: String, CaseIterable {
-        /// `repeated` counts a message that may have been sent before, in addition to `sent` or `failed`. `duplicate` counts an event
-        /// that already has a receipt.
+        /// A message that may have been sent before is counted twice: as `repeated`, and as `sent` or `failed`. `duplicate` counts
+        /// an event that already has a receipt.
         case sent, repeated, duplicate, failed
         /// No message was needed.
         case skipped
@@ -185,7 +185,8 @@ final class Notifier: Sendable {
         do {
             try await databaseGuard.record { try await claims.complete(claim, result) }
         } catch {
-            // Without a receipt, the retry sends the message again. So it uses up an attempt, which limits the number of copies.
+            // The receipt could not be written, so the next attempt sends the message again. The event is retried, not postponed,
+            // because retries are limited in number, and so are the copies that the customer gets.
             return .retry("\(error)")
         }
         CrashPoint.reached(.effectCommitted)

@@ -158,8 +158,10 @@ struct JobHandler: Sendable {
         return store(result, of: context, to: request)
     }
 
-    /// The error begins with the fault, because `orderctl dead-letters list` shows only the beginning. It ends with a warning for
-    /// handlers that recognize a repeat by their stored response: deleting that response would run the job twice.
+    /// The error begins with the fault, because `orderctl dead-letters list` shows only the beginning.
+    ///
+    /// Some handlers store each response, and return it again for a repeated job. An operator might delete the invalid one, and the
+    /// replay would then do the job's work twice. So the error warns against that.
     private func invalidResponse(_ fault: String) -> HandlerResult {
         .deadLetter(
             "\(fault). The job may have run, but no timer was changed. If the handler stores its responses, correct the "

@@ -103,8 +103,8 @@ struct OrderRoutes: Sendable {
         response.status = .created
         response.headers[.location] = "/orders/\(order.id)"
         #if CRASH_POINTS
-        // Fault tests crash the service just after this response. So this code writes the body itself, because Hummingbird does not
-        // report when it has written one.
+        // Fault tests crash the service just after the response is written. Hummingbird does not report that moment, so this
+        // code writes the body itself.
         let buffer = ByteBuffer(bytes: writer.bytes)
         response.body = ResponseBody(contentLength: buffer.readableBytes) { writer in
             try await writer.write(buffer)

@@ -187,8 +187,8 @@ final class OutboxRelay: Sendable {
         return batch
     }
 
-    /// Stores the sizes of events that are too large for the broker, so that later batches leave them out. Older versions of this
-    /// program stored the size 0 for every event.
+    /// Stores the true sizes of events that are too large for the broker, so that later batches leave them out. Only the rows
+    /// that an older version of this program has added need that, because they have the size 0.
     private func storeSizes(of events: [StoredEvent]) async throws {
         guard !events.isEmpty else { return }
         try await database.write(lock: .none) { tx in

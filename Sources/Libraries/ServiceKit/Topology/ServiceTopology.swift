@@ -24,7 +24,7 @@ package struct ServiceTopology: Hashable, Sendable {
 
     /// The delivery limit of retry and dead-letter queues.
     ///
-    /// By default, RabbitMQ 4 drops a message that was returned 20 times, and each listing of dead letters returns them all.
+    /// By default, RabbitMQ 4 drops a message that was requeued 20 times, and listing the dead letters requeues each of them.
     /// RabbitMQ 3.10 has no value for "unlimited".
     package static let unlimitedDeliveries: FieldValue = 2_000_000_000
 

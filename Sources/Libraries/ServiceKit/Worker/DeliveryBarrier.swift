@@ -5,15 +5,16 @@ import Synchronization
 /// cancellations that were ahead of it in the queue, because they may return the item that the order needs.
 ///
 /// Here, the cancellations are the *blockers*, and the orders are the *waiters*. The tasks that handle deliveries can overtake each
-/// other, so the connection's thread notes each blocker as it arrives. There is no deadlock: a blocker never waits here, and it
-/// gets a task before any later waiter does.
+/// other, so the connection's thread notes each blocker as it arrives. Waiters cannot occupy all tasks while their blocker
+/// lacks one, because tasks take deliveries in the order of the queue.
 ///
 /// The waiters form one line, so that buyers are served in turn. A waiter wakes the next one before its own handler runs. That lets
 /// inventory store their orders in one commit, instead of one commit each. See `DeliveryBarrierTests` and `CanceledItemTests`.
 package final class DeliveryBarrier: Sendable {
     private struct Blocker {
         let tag: DeliveryTag
-        /// Releases the blocker after a timeout. It starts with the first waiter, so a handler that hangs delays the line only once.
+        /// Releases the blocker after a timeout, in case its handler hangs. The timeout starts when the first waiter arrives, and
+        /// is not restarted for later waiters.
         var timer: Task<Void, Never>?
     }
 

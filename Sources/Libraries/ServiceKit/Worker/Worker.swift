@@ -6,7 +6,8 @@ internal import ServiceLifecycle
 
 /// Consumes the queue of one service and runs its handlers.
 ///
-/// This file follows one delivery: decode, admit, run, settle. ``Disposition`` decides how it is settled:
+/// This file follows one delivery: decode it, admit it (decide whether its handler may run now), run the handler, and settle
+/// the message with the broker. ``Disposition`` decides how it is settled:
 ///
 /// * `done` or `rejected`: the worker acks the message, after the handler has stored the effect.
 /// * `retry`: a copy waits in a retry queue, and returns to this service only.
@@ -33,7 +34,7 @@ package struct Worker: Service {
     let logger: Logger
 
     func process(_ delivery: Delivery) async {
-        // This comes before the decoding, so that the deadline of an undecodable delivery is forgotten, too.
+        // `take` also removes the delivery from the list of waiting ones, so it comes before the decoding, which can fail.
         let isOverdue = prefetchDeadlines?.take(delivery.tag) == true
         inProgress.begin(delivery)
         defer {
@@ -96,7 +97,7 @@ package struct Worker: Service {
         }
         let start = ContinuousClock.now
         do throws(UndecodableEvent) {
-            // Only the order service has no reporter. It consumes the results of other services, which are not traced.
+            // Workers report each result to the order service. Its consumer of those results has no `reporter`, and is not traced.
             let report: HandlerReport = try await handler.call(event, from: service.queue, isTraced: reporter != nil)
             metrics.recordDuration(start.duration(to: .now))
             CrashPoint.reached(.outcomeDecided)
@@ -229,7 +230,8 @@ package struct Worker: Service {
 
     /// Publishes a copy of the message, acks the original after the broker's confirm, and then calls `onSuccess`.
     ///
-    /// If a full queue refuses the copy, the worker keeps the message, and later handles it again. That also counts as a success.
+    /// If a full queue refuses the copy, the worker keeps the message, and later handles it again. `onSuccess` is called
+    /// then, too, because the attempt must still be logged and reported.
     func replace(
         _ delivery: Delivery,
         _ event: EventEnvelope?,

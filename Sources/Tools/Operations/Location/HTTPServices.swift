@@ -15,7 +15,7 @@ package struct HTTPServices: Sendable {
     package private(set) var names: [String] = []
     /// One warning for each file that looks like the settings of an HTTP service, but does not define one.
     package var warnings: [String] { problems + webhookNotes }
-    /// The warnings about files that cannot be correct.
+    /// The warnings that are certainly about a mistake. The others may be about the correct file of a webhook endpoint.
     package private(set) var problems: [String] = []
     private var webhookNotes: [String] = []
 
