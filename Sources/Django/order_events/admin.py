@@ -14,7 +14,7 @@ from .posting import post_pending
 class RowAdmin(admin.ModelAdmin):  # type: ignore[type-arg]
     list_display = ("path", "arguments", "queue", "status", "posted", "enqueued_at", "run_after")
     list_filter = ("status", "queue")
-    search_fields = ("arguments", "path", "id")
+    search_fields = ("arguments", "path", "=id")
     ordering = ("-enqueued_at",)
     actions = ("post_again",)
 
@@ -42,6 +42,7 @@ class RowAdmin(admin.ModelAdmin):  # type: ignore[type-arg]
         def post() -> None:
             count, failures = post_pending(unfinished, seconds=5)
             text = f"Posted {count} of {total} unfinished tasks."
+            text += " A task whose job exists gets no new one, so replay dead letters on the dashboard."
             if count < total:
                 text += " The job tasks.resend will post the others." + (f" {failures[0][1]}" if failures else "")
             self.message_user(request, text, messages.WARNING if count < total else messages.SUCCESS)

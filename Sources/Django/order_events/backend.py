@@ -4,6 +4,7 @@ Methods import the modules that need the model, because `@task` can load this on
 """
 
 import contextlib
+import inspect
 import re
 from collections.abc import Iterator
 from datetime import datetime, timedelta, timezone
@@ -29,6 +30,8 @@ class Backend(BaseTaskBackend):
 
     def validate_task(self, task: "Task[..., Any]") -> None:
         super().validate_task(task)
+        if inspect.isgeneratorfunction(task.func) or inspect.isasyncgenfunction(task.func):
+            raise InvalidTask("A task cannot use yield, because calling it would not run it.")
         queue = task.queue_name
         if queue in ("resend", "timer") or f"tasks.{queue}" in self.handlers:
             raise InvalidTask(f"A queue cannot be named {queue}, because the type tasks.{queue} has another use.")
@@ -72,6 +75,7 @@ class Backend(BaseTaskBackend):
 
     def _problems(self) -> Iterator[checks.CheckMessage]:
         from .models import database, import_task
+        from .posting import service_url
 
         name = f'TASKS["{self.alias}"]'
         try:
@@ -80,9 +84,15 @@ class Backend(BaseTaskBackend):
             yield checks.Error("SECRET must be the worker's secret, whsec_….", obj=name, id="order_events.E001")
         for kind, path in self.handlers.items():
             try:
-                import_task(path)
+                task = import_task(path)
+                inspect.signature(task.func).bind(*(["context", "event"] if task.takes_context else ["event"]))
             except Exception as error:
-                yield checks.Error(f"HANDLERS maps {kind} to {path}: {error}", obj=name, id="order_events.E002")
+                text = f"HANDLERS maps {kind} to {path}, which must be a task that takes the event: {error}"
+                yield checks.Error(text, obj=name, id="order_events.E002")
+        try:
+            service_url(self.options)
+        except Exception:
+            yield checks.Error("URL must be like http://127.0.0.1:8001.", obj=name, id="order_events.E003")
         connection = connections[database()]
         mode = str(connection.settings_dict["OPTIONS"].get("transaction_mode")).upper()
         if connection.vendor == "sqlite" and mode not in ("IMMEDIATE", "EXCLUSIVE"):

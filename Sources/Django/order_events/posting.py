@@ -11,7 +11,7 @@ from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta, timezone
 from http.client import HTTPConnection, HTTPSConnection
 from typing import Any
-from urllib.parse import urlsplit
+from urllib.parse import SplitResult, urlsplit
 
 from django.db.models import F, QuerySet
 from django.utils.timezone import now
@@ -36,10 +36,14 @@ class PostError(Exception):
 
 def post_after_commit(row: Row) -> None:
     """Makes one short attempt, and never raises, because the caller's transaction has committed."""
-    if time.monotonic() < paused_until.get(row.backend, 0):
+    start = time.monotonic()
+    if start < paused_until.get(row.backend, 0):
         return
     try:
         post(row, timeout=1)
+        # A page with many tasks must not wait for many slow responses.
+        if time.monotonic() > start + 0.5:
+            paused_until[row.backend] = time.monotonic() + 5
     except Exception as error:
         if not (isinstance(error, PostError) and error.status == 422):
             paused_until[row.backend] = time.monotonic() + 5
@@ -75,6 +79,8 @@ def post_pending(selection: QuerySet[Row], seconds: float) -> tuple[int, list[tu
             post(row, timeout=5, retry_until=deadline)
             count += 1
         except PostError as error:
+            if error.status == 429 and count:  # The time is up, but the rows are draining, so nothing has failed.
+                break
             rows().filter(id=row.id).update(failed_posts=F("failed_posts") + 1)
             failures.append((row, error))
             if error.status in (None, 401, 403):  # All other rows would fail in the same way.
@@ -108,7 +114,7 @@ def post(row: Row, timeout: float, retry_until: float = 0) -> None:
 
 def request(options: dict[str, Any], key: str, body: str, timeout: float) -> tuple[int, bytes]:
     """Ignores proxies and redirects, so that only URL receives KEY."""
-    url = urlsplit(options.get("URL") or "http://127.0.0.1:8001")
+    url = service_url(options)
     headers = {"Content-Type": "application/json", "Idempotency-Key": key}
     if options.get("KEY"):
         headers["Authorization"] = f"Bearer {options['KEY'].strip()}"
@@ -117,6 +123,13 @@ def request(options: dict[str, Any], key: str, body: str, timeout: float) -> tup
         connection.request("POST", url.path.rstrip("/") + "/events", body.encode(), headers)
         response = connection.getresponse()
         return response.status, response.read(4096)
+
+
+def service_url(options: dict[str, Any]) -> SplitResult:
+    url: SplitResult = urlsplit(options.get("URL") or "http://127.0.0.1:8001")
+    if url.scheme not in ("http", "https") or not url.hostname:
+        raise ConnectionError("URL must begin with http:// or https://, and have a host")
+    return url
 
 
 def explanation(body: bytes) -> str:

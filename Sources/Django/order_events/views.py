@@ -45,7 +45,10 @@ def handle(request: HttpRequest, alias: str = "default") -> HttpResponse:
     except BaseException as error:  # Also `sys.exit()` in a task, and the cancellation of a coroutine.
         logger.exception("A job has failed. job=%s", name)
         detail = storable(f"{name}: {type(error).__name__}: {error}")[:1000]
-        return JsonResponse({"detail": detail}, status=422 if isinstance(error, PermanentError) else 500)
+        response = JsonResponse({"detail": detail}, status=422 if isinstance(error, PermanentError) else 500)
+        # Otherwise, Django would log the response, too, and send ADMINS an email without the cause for each attempt.
+        response._has_been_logged = True  # type: ignore[attr-defined]
+        return response
 
 
 for each in connections:

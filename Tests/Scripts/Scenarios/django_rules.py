@@ -44,7 +44,7 @@ django.setup()
 from asgiref.sync import async_to_sync
 from django.conf import settings
 from django.contrib.auth.models import Permission, User
-from django.core import checks
+from django.core import checks, mail
 from django.core.management import call_command
 from django.db import connection, connections, transaction
 from django.db.models import F
@@ -73,6 +73,10 @@ async def hidden_coroutine():
     return "awaited"
 
 
+def generator():
+    yield
+
+
 def throw(error):
     raise error
 
@@ -89,6 +93,9 @@ class OrderService(BaseHTTPRequestHandler):
         event = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
         posts.append(event | {"headers": self.headers, "path": self.path})
         status = responses.pop(0) if responses else 201
+        if status == "late":
+            time.sleep(0.7)
+            status = 201
         for byte in b"" if status else b"HTTP/1.1 201":
             self.wfile.write(bytes([byte]))
             time.sleep(0.8)
@@ -215,6 +222,24 @@ class Enqueue(Case):
             planned.enqueue()
         self.assertEqual(len(posts), 1)
 
+    def test_a_page_waits_for_only_one_slow_response(self):
+        responses.append("late")
+        ids = [planned.enqueue().id for _ in range(3)]
+        self.assertEqual(self.posted(), ids[:1])
+        self.resend()
+        self.assertLessEqual(set(ids[1:]), set(self.posted()))
+
+    def test_a_generator_is_refused_because_a_call_would_not_run_it(self):
+        self.assertRaises(InvalidTask, task, generator)
+
+    def test_a_url_without_its_scheme_is_reported_and_not_used(self):
+        for url in [f"127.0.0.1:{PORT}", f"htps://127.0.0.1:{PORT}", "http://["]:
+            self.setUp()
+            with configured(URL=url), mock.patch("socket.create_connection", side_effect=OSError) as connect:
+                planned.enqueue()
+                connect.assert_not_called()
+                self.assertEqual([message.id for message in checks.run_checks()], ["order_events.E003"])
+
     def test_a_warning_has_no_secret(self):
         for options in [{"KEY": "hid\nden"}, {"URL": "http://user:hidden@127.0.0.1"}]:
             self.setUp()
@@ -255,6 +280,13 @@ class Resend(Case):
         self.resend()
         self.assertEqual(self.posted(), new + ids[:2])
 
+    def test_a_rate_limit_is_reported_only_if_nothing_can_be_posted(self):
+        self.unposted(3, age=timedelta(minutes=10))
+        responses.extend([201, 429, 429, 429])
+        with mock.patch.object(posting, "post_pending", lambda rows, seconds, post=posting.post_pending: post(rows, 1)):
+            self.assertEqual(self.resend().status_code, 200)
+            self.assertContains(self.resend(), "Explanation 429.", status_code=422)
+
     def test_a_wrong_key_ends_the_run(self):
         self.unposted(3)
         responses.append(401)
@@ -286,6 +318,13 @@ class Resend(Case):
 
 
 class Run(Case):
+    @override_settings(DEBUG=False, ADMINS=[("A", "a@example.com")] if django.VERSION < (6,) else ["a@example.com"])
+    @override_settings(EMAIL_BACKEND="django.core.mail.backends.locmem.EmailBackend")
+    def test_a_failed_attempt_sends_no_email_to_the_admins(self):
+        mail.outbox = []
+        plans.append(lambda: throw(KeyError()))
+        self.assertEqual((self.run_job(planned.enqueue()).status_code, mail.outbox), (500, []))
+
     def test_a_task_runs_once_and_outside_all_transactions(self):
         plans.append(lambda: [each.in_atomic_block for each in connections.all()])
         result = planned.enqueue()
@@ -406,10 +445,11 @@ class Operate(Case):
         for query in ["Müller", ids[0]]:
             [found] = self.client.get(ADMIN, {"q": query}).context_data["cl"].result_list
             self.assertContains(self.client.get(f"{ADMIN}{found.id}/change/"), "Müller")
+        self.assertEqual(self.client.get(ADMIN, {"q": ids[0][:8]}).context_data["cl"].result_count, 0)
         self.act("post_again")
         self.assertEqual(posts, [])
         self.log_in("change", "delete")
-        self.assertContains(self.act("post_again"), "Posted 2 of 2")
+        self.assertContains(self.act("post_again"), "Posted 2 of 2 unfinished tasks. A task whose job exists")
         self.assertEqual([post["headers"]["Idempotency-Key"] for post in posts], ids[:2])
         responses.append(401)
         self.assertContains(self.act("post_again"), "Explanation 401.")
@@ -422,12 +462,13 @@ class Operate(Case):
         def found():
             return [message.id.removeprefix("order_events.") for message in checks.run_checks()]
 
+        no_parameter = "__main__.hidden_coroutine"
         self.assertEqual(found(), [])
         for secret in [None, "", "whsec_"]:
             with configured(SECRET=secret):
                 self.assertEqual(found(), ["E001"])
-        with configured(HANDLERS={"a": "__main__.not_a_task", "b": "no.module", "c": None}):
-            self.assertEqual(found(), ["E002"] * 3)
+        with configured(HANDLERS={"a": "__main__.not_a_task", "b": "no.module", "c": None, "d": no_parameter}):
+            self.assertEqual(found(), ["E002"] * 4)
         with mock.patch.dict(connection.settings_dict, OPTIONS={}):
             self.assertEqual(found(), ["W001"] if connection.vendor == "sqlite" else [])
 
