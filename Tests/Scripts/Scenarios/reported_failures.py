@@ -53,10 +53,12 @@ class Commands(JobsTest):
     def test_the_last_lines_of_up_name_a_file_that_it_cannot_read(self):
         (self.folder / "mail-worker.yaml").write_text("endpoint:\n\tmode: jobs\n")
         (self.folder / "shop-worker.yaml").write_text("endpoint:\n  url: http://127.0.0.1:1/\n")
+        (self.folder / "webhooks-worker.yaml").write_text("endpoint:\n  url: http://127.0.0.1:1/\n\tsecret: a\n")
         with self.up():
             ending = self.log().partition("Everything is ready")[2]
             self.assertRegex(ending, "Warning: .*mail-worker.yaml.* tab")
             self.assertNotIn("shop-worker.yaml", ending)
+            self.assertRegex(ending, "webhooks-worker cannot start: .*webhooks-worker.yaml.* tab")
 
     def test_submit_says_that_it_has_dropped_the_zeros_of_a_sku(self):
         submit = ["submit", "--user=1", "--quantity=2", "--price=1.50"]
@@ -65,7 +67,8 @@ class Commands(JobsTest):
             for sku in ["1234", "01234"]:
                 self.system.orderctl("stock", sku, "--set=10", "--name=Lamp")
             self.assertEqual(self.command(*submit, "--product=1").stderr, "")
-            result = self.command(*submit, "--product=01234")
+            self.assertNotIn("means the SKU", self.command(*submit, "--product=01234", "--email=none").stderr)
+            result = self.command(*submit, "--product=01234", "--email=o'hara@example.com")
             self.assertEqual(result.returncode, 0)
             self.assertIn("01234 means the SKU 1234", result.stderr)
             environment = {"UP_DIRECTORY": self.system.directory, "PATH": f"{self.system.programs}:/bin"}
@@ -73,6 +76,7 @@ class Commands(JobsTest):
             subprocess.run(advice, env=environment, timeout=TIMEOUT, check=True, capture_output=True)
             for sku in ["1234", "01234"]:
                 eventually(f"the stock of {sku}", lambda sku=sku: self.system.report("stock", sku)[0]["stock"], 8)
+            self.assertEqual(len(self.system.report("orders", "--email=o'hara@example.com")), 2)
 
 
 class Dashboard(JobsTest):

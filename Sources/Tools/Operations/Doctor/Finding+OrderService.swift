@@ -21,7 +21,7 @@ extension Finding {
             "posted events",
             "an event, such as a payment, got the status 403 in the last 30 minutes. Its API key needs the scope "
                 + "events:write; \"Event refused\" names the key in \(log)",
-            "orderctl key --name events --scopes events:write  # give it to that client, and post its events again"
+            "orderctl key --name events --scopes events:write  # a second key for that client, only for its events; then post them again"
         )
     }
 

@@ -31,8 +31,15 @@ package struct HTTPServices: Sendable {
         for file in ((try? FileManager.default.contentsOfDirectory(atPath: configuration.string)) ?? []).sorted() {
             guard let match = file.wholeMatch(of: /([^.].*)-worker\.(yaml|yml|yaml\.txt)/) else { continue }
             let name = String(match.1)
-            guard !built.contains(name), Self.mayHaveEndpoint(configuration.appending(file)) else { continue }
+            guard Self.mayHaveEndpoint(configuration.appending(file)) else { continue }
             var reader = SettingsReader(of: "\(name)-worker", environment: ["CONFIG_DIRECTORY": configuration.string])
+            if built.contains(name) {
+                // Other programs report their own files when they start, but this one is started only if its file has an endpoint.
+                if name == ProgramFolder.webhooks, match.2 == "yaml", let problem = reader.fileProblem {
+                    problems.append("webhooks-worker cannot start: \(problem)")
+                }
+                continue
+            }
             let prefix = "\(configuration.appending(file)) defines no HTTP service"
             if match.2 != "yaml" {
                 problems.append("\(prefix): its name must end in .yaml.")

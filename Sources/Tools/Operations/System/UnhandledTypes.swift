@@ -47,7 +47,9 @@ package struct UnhandledTypes: Sendable {
             let start: Timestamp = time + (.zero - period)
             return .warning(
                 "event.types",
-                "\(fact). It was removed from \(service), so jobs of this type may not have run",
+                "\(fact). It was removed from \(service), so jobs of this type may not have run. "
+                    + "`orderctl doctor` prints the command that runs them; copy it now, because this warning ends when "
+                    + "the type is back, or after a day. If all its jobs had run, ignore this",
                 "orderctl events replay --to \(service.shellQuoted) --type \(type.shellQuoted) --since \(start.text) "
                     + "--dry-run  # after the type is back in endpoint.events; without --dry-run, it runs those jobs"
             )
@@ -57,7 +59,8 @@ package struct UnhandledTypes: Sendable {
         }
         return .warning(
             "event.types",
-            "\(fact). Check its spelling in the service that should run it, because a service handles \(intended)",
+            "\(fact). Check its spelling in the service that should run it, because a service handles \(intended). "
+                + "If the type is listed only to keep its events, that is fine",
             "orderctl events list --type \(type.shellQuoted)"
         )
     }

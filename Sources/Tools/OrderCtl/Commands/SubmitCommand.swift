@@ -1,4 +1,5 @@
 import ArgumentParser
+import BrokerNode
 import Curl
 import Operations
 import OrderEvents
@@ -94,20 +95,31 @@ struct SubmitCommand: AsyncParsableCommand {
             }
             for await result in group { collect(result) }
         }
-        if !orders.isEmpty { report(orders, in: started.duration(to: .now)) }
-        warnOfChangedSKU()
+        if !orders.isEmpty {
+            report(orders, in: started.duration(to: .now))
+            warnOfChangedSKU()
+        }
         if let failure { throw failure }
     }
 
     /// A short order names its product by a number, so `01234` is the SKU `1234`.
     private func warnOfChangedSKU() {
         guard let product, let user, let quantity, let price, product.text != String(product.number) else { return }
-        let item = #"{"sku":"\#(product.text)","quantity":\#(quantity),"price":\#(price)}"#
+        let basket = JSONWriter.object { writer in
+            writer.member("customer_id", String(user))
+            writer.member("email", email)
+            writer.member("phone", phone)
+            writer.member(
+                "items",
+                json: Array(#"[{"sku":"\#(product.text)","quantity":\#(quantity),"price":\#(price)}]"#.utf8)
+            )
+        }
+        let orderctl: String = Installation.current.orderctl
         Console.error(
             """
-            Warning: --product is a number, so \(product.text) means the SKU \(product.number). To order the SKU \
-            \(product.text), submit a basket:
-              echo '{"customer_id":"\(user)","items":[\(item)]}' | \(Installation.current.orderctl) submit --file -
+            Warning: --product is a number, so \(product.text) means the SKU \(product.number). If you meant the SKU \
+            \(product.text), undo this with `\(orderctl) cancel <order>`, and submit a basket:
+              printf '%s\\n' \(String(decoding: basket, as: UTF8.self).shellQuoted) | \(orderctl) submit --file -
             """
         )
     }
