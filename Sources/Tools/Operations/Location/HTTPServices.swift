@@ -10,14 +10,14 @@ package struct HTTPServices: Sendable {
         "broker", "dashboard", "database", "management", "operator", "order-service", "orderctl", "orders",
         "postgresql", "rabbitmq",
     ]
+    private static let possibleWebhook: String = "endpoint.mode is not jobs. For a webhook endpoint, that is correct."
 
     /// Sorted.
     package private(set) var names: [String] = []
     /// One warning for each file that looks like the settings of an HTTP service, but does not define one.
-    package var warnings: [String] { problems + webhookNotes }
-    /// The warnings that are certainly about a mistake. The others may be about the correct file of a webhook endpoint.
-    package private(set) var problems: [String] = []
-    private var webhookNotes: [String] = []
+    package private(set) var warnings: [String] = []
+    /// The warnings without `possibleWebhook`, which may need no action.
+    package var problems: [String] { warnings.filter { !$0.hasSuffix(Self.possibleWebhook) } }
 
     /// The services in the configuration directory of this process.
     package static var current: HTTPServices {
@@ -34,31 +34,32 @@ package struct HTTPServices: Sendable {
             guard Self.mayHaveEndpoint(configuration.appending(file)) else { continue }
             var reader = SettingsReader(of: "\(name)-worker", environment: ["CONFIG_DIRECTORY": configuration.string])
             if built.contains(name) {
-                // Other programs report their own files when they start, but this one is started only if its file has an endpoint.
+                // A worker reports its unreadable settings file when it starts. `webhooks-worker` cannot, because `orderctl up` starts it
+                // only after reading an endpoint from that file.
                 if name == ProgramFolder.webhooks, match.2 == "yaml", let problem = reader.fileProblem {
-                    problems.append("webhooks-worker cannot start: \(problem)")
+                    warnings.append("webhooks-worker cannot start: \(problem)")
                 }
                 continue
             }
             let prefix = "\(configuration.appending(file)) defines no HTTP service"
             if match.2 != "yaml" {
-                problems.append("\(prefix): its name must end in .yaml.")
+                warnings.append("\(prefix): its name must end in .yaml.")
             } else if let problem = reader.fileProblem {
-                problems.append("\(prefix): \(problem)")
+                warnings.append("\(prefix): \(problem)")
             } else if EndpointMode(reading: &reader) != .jobs {
                 if let problem = reader.problems.first {
-                    problems.append("\(prefix): \(problem)")
+                    warnings.append("\(prefix): \(problem)")
                     continue
                 }
                 // A file without `endpoint.url` gets no warning, because it can belong to a user's own worker.
                 guard reader.isSet("endpoint.url") else { continue }
-                webhookNotes.append("\(prefix): endpoint.mode is not jobs. For a webhook endpoint, that is correct.")
+                warnings.append("\(prefix): \(Self.possibleWebhook)")
             } else if !name.isServiceName {
-                problems.append(
+                warnings.append(
                     "\(prefix): the name must begin with a letter, and have at most 63 lowercase letters, digits or hyphens."
                 )
             } else if Self.reservedNames.contains(name) {
-                problems.append("\(prefix): the name \(name) is reserved.")
+                warnings.append("\(prefix): the name \(name) is reserved.")
             } else {
                 names.append(name)
             }
