@@ -116,8 +116,8 @@ struct Inventory: Sendable {
         let receipts = try EventReceipts(rows[1])
         func taken(by event: Order.Canceled) -> [Order.Product] {
             if let reservation = batch[reservationOf: event.id] { return reservation.products }
-            // Older versions of inventory stored no reservation, only the result of `order.created`. If that result is `done`, the
-            // order took all its lines from the stock.
+            // An order that an older version of inventory has handled has no row in `reservations`. If the stored result of its
+            // `order.created` is `done`, the order took all its lines from the stock.
             if case .done = receipts[event.createdEventID] { return event.order.products }
             return []
         }
@@ -178,13 +178,15 @@ struct Inventory: Sendable {
         let error =
             "the order was already reserved, but the stock is too low; enter missing deliveries or recount, "
             + "then replay: \(InventoryMessage.list(lines.filter(isShort).map(\.level.sku), maxBytes: 850))"
-        // The order is retried once, because a cancellation that returns the missing stock may be in another batch.
+        // The restored stock is too low for this order. It is retried once, because an earlier cancellation, which would raise the
+        // stock, may not have been handled yet.
         return event.context.attempt == 1 ? .retry(error) : .deadLetter(error)
     }
 
     // MARK: - Unlimited products
 
-    /// Returns the products whose stock is not counted, such as downloads. The reservation lists them for `writeOffUncounted`.
+    /// Returns the products whose stock is not counted, such as downloads. They are stored with the order, so that a cancellation
+    /// does not add them to the stock.
     private func unlimited(_ products: [Order.Product], _ lines: [Line]) -> [Order.Product] {
         zip(products, lines).filter { $1.level.count == nil }.map(\.0)
     }

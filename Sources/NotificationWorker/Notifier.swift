@@ -19,7 +19,7 @@ import Tracing
 ///
 /// A message is sent twice only in these cases:
 ///
-/// * After the message was sent, and before its receipt is written, the program crashes, or its database is down for minutes.
+/// * The message was sent, but its receipt cannot be written, because the program crashes or its database is down for minutes.
 /// * The server has received the message, but does not respond, or is a webhook and responds with `5xx`.
 ///
 /// Both copies have the same id: an email's `Message-ID`, a webhook's `Idempotency-Key`, or with the transport `file`, the file's name.
@@ -34,9 +34,12 @@ final class Notifier: Sendable {
 
     /// The label `outcome` of the metric `notification_mails_total`.
     private enum Outcome: String, CaseIterable {
-        /// A message that may have been sent before is counted twice: as `repeated`, and as `sent` or `failed`. `duplicate` counts
-        /// an event that already has a receipt.
-        case sent, repeated, duplicate, failed
+        case sent
+        /// The message was sent again, because the outcome of an earlier call is unknown. It also counts as `sent` or `failed`.
+        case repeated
+        /// Nothing was sent, because the event already has a receipt.
+        case duplicate
+        case failed
         /// No message was needed.
         case skipped
     }
@@ -119,7 +122,7 @@ final class Notifier: Sendable {
         }
     }
 
-    /// Tries to claim the event. That also reads its receipt, so an event that was already handled or canceled ends here.
+    /// Tries to claim the event. An event that has a receipt, or whose message is no longer needed, ends here instead.
     private func claim(_ eventID: String, for event: CustomerEvent) async throws -> Progress {
         switch try await claims.claim(eventID, for: event) {
         case .granted(let claim): return .claimed(claim)
@@ -206,8 +209,8 @@ final class Notifier: Sendable {
         }
     }
 
-    /// Runs `work` up to four times, while the claim is held by another delivery of this event or by another message about this
-    /// order. If the claim is still held after a second, the event is postponed.
+    /// Runs `work`, which tries to take the claim. If another worker or task holds it, this pauses and tries again, up to three times.
+    /// After that, the event is postponed.
     private func repeatWhileClaimed(
         _ work: () async throws -> Progress,
         then finish: (NotificationClaims.Claim) async throws -> HandlerResult

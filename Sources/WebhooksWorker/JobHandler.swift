@@ -107,7 +107,7 @@ struct JobHandler: Sendable {
     private func reason(for response: HTTPClient.Response, to request: HTTPClient.Request) -> String {
         let summary = "the endpoint returned \(response.status)"
         if response.status < 400, let change = response.changeOfURL(of: request, setting: "endpoint.url") {
-            // The error suggests this header, because Django and Rails can redirect every request without it to HTTPS.
+            // Django and Rails can redirect to HTTPS unless a request has `X-Forwarded-Proto`, so the job's error suggests that header.
             let header = ", or if that port has no TLS, add X-Forwarded-Proto=https to endpoint.headers"
             return "\(summary): \(change)\(response.redirectsToHTTPS(request) ? header : "")"
         }
@@ -125,8 +125,8 @@ struct JobHandler: Sendable {
 
     /// Reads the body of a `2xx` response, and stores the timers that it sets.
     ///
-    /// With `endpoint.strict`, an unexpected body fails the job. Without that setting, only an invalid body with a JSON
-    /// `Content-Type` does, because existing handlers respond with text or HTML.
+    /// A body that claims to be JSON, but is invalid, always fails the job. Any other unexpected body, such as HTML, fails it only
+    /// with `endpoint.strict`, so that handlers that were written before that setting keep working.
     private func finish(
         _ context: ExternalContext,
         with response: HTTPClient.Response,
@@ -160,8 +160,8 @@ struct JobHandler: Sendable {
 
     /// The error begins with the fault, because `orderctl dead-letters list` shows only the beginning.
     ///
-    /// Some handlers store each response, and return it again for a repeated job. An operator might delete the invalid one, and the
-    /// replay would then do the job's work twice. So the error warns against that.
+    /// The rest is advice for a handler that recognizes a repeated job by finding its stored response. If an operator deleted
+    /// that response to repair it, the handler would treat the replayed job as new, and do its work twice.
     private func invalidResponse(_ fault: String) -> HandlerResult {
         .deadLetter(
             "\(fault). The job may have run, but no timer was changed. If the handler stores its responses, correct the "

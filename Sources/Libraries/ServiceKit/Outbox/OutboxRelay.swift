@@ -8,13 +8,16 @@ internal import Synchronization
 
 /// Publishes the events that wait in an ``Outbox``, oldest first, and deletes each from it after the broker's confirm.
 ///
-/// Several instances of a program can share an outbox, so each publishes only the events of which it is the `owner`.
+/// Several instances of a program can share an outbox. Each row names one instance in its column `owner`, and only that instance
+/// publishes it. ``Outbox`` assigns the rows of a stopped instance to a running one.
+///
 /// An event that exceeds the broker's `max_message_size` stays in the outbox, and later events pass it.
 final class OutboxRelay: Sendable {
     typealias Failure = Outbox.Failure
 
     private static let batchSize = 1_024
-    /// A batch also ends when its bodies reach this size, because a single order can have 1 MiB.
+    /// Limits the total size of the events that are published together. A limit on their number is not enough, because a single
+    /// order can have 1 MiB.
     private static let batchBytes = 4 << 20
     private static let backoff = Backoff(base: .milliseconds(100), limit: .seconds(5))
 
@@ -130,7 +133,7 @@ final class OutboxRelay: Sendable {
                 }
                 try await storeSizes(of: zip(batch, outcomes).filter { $0.1.exceedsSizeLimit }.map { $0.0 })
             } catch {
-                // `confirmed` keeps its ids, so the next round tries again to delete those events from the outbox.
+                // The database has failed. `confirmed` is unchanged, so the next pass of this loop deletes those events from the outbox.
                 failure = .database("\(error)")
                 onDatabaseError(error as? DatabaseError)
             }
@@ -187,8 +190,8 @@ final class OutboxRelay: Sendable {
         return batch
     }
 
-    /// Stores the true sizes of events that are too large for the broker, so that later batches leave them out. Only the rows
-    /// that an older version of this program has added need that, because they have the size 0.
+    /// Writes `body_size` for events that have turned out to be too large for the broker, so that `nextBatch` skips them from now on.
+    /// That column is 0 in rows from an older version of this program.
     private func storeSizes(of events: [StoredEvent]) async throws {
         guard !events.isEmpty else { return }
         try await database.write(lock: .none) { tx in

@@ -24,7 +24,8 @@ package struct ServiceTopology: Hashable, Sendable {
 
     /// The delivery limit of retry and dead-letter queues.
     ///
-    /// By default, RabbitMQ 4 drops a message that was requeued 20 times, and listing the dead letters requeues each of them.
+    /// It is very high, because `orderctl` can list a queue only by receiving its messages and requeuing them. With the default
+    /// limit, RabbitMQ 4 would drop them after 20 listings.
     /// RabbitMQ 3.10 has no value for "unlimited".
     package static let unlimitedDeliveries: FieldValue = 2_000_000_000
 
@@ -76,7 +77,7 @@ package struct ServiceTopology: Hashable, Sendable {
                 + delays.map {
                     Binding(exchange: failures, queue: retryQueue($0), routingKey: Self.retryKey($0))
                 }
-                // Last, because events can arrive as soon as it exists.
+                // The binding to the fanout exchange is declared last, because events arrive as soon as that binding exists.
                 + [Binding(exchange: exchange, queue: queue)]
         )
     }

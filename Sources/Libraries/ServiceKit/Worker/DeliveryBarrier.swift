@@ -5,11 +5,11 @@ import Synchronization
 /// cancellations that were ahead of it in the queue, because they may return the item that the order needs.
 ///
 /// Here, the cancellations are the *blockers*, and the orders are the *waiters*. The tasks that handle deliveries can overtake each
-/// other, so the connection's thread notes each blocker as it arrives. Waiters cannot occupy all tasks while their blocker
-/// lacks one, because tasks take deliveries in the order of the queue.
+/// other, so the connection's thread notes each blocker as it arrives. A deadlock would need all tasks to hold waiters, so that
+/// none is left for their blocker. That cannot happen, because the blocker came earlier, and so got its task first.
 ///
-/// The waiters form one line, so that buyers are served in turn. A waiter wakes the next one before its own handler runs. That lets
-/// inventory store their orders in one commit, instead of one commit each. See `DeliveryBarrierTests` and `CanceledItemTests`.
+/// The waiters form one line, so that buyers are served in turn. A waiter wakes the next one before its own handler runs, so
+/// their handlers run at about the same time, and can share one transaction. See `DeliveryBarrierTests` and `CanceledItemTests`.
 package final class DeliveryBarrier: Sendable {
     private struct Blocker {
         let tag: DeliveryTag

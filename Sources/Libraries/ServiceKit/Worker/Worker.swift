@@ -34,7 +34,7 @@ package struct Worker: Service {
     let logger: Logger
 
     func process(_ delivery: Delivery) async {
-        // `take` also removes the delivery from the list of waiting ones, so it comes before the decoding, which can fail.
+        // `take` deletes the entry of this delivery. It comes before the decoding, so that a decoding error leaves no entry behind.
         let isOverdue = prefetchDeadlines?.take(delivery.tag) == true
         inProgress.begin(delivery)
         defer {
@@ -83,7 +83,8 @@ package struct Worker: Service {
             }
         }
         guard event.isTimer || settings.filter?.accepts(event) ?? true else { return .skip }
-        // An event whose handler has hung before runs alone. If it hung in a shared commit, it would block the other events.
+        // An event whose handler has hung before runs alone. Handlers normally share a database transaction, so a second hang
+        // would block the other events in that transaction.
         if PoisonMessages.hasOnlyHung(delivery) { return .runAlone }
         return PoisonMessages.isSuspect(delivery) ? .runAsPossiblePoisonMessage : .run
     }
@@ -97,7 +98,8 @@ package struct Worker: Service {
         }
         let start = ContinuousClock.now
         do throws(UndecodableEvent) {
-            // Workers report each result to the order service. Its consumer of those results has no `reporter`, and is not traced.
+            // Tracing is off for the one `Worker` without a `reporter`: the one in the order service, which consumes the other
+            // services' results.
             let report: HandlerReport = try await handler.call(event, from: service.queue, isTraced: reporter != nil)
             metrics.recordDuration(start.duration(to: .now))
             CrashPoint.reached(.outcomeDecided)
@@ -230,8 +232,8 @@ package struct Worker: Service {
 
     /// Publishes a copy of the message, acks the original after the broker's confirm, and then calls `onSuccess`.
     ///
-    /// If a full queue refuses the copy, the worker keeps the message, and later handles it again. `onSuccess` is called
-    /// then, too, because the attempt must still be logged and reported.
+    /// If a full queue refuses the copy, the worker keeps the message in memory, as a substitute for the copy. It then calls
+    /// `onSuccess` at once, so that the attempt is logged and reported as usual.
     func replace(
         _ delivery: Delivery,
         _ event: EventEnvelope?,
@@ -239,7 +241,7 @@ package struct Worker: Service {
         dueIn delay: Duration? = nil,
         onSuccess: () async -> Void = {}
     ) async {
-        // Other events stop waiting for this one now, because a full queue can delay the copy for a long time.
+        // Events that wait for this one at the `DeliveryBarrier` may continue, because a full queue can delay the copy for long.
         definition.barrier?.release(delivery.tag)
         switch await copies.replace(delivery, with: copy, dueIn: delay) {
         case .replaced, .kept: await onSuccess()
