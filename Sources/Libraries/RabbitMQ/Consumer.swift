@@ -28,8 +28,8 @@ public final class Consumer: Service {
     }
 
     /// - Parameters:
-    ///   - checkInterval: How often the topology is checked. The default is short, because an event that is published while a
-    ///     binding is missing never reaches this queue. A check costs the broker less than a few messages.
+    ///   - checkInterval: An event that is published while a binding is missing never reaches this queue, so the check is
+    ///     frequent. It costs the broker less than a few messages.
     ///   - onArrival: Runs on the connection's thread, before ``next()`` can return the delivery. It must not block.
     package init(
         settings: BrokerSettings,
@@ -58,7 +58,7 @@ public final class Consumer: Service {
     /// The state of the connection.
     public var status: ConnectionStatus { connection.status }
 
-    /// Whether this consumer does not consume, because its ``SharedValue`` differs from that of the other consumers.
+    /// Whether it never consumes, because the other consumers have another ``SharedValue``.
     package var hasConflict: Bool { connection.hasConflict }
 
     /// The deliveries that ``next()`` has not returned yet.
@@ -94,7 +94,7 @@ public final class Consumer: Service {
 
     /// Settles a delivery, which must happen exactly once; acknowledgements are collected for up to 5 ms.
     public func settle(_ tag: DeliveryTag, _ settlement: Settlement) {
-        // A settlement is queued even if the command queue is full, because the prefetch already limits the settlements.
+        // The prefetch limits the number of settlements.
         _ = connection.commands.offer(
             .channel(.settle(tag, settlement)),
             isUrgent: true,

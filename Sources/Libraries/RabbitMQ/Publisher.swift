@@ -3,7 +3,7 @@ public import ServiceLifecycle
 
 /// The result of one publish.
 public enum PublishOutcome: Hashable, Sendable, CustomStringConvertible {
-    /// All queues that received the message have stored it. Durable and quorum queues have written it to disk.
+    /// All queues that received the message have stored it; durable and quorum queues on disk.
     case confirmed
     /// The message reached no queue and was not stored. The text is the broker's reason.
     case unroutable(String)
@@ -56,7 +56,7 @@ public final class Publisher: Service {
     /// The state of the connection.
     public var status: ConnectionStatus { connection.status }
 
-    /// Why the last connection has ended; nil once the next one is open. It is set before that connection's publishes return.
+    /// Why the last connection has ended, until the next one is open. It is set before the outcomes of its messages.
     package var closeReason: RabbitMQError? { connection.closeReason }
 
     /// The broker's `max_message_size`, if it has recently refused a larger message.
