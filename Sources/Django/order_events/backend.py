@@ -85,7 +85,8 @@ class Backend(BaseTaskBackend):
         for kind, path in self.handlers.items():
             try:
                 task = import_task(path)
-                inspect.signature(task.func).bind(*(["context", "event"] if task.takes_context else ["event"]))
+                arguments = ["context", "event"] if task.takes_context else ["event"]
+                inspect.signature(task.func, follow_wrapped=False).bind(*arguments)
             except Exception as error:
                 text = f"HANDLERS maps {kind} to {path}, which must be a task that takes the event: {error}"
                 yield checks.Error(text, obj=name, id="order_events.E002")

@@ -36,14 +36,10 @@ class PostError(Exception):
 
 def post_after_commit(row: Row) -> None:
     """Makes one short attempt, and never raises, because the caller's transaction has committed."""
-    start = time.monotonic()
-    if start < paused_until.get(row.backend, 0):
+    if time.monotonic() < paused_until.get(row.backend, 0):
         return
     try:
         post(row, timeout=1)
-        # A page with many tasks must not wait for many slow responses.
-        if time.monotonic() > start + 0.5:
-            paused_until[row.backend] = time.monotonic() + 5
     except Exception as error:
         if not (isinstance(error, PostError) and error.status == 422):
             paused_until[row.backend] = time.monotonic() + 5

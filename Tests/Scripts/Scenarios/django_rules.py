@@ -73,6 +73,16 @@ async def hidden_coroutine():
     return "awaited"
 
 
+def with_client(function):
+    return functools.wraps(function)(lambda event: function(event, "client"))
+
+
+@task
+@with_client
+def decorated_handler(event, client):
+    pass
+
+
 def generator():
     yield
 
@@ -93,9 +103,6 @@ class OrderService(BaseHTTPRequestHandler):
         event = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
         posts.append(event | {"headers": self.headers, "path": self.path})
         status = responses.pop(0) if responses else 201
-        if status == "late":
-            time.sleep(0.7)
-            status = 201
         for byte in b"" if status else b"HTTP/1.1 201":
             self.wfile.write(bytes([byte]))
             time.sleep(0.8)
@@ -221,13 +228,6 @@ class Enqueue(Case):
         with mock.patch("time.monotonic", return_value=time.monotonic() + 10):
             planned.enqueue()
         self.assertEqual(len(posts), 1)
-
-    def test_a_page_waits_for_only_one_slow_response(self):
-        responses.append("late")
-        ids = [planned.enqueue().id for _ in range(3)]
-        self.assertEqual(self.posted(), ids[:1])
-        self.resend()
-        self.assertLessEqual(set(ids[1:]), set(self.posted()))
 
     def test_a_generator_is_refused_because_a_call_would_not_run_it(self):
         self.assertRaises(InvalidTask, task, generator)
@@ -463,7 +463,8 @@ class Operate(Case):
             return [message.id.removeprefix("order_events.") for message in checks.run_checks()]
 
         no_parameter = "__main__.hidden_coroutine"
-        self.assertEqual(found(), [])
+        with configured(HANDLERS={"a": "__main__.planned", "b": "__main__.decorated_handler"}):
+            self.assertEqual(found(), [])
         for secret in [None, "", "whsec_"]:
             with configured(SECRET=secret):
                 self.assertEqual(found(), ["E001"])
