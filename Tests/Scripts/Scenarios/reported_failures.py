@@ -58,7 +58,7 @@ class Commands(JobsTest):
             ending = self.log().partition("Everything is ready")[2]
             self.assertRegex(ending, "Warning: .*mail-worker.yaml.* tab")
             self.assertNotIn("shop-worker.yaml", ending)
-            self.assertRegex(ending, "webhooks-worker cannot start: .*webhooks-worker.yaml.* tab")
+            self.assertRegex(ending, "webhooks-worker are not read: .*webhooks-worker.yaml.* tab")
 
     def test_submit_says_that_it_has_dropped_the_zeros_of_a_sku(self):
         submit = ["submit", "--user=1", "--quantity=2", "--price=1.50"]
@@ -76,7 +76,9 @@ class Commands(JobsTest):
             subprocess.run(advice, env=environment, timeout=TIMEOUT, check=True, capture_output=True)
             for sku in ["1234", "01234"]:
                 eventually(f"the stock of {sku}", lambda sku=sku: self.system.report("stock", sku)[0]["stock"], 8)
-            self.assertEqual(len(self.system.report("orders", "--email=o'hara@example.com")), 2)
+            again = self.command(*submit, "--product=01234", "--email=o'hara@example.com").stderr.splitlines()[-1]
+            subprocess.run(["sh", "-c", again], env=environment, timeout=TIMEOUT, check=True, capture_output=True)
+            self.assertEqual(len(self.system.report("orders", "--email=o'hara@example.com")), 4)
 
 
 class Dashboard(JobsTest):

@@ -36,8 +36,9 @@ package struct HTTPServices: Sendable {
             if built.contains(name) {
                 // A worker reports its unreadable settings file when it starts. `webhooks-worker` cannot, because `orderctl up` starts it
                 // only after reading an endpoint from that file.
-                if name == ProgramFolder.webhooks, match.2 == "yaml", let problem = reader.fileProblem {
-                    warnings.append("webhooks-worker cannot start: \(problem)")
+                let problem: String? = match.2 == "yaml" ? reader.fileProblem : "\(file) must end in .yaml."
+                if name == ProgramFolder.webhooks, let problem {
+                    warnings.append("the settings of webhooks-worker are not read: \(problem)")
                 }
                 continue
             }

@@ -106,6 +106,8 @@ struct SubmitCommand: AsyncParsableCommand {
     private func warnOfChangedSKU() {
         guard let product, let user, let quantity, let price, product.text != String(product.number) else { return }
         let basket = JSONWriter.object { writer in
+            // Without a reference, `submit --file` would take a later, equal basket for a repeat.
+            writer.member("reference", "submit-\(Timestamp.now.milliseconds)")
             writer.member("customer_id", String(user))
             writer.member("email", email)
             writer.member("phone", phone)
