@@ -35,8 +35,7 @@ package struct Scaling {
         }
         if requests.contains(where: { $0.service == ProgramFolder.webhooks && $0.count > 0 }), !before.hasEndpoint {
             throw CommandError.settings(
-                "webhooks-worker needs endpoint.url. Set it in webhooks-worker.yaml, or restart `up` with ENDPOINT_URL. "
-                    + "If it is set, `webhooks-worker --check-settings` shows why that file cannot be read."
+                "webhooks-worker needs endpoint.url. Set it in webhooks-worker.yaml, or restart `up` with ENDPOINT_URL."
             )
         }
         // These workers need not be ready, so that scaling down works during an outage.

@@ -168,6 +168,9 @@ class Warnings(JobsTest):
             self.system.orderctl("jobs", "cancel", "invoice", "--id", job)
             eventually("doctor's warning ends", states, ["ok"])
             eventually("the dashboard's warning ends", lambda: HEALTHY in self.dashboard())
+            short = self.job(status=500)
+            eventually("a shorter wait", lambda: self.state(short), "retrying")
+            self.assertEqual(states(), ["ok"])
 
 
 if __name__ == "__main__":

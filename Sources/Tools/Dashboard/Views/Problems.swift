@@ -72,7 +72,7 @@ struct Problems {
             problems.append(Problem("\(lost.detail). `\(doctor)` prints the repair.", isError: false))
         }
         let warnings: [Finding] = state.unhandledTypes + [Finding.overdueEvents(in: state.orders)].compactMap(\.self)
-        problems += warnings.map { Problem("\($0.check): \($0.detail)", isError: false) }
+        problems += warnings.map { Problem("\($0.check): \($0.detail). Run: \(doctor)", isError: false) }
         for difference in state.settingDifferences {
             problems.append(Problem("\(difference.service): \(difference.text)", isError: false))
         }

@@ -62,14 +62,16 @@ package struct DeadLetterFilter: Hashable, Sendable {
             + "do not delete it"
     )
 
-    /// The error as it is, in its old wording, and in its new one.
+    /// The error as it is, and in the wordings of other releases.
     private static func wordings(of error: String?) -> [String] {
         guard let error else { return [] }
-        var old = synonyms.reduce(error) { $0.replacing($1.new, with: $1.old) }
+        // Release 1.12.0 has added the cause of an invalid `after` or `at`.
+        let withoutCause = error.replacing(/(P3DT12H|09:00:00Z); [^.]*/) { $0.1 }
+        var old = synonyms.reduce(withoutCause) { $0.replacing($1.new, with: $1.old) }
         var new = synonyms.reduce(error) { $0.replacing($1.old, with: $1.new) }
         let (prefix, suffix) = invalidResponse
         if error.hasSuffix(suffix) { old = prefix + old.dropLast(suffix.count) }
         if error.hasPrefix(prefix) { new = new.dropFirst(prefix.count) + suffix }
-        return [error, old, new]
+        return [error, withoutCause, old, new]
     }
 }

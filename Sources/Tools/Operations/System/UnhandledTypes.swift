@@ -48,10 +48,10 @@ package struct UnhandledTypes: Sendable {
             return .warning(
                 "event.types",
                 "\(fact). It was removed from \(service), so jobs of this type may not have run. "
-                    + "`orderctl doctor` prints the command that runs them; copy it now, because this warning ends when "
-                    + "the type is back, or after a day. If all its jobs had run, ignore this",
+                    + "If all its jobs had run, ignore this warning, which ends after a day",
                 "orderctl events replay --to \(service.shellQuoted) --type \(type.shellQuoted) --since \(start.text) "
-                    + "--dry-run  # after the type is back in endpoint.events; without --dry-run, it runs those jobs"
+                    + "--dry-run  # copy this now, and run it after the type is back in endpoint.events; without --dry-run, "
+                    + "it runs those jobs"
             )
         }
         guard let intended = intendedEventType(for: type, among: handled.sorted()), handled.contains(intended) else {
