@@ -98,7 +98,7 @@ class Messages(JobsTest):
         def verdicts():
             return [each["state"] for each in self.findings("retries")]
 
-        with self.handler("uvicorn"), self.up("--workers", "invoice=2", delays="1h"):
+        with self.handler("uvicorn"), self.up("--workers", "invoice=2", delays="59m"):
             for count, verdict in [(4, "ok"), (1, "warning")]:
                 for job in [self.job(status=500) for _ in range(count)]:
                     eventually("it fails", lambda job=job: self.state(job), "retrying")
@@ -110,6 +110,7 @@ class Messages(JobsTest):
     def queue_old_events(self, kind, count, data):
         """They are ten minutes old, which is a backlog."""
         headers = {"cloudEvents_time": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() - 600))}
+        headers["cloudEvents_source"] = "/order-service"
         for _ in range(count):
             properties = {"message_id": str(uuid.uuid4()), "type": kind, "headers": headers}
             message = {"properties": properties, "routing_key": "invoice", "payload_encoding": "string"}
