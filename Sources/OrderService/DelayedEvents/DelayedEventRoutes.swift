@@ -77,10 +77,10 @@ struct DelayedEventRoutes: Sendable {
         if service == OrderEvents.orderService {
             let handled: [String] = records.values.flatMap(\.types)
             if handled.isEmpty { return "true" }
-            return handled.contains(EventHandler.anyType) ? nil : "NOT (type \(in: handled))"
+            return handled.contains(EventEnvelope.anyType) ? nil : "NOT (type \(in: handled))"
         }
         let handled: [String] = (records[service]?.types ?? []).filter(ServiceRecord.isAnnounceable)
-        if handled.contains(EventHandler.anyType) { return "true" }
+        if handled.contains(EventEnvelope.anyType) { return "true" }
         return handled.isEmpty ? nil : "type \(in: handled)"
     }
 }

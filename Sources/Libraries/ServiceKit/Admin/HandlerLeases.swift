@@ -85,7 +85,7 @@ final class HandlerLeases: Service {
             last = (start, read)
             return read
         }
-        return await read.value.map { $0.contains(type) || $0.contains(EventHandler.anyType) }
+        return await read.value.map { $0.contains(type) || $0.contains(EventEnvelope.anyType) }
     }
 
     /// Renews the leases. A failed step is repeated in the next round, and the health check reports an unavailable database.

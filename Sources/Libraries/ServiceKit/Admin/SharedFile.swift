@@ -42,9 +42,9 @@ package struct SharedFile: Service {
         let own: Set<String> = Set(types[first] ?? [])
         let other: Set<String> = Set(types[second] ?? [])
         let common: Set<String> =
-            (other.contains(EventHandler.anyType) ? own : own.intersection(other))
-            .union(own.contains(EventHandler.anyType) ? other : [])
-        return common.min().map { $0 == EventHandler.anyType ? "all events" : $0 }
+            (other.contains(EventEnvelope.anyType) ? own : own.intersection(other))
+            .union(own.contains(EventEnvelope.anyType) ? other : [])
+        return common.min().map { $0 == EventEnvelope.anyType ? "all events" : $0 }
     }
 
     /// Throws if a service is about to join a file in which it would conflict with a running one. It changes nothing.

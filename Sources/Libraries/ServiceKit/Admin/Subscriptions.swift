@@ -23,7 +23,7 @@ package struct Subscriptions: Sendable {
         self.isJobsMode = isJobsMode
         awaited = self.handled.filter { type in
             let isOwn = isJobsMode ? type == EndpointMode.timerType(of: service) : type.hasPrefix("\(service).")
-            return !OrderEvents.builtInTypes.contains(type) && type != EventHandler.anyType && !optional.contains(type)
+            return !OrderEvents.builtInTypes.contains(type) && type != EventEnvelope.anyType && !optional.contains(type)
                 && (!isOwn || type == Order.Reserved.eventType)
         }
     }

@@ -10,6 +10,9 @@ public import RabbitMQ
 ///
 /// For a message in structured mode, the envelope has the properties and the body of the same event in binary mode.
 public struct EventEnvelope: Hashable, Sendable {
+    /// Stands for all types. A handler with this type receives the events that have no other handler.
+    package static let anyType: String = "*"
+
     /// The same on every delivery, retry and replay of the event.
     public let id: String
     /// For example `order.created`.

@@ -3,9 +3,6 @@ package import OrderEvents
 
 /// Decodes events of one type and passes them to a function.
 package struct EventHandler: Sendable {
-    /// The type of the handler that receives all events without another handler.
-    package static let anyType: String = "*"
-
     var eventType: String
     /// Nil unless it is an external handler with receipts.
     var server: ExternalServer?
@@ -43,7 +40,7 @@ package struct EventHandler: Sendable {
     }
 
     func copies(for types: [String]?) -> [EventHandler] {
-        Set(types ?? [Self.anyType]).sorted()
+        Set(types ?? [EventEnvelope.anyType]).sorted()
             .map { type in
                 var handler = self
                 handler.eventType = type
@@ -84,7 +81,7 @@ package struct EventHandler: Sendable {
 
 /// Stands for an event whose handler reads the envelope itself.
 struct UntypedEvent: EventPayload {
-    static let eventType: String = EventHandler.anyType
+    static let eventType: String = EventEnvelope.anyType
     static let eventVersion: Int = .max
 
     init(json body: [UInt8], version: Int) {}

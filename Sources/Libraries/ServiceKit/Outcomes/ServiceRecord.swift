@@ -23,7 +23,7 @@ package struct ServiceRecord: Hashable, Sendable, JSONWritable {
             && ![Order.Reserved.eventType, OutcomeBatch.eventType].contains(type)
     }
 
-    package func handles(_ type: String) -> Bool { types.contains(type) || types.contains(EventHandler.anyType) }
+    package func handles(_ type: String) -> Bool { types.contains(type) || types.contains(EventEnvelope.anyType) }
 
     package func writeJSON(to writer: inout JSONWriter) {
         writer.object { json in

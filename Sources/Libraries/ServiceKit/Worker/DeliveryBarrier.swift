@@ -85,7 +85,7 @@ package final class DeliveryBarrier: Sendable {
             let waitersAhead = state.line.count { $0.tag.precedes(tag) }
             guard blockersAhead + waitersAhead > 0 else { return nil }
             for index in 0..<blockersAhead where state.blockers[index].timer == nil {
-                // The task is unstructured, because all waiters behind this blocker share its timer.
+                // Unstructured because all waiters behind this blocker share its timer.
                 state.blockers[index].timer = Task { [blocking = state.blockers[index].tag] in
                     try? await Task.sleep(for: Self.timeout)
                     release(blocking)

@@ -80,7 +80,7 @@ package final class OfflineWorker: Sendable {
         )
         let event = try EventEnvelope(delivery)
         let handler =
-            handlers.first { $0.eventType == event.type } ?? handlers.first { $0.eventType == EventHandler.anyType }
+            handlers.first { $0.eventType == event.type } ?? handlers.first { $0.eventType == EventEnvelope.anyType }
         guard let handler else {
             throw UndecodableEvent("the worker has no handler for \(event.type)")
         }

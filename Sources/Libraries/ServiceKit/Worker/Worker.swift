@@ -93,7 +93,7 @@ package struct Worker: Service {
         defer { definition.barrier?.release(delivery.tag) }
         guard !consumer.isStale(delivery.tag) else { return .stale }
         CrashPoint.reached(.deliveryReceived)
-        guard let handler = definition.handlers[event.type] ?? definition.handlers[EventHandler.anyType] else {
+        guard let handler = definition.handlers[event.type] ?? definition.handlers[EventEnvelope.anyType] else {
             return await resultWithoutHandler(event)
         }
         let start = ContinuousClock.now

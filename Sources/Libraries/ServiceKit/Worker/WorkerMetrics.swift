@@ -97,7 +97,7 @@ final class WorkerMetrics: Sendable {
     /// True if the type is unknown, because it is in the body.
     private func hasHandler(for properties: MessageProperties) -> Bool {
         guard let type = properties.attribute(.type) ?? properties.type else { return true }
-        return handledTypes.contains(type) || handledTypes.contains(EventHandler.anyType)
+        return handledTypes.contains(type) || handledTypes.contains(EventEnvelope.anyType)
     }
 
     func end(_ delivery: Delivery) {

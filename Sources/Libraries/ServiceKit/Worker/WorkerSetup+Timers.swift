@@ -71,5 +71,5 @@ extension WorkerSetup {
 
 /// The body of a periodic HTTP job, whose type is a setting.
 private struct EmptyEvent: EventPayload, Codable {
-    static let eventType: String = EventHandler.anyType
+    static let eventType: String = EventEnvelope.anyType
 }

@@ -380,7 +380,7 @@ public final class WorkerSetup {
         for type in handlers.map(\.eventType) where !types.insert(type).inserted {
             throw StartError(.failure, "two handlers are registered for \(type); combine them into one")
         }
-        for timer in repeatingTimers where types.isDisjoint(with: [timer.type, EventHandler.anyType]) {
+        for timer in repeatingTimers where types.isDisjoint(with: [timer.type, EventEnvelope.anyType]) {
             throw StartError(.failure, "the repeating timer \(timer.type) has no handler")
         }
     }

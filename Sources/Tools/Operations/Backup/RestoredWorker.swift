@@ -48,7 +48,7 @@ struct RestoredWorker: Sendable {
             ? [] : tx.query(sql: "SELECT type, since_ms FROM event_subscriptions")
         guard !rows.isEmpty else {
             let created = try tx.timeOfMigration("event-receipts-1")
-            return HandledTypes([EventHandler.anyType], since: created ?? HandledTypes.beginning)
+            return HandledTypes([EventEnvelope.anyType], since: created ?? HandledTypes.beginning)
         }
         return HandledTypes(
             since: try rows.reduce(into: [:]) { $0[try $1.text("type")] = try $1.value("since_ms", as: Timestamp.self) }

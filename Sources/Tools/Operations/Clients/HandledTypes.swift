@@ -8,7 +8,7 @@ struct HandledTypes: Sendable {
     var since: [String: Timestamp]
 
     /// Nil if the service ignores the type.
-    func start(of type: String) -> Timestamp? { since[type] ?? since[EventHandler.anyType] }
+    func start(of type: String) -> Timestamp? { since[type] ?? since[EventEnvelope.anyType] }
 
     /// Whether the service handled this type at this time.
     func includes(_ type: String, at time: Timestamp) -> Bool { start(of: type).map { $0 <= time } ?? false }

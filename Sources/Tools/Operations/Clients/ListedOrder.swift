@@ -66,7 +66,7 @@ package struct ListedOrder: Sendable {
         }
         let reported = Set(reports.map(\.eventId))
         for arrival in journey.arrivals where !reported.contains(arrival.eventId) {
-            guard let type = arrival.eventType, let types, types.contains(type) || types.contains(EventHandler.anyType)
+            guard let type = arrival.eventType, let types, types.contains(type) || types.contains(EventEnvelope.anyType)
             else { continue }
             events.append(UnreportedEvent(type: type, time: arrival.at, isPosted: true))
         }
@@ -78,7 +78,7 @@ package struct ListedOrder: Sendable {
         guard let types else { return [Order.Created.eventType] }
         let latest: String = status == .rejected ? Order.Rejected.eventType : "order.\(status.rawValue)"
         let own: [String] = [Order.Created.eventType] + ([.accepted, .unknown].contains(status) ? [] : [latest])
-        return types.contains(EventHandler.anyType) ? own : own.filter(types.contains)
+        return types.contains(EventEnvelope.anyType) ? own : own.filter(types.contains)
     }
 
     /// An amount with the decimals of the order's currency.

@@ -56,7 +56,7 @@ struct CancellationPlan {
                 "These jobs cannot be canceled: \(service) handles \(type) with onExternalWithoutReceipt, so it may not read receipts."
             )
         }
-        guard isTimer || stored.handledTypes.map({ $0.contains(type) || $0.contains(EventHandler.anyType) }) ?? true
+        guard isTimer || stored.handledTypes.map({ $0.contains(type) || $0.contains(EventEnvelope.anyType) }) ?? true
         else {
             throw .negativeResult(
                 "\(service) does not handle \(type); see `\(Installation.current.orderctl) services`."

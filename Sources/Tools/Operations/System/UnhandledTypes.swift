@@ -27,14 +27,14 @@ package struct UnhandledTypes: Sendable {
         var posted: [String] = []
         // An HTTP service's type is still accepted for some minutes after it was removed.
         for type in Set(listed + known.records.values.flatMap(\.announcedTypes.keys)).sorted()
-        where !handled.contains(type) && !handled.contains(EventHandler.anyType) {
+        where !handled.contains(type) && !handled.contains(EventEnvelope.anyType) {
             if await wasPosted(type) { posted.append(type) }
         }
         let waiting = try? await client.delayedEvents(of: OrderEvents.orderService, limit: 100)
         let delayed = Set((waiting ?? []).map(\.type))
         guard !posted.isEmpty || !delayed.isEmpty, await hasRecordOfEachSubscriber(known) else { return [] }
         handled.formUnion(await typesOfRunningWorkers(known))
-        guard !handled.contains(EventHandler.anyType) else { return [] }
+        guard !handled.contains(EventEnvelope.anyType) else { return [] }
         return posted.filter { !handled.contains($0) }.map { Self.finding(aboutPosted: $0, handled: handled, known) }
             + delayed.subtracting(handled).sorted().map(Self.warning(aboutDelayed:))
     }
