@@ -3,7 +3,8 @@
 const waiting = new Map();
 
 function changedFields(region) {
-  return [...region.querySelectorAll("input, textarea")].filter((field) => field.value !== field.defaultValue);
+  return [...region.querySelectorAll("input, textarea")]
+    .filter((field) => field.value !== field.defaultValue || field.checked !== field.defaultChecked);
 }
 
 /** A reader uses a region if it has the focus, a selection, an open detail or a changed field. */
@@ -19,9 +20,9 @@ function replace(id, html) {
   waiting.delete(id);
   const typed = changedFields(region);
   region.innerHTML = html;
-  for (const { name, value } of typed) {
+  for (const { name, value, checked } of typed) {
     const field = region.querySelector(`[name="${name}"]:not([type=hidden])`);
-    if (field) field.value = value;
+    if (field) Object.assign(field, { value, checked });
   }
   if (id === "latest") animateOrder();
 }

@@ -92,6 +92,9 @@ struct OrderPageTests {
             #expect(try await system.count("notification_resends", of: "notification") == 1)
 
             _ = try await browser.script(String?.self, "document.querySelector('[name=silent]').click()")
+            // The page then reconnects, and receives all regions again. That must not clear the box.
+            _ = try await browser.script(Bool.self, "return document.dispatchEvent(new Event('visibilitychange'))")
+            try await browser.click("Show new data")
             try await browser.click("Cancel the order")
             try await browser.shows("No message: the cancellation has notify: false")
             try await browser.open(address("orders/\(order)", true))
