@@ -60,6 +60,14 @@ class Commands(JobsTest):
             self.assertNotIn("shop-worker.yaml", ending)
             self.assertRegex(ending, "webhooks-worker are not read: .*webhooks-worker.yaml.* tab")
 
+    def test_up_says_only_of_a_misnamed_webhooks_file_that_it_is_not_read(self):
+        (self.folder / "webhooks-worker.yml").write_text("endpoint:\n  url: http://127.0.0.1:1/\n")
+        (self.folder / "webhooks-worker.yaml").write_text("endpoint:\n  timeout: 5s\n")
+        with self.up():
+            ending = self.log().partition("Everything is ready")[2]
+            self.assertIn("webhooks-worker.yml is not read: its name must end in .yaml", ending)
+            self.assertNotIn("webhooks-worker are not read", ending)
+
     def test_submit_says_that_it_has_dropped_the_zeros_of_a_sku(self):
         submit = ["submit", "--user=1", "--quantity=2", "--price=1.50"]
         with self.up():

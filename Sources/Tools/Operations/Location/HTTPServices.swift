@@ -36,8 +36,10 @@ package struct HTTPServices: Sendable {
             if built.contains(name) {
                 // A worker reports its unreadable settings file when it starts. `webhooks-worker` cannot, because `orderctl up` starts it
                 // only after reading an endpoint from that file.
-                let problem: String? = match.2 == "yaml" ? reader.fileProblem : "\(file) must end in .yaml."
-                if name == ProgramFolder.webhooks, let problem {
+                guard name == ProgramFolder.webhooks else { continue }
+                if match.2 != "yaml" {
+                    warnings.append("\(configuration.appending(file)) is not read: its name must end in .yaml.")
+                } else if let problem = reader.fileProblem {
                     warnings.append("the settings of webhooks-worker are not read: \(problem)")
                 }
                 continue
