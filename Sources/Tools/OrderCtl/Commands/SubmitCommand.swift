@@ -120,7 +120,8 @@ struct SubmitCommand: AsyncParsableCommand {
         Console.error(
             """
             Warning: --product is a number, so \(product.text) means the SKU \(product.number). If you meant the SKU \
-            \(product.text), undo this with `\(orderctl) cancel <order>`, and submit a basket:
+            \(product.text), undo this with `\(orderctl) cancel <order>`, and submit a basket. \
+            The customer will see its reference:
               printf '%s\\n' \(String(decoding: basket, as: UTF8.self).shellQuoted) | \(orderctl) submit --file -
             """
         )
