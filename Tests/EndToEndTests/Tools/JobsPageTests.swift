@@ -178,6 +178,8 @@ struct JobsPageTests {
             let order = try await system.place(body).accepted()
             let link = "https://shop.example/" + String(repeating: "abcdefghij", count: 18)
             let ofOrder = try await office.post("fail", subject: order, #","name":"\#(link)""#)
+            // The list is sorted by the time of the retry. Jobs that run at the same time can fail in any order.
+            try await office.jobs("retrying", count: 1)
             let other = try await office.post("fail", subject: "WEB-7")
             try await office.jobs("retrying", count: 2)
             try await Browser.run { browser in
