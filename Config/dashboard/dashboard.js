@@ -20,9 +20,10 @@ function replace(id, html) {
   waiting.delete(id);
   const typed = changedFields(region);
   region.innerHTML = html;
-  for (const { name, value, checked } of typed) {
+  for (const { name, value, checked, form } of typed) {
     const field = region.querySelector(`[name="${name}"]:not([type=hidden])`);
-    if (field) Object.assign(field, { value, checked });
+    // The new form can be for another product, which must not get the name and the stock that were entered for the old one.
+    if (field && field.form?.dataset.product === form?.dataset.product) Object.assign(field, { value, checked });
   }
   if (id === "latest") animateOrder();
 }

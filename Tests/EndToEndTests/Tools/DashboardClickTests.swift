@@ -53,6 +53,39 @@ struct DashboardClickTests {
         }
     }
 
+    @Test("new data keeps what was entered for a missing product, but not if the form is then for another one")
+    func enteredValues() async throws {
+        try await OrderSystem.run { system in
+            try await Browser.run { browser in
+                func fields(afterOrdering skus: [String], shows values: String) async throws -> [String] {
+                    for sku in skus {
+                        try await system.journey(of: system.order(sku: sku), has: "inventory", "dead-lettered")
+                    }
+                    try await eventually("the page shows \(values)") {
+                        _ = try await browser.script(String?.self, "document.querySelector('.changed')?.click()")
+                        return try await browser.text().contains(values)
+                    }
+                    let code = """
+                        return [...document.querySelectorAll(".repair label input")]
+                            .map((field) => field.type === "checkbox" ? `${field.checked}` : field.value);
+                        """
+                    return try await browser.script([String].self, code)
+                }
+                try await openGroup(of: system, in: browser)
+                try await browser.fill("name", with: "Gift Card")
+                try await browser.fill("count", with: "7")
+                try await browser.fill("rate", with: "5")
+                _ = try await browser.script(String?.self, "document.querySelector('[name=unlimited]').click()")
+
+                let same = try await fields(afterOrdering: ["4242"], shows: "2 × order.created")
+                #expect(same == ["4242", "Gift Card", "7", "true", "5"])
+                // The form is for the product that is missing most often.
+                let other = try await fields(afterOrdering: ["4343", "4343", "4343"], shows: "5 × order.created")
+                #expect(other == ["4343", "4343", "10", "false", "5"])
+            }
+        }
+    }
+
     @Test("the address is the first line, also without an order service")
     func addressFirst() async throws {
         try await Terminals.run { shop in
