@@ -23,7 +23,9 @@ function replace(id, html) {
   for (const { name, value, checked, form } of typed) {
     const field = region.querySelector(`[name="${name}"]:not([type=hidden])`);
     // The new form can be for another product, which must not get the name and the stock that were entered for the old one.
-    if (field && field.form?.dataset.product === form?.dataset.product) Object.assign(field, { value, checked });
+    // A typed SKU is the form's first field, so it is restored before the SKUs are compared.
+    const isSameProduct = field?.form?.elements.product?.value === form?.elements.product?.value;
+    if (field && (name === "product" || isSameProduct)) Object.assign(field, { value, checked });
   }
   if (id === "latest") animateOrder();
 }

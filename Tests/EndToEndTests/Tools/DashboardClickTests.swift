@@ -57,13 +57,13 @@ struct DashboardClickTests {
     func enteredValues() async throws {
         try await OrderSystem.run { system in
             try await Browser.run { browser in
-                func fields(afterOrdering skus: [String], shows values: String) async throws -> [String] {
+                func fields(afterOrdering skus: [String], shows text: String) async throws -> [String] {
                     for sku in skus {
                         try await system.journey(of: system.order(sku: sku), has: "inventory", "dead-lettered")
                     }
-                    try await eventually("the page shows \(values)") {
+                    try await eventually("the page shows \(text)") {
                         _ = try await browser.script(String?.self, "document.querySelector('.changed')?.click()")
-                        return try await browser.text().contains(values)
+                        return try await browser.text().contains(text)
                     }
                     let code = """
                         return [...document.querySelectorAll(".repair label input")]
@@ -82,6 +82,11 @@ struct DashboardClickTests {
                 // The form is for the product that is missing most often.
                 let other = try await fields(afterOrdering: ["4343", "4343", "4343"], shows: "5 × order.created")
                 #expect(other == ["4343", "4343", "10", "false", "5"])
+
+                try await browser.fill("product", with: "4444")
+                try await browser.fill("name", with: "Mug")
+                let typed = try await fields(afterOrdering: ["4242", "4242"], shows: "7 × order.created")
+                #expect(typed == ["4444", "Mug", "10", "false", "5"])
             }
         }
     }
