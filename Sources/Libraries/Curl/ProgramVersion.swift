@@ -1,6 +1,6 @@
 /// The version of all programs and libraries. It is in this library because every HTTP request contains it.
 package enum ProgramVersion {
-    package static let text: String = "1.12.0"
+    package static let text: String = "2.0.0"
 
     /// For example `webhooks-worker/1.12.0`. The name must be a token (RFC 9110, section 10.1.5).
     static let userAgent: String = {
