@@ -200,17 +200,6 @@ func tests(_ name: String, _ dependencies: [Target.Dependency]) -> Target {
     .testTarget(name: name, dependencies: dependencies + ["TestSupport"], swiftSettings: settings)
 }
 
-/// Built as in a user's package: with the public API and the default settings. It may use deprecated API.
-func readmeService(of release: String) -> Target {
-    .executableTarget(
-        name: "ReadmeService\(release)",
-        dependencies: ["OrderEvents", "ServiceKit"],
-        path: "Tests/CompatibilityTests/Releases/\(release)/ReadmeService",
-        packageAccess: false,
-        swiftSettings: [.unsafeFlags(["-suppress-warnings"])]
-    )
-}
-
 let fuzzedModules: [Target.Dependency] = [
     "NotificationWorker", "Operations", "OrderCtl", "OrderEvents", "OrderService", "RabbitMQ", "DataFiles",
     "ServiceKit", "SMTP", system,
@@ -296,9 +285,13 @@ package.targets += [
         exclude: ["Releases"],
         swiftSettings: settings
     ),
-    readmeService(of: "3c00dd2"),
-    // The later releases have the same one.
-    readmeService(of: "34981c8"),
+    // The service of the baseline release, built as in a user's package: with the public API and the default settings.
+    .executableTarget(
+        name: "ReadmeService",
+        dependencies: ["OrderEvents", "ServiceKit"],
+        path: "Tests/CompatibilityTests/Releases/5fb68383/ReadmeService",
+        packageAccess: false
+    ),
     .executableTarget(
         name: "JobWorker",
         dependencies: ["OrderEvents", "ServiceKit"],

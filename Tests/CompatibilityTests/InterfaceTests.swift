@@ -11,7 +11,7 @@ import Testing
 @testable import OrderService
 @testable import ServiceKit
 
-@Suite("What earlier releases have published")
+@Suite("What the baseline release has published")
 struct InterfaceTests {
     @Test("every command, flag and setting still exists")
     func commands() async throws {

@@ -3,9 +3,9 @@ import SystemPackage
 import TestSupport
 import Testing
 
-/// An earlier release, whose fixtures are in `Releases`.
+/// An earlier release, whose data is in `Releases`.
 struct Release: Equatable {
-    /// Oldest first. The comments say what each format has added.
+    /// The first and the newest release of each format, oldest first. The comments say what each format has added.
     static let all: [Release] = [
         Release(version: "1.0.0", commit: "753b093", format: 1),
         Release(version: "1.0.0", commit: "3c00dd2", format: 2),  // PostgreSQL
@@ -16,11 +16,9 @@ struct Release: Equatable {
         Release(version: "1.4.0", commit: "608263c5", format: 7),  // Handler leases and job results
         Release(version: "1.5.0", commit: "e59b0a64", format: 8),  // Service leases
         Release(version: "1.6.0", commit: "61b14a38", format: 9),  // Canceled jobs
-        Release(version: "1.7.0", commit: "5c6ce64a", format: 9),
-        Release(version: "1.8.0", commit: "80577662", format: 9),
-        Release(version: "1.9.0", commit: "2979d4fa", format: 9),
         Release(version: "1.10.0", commit: "0e3ed8ce", format: 9),
         Release(version: "1.11.0", commit: "497ee568", format: 10),  // Delayed events and periodic jobs
+        Release(version: "1.12.0", commit: "5fb68383", format: 11),  // Django's table
     ]
 
     /// The releases that `Tests/Scripts/Scenarios/record.py` has recorded.
@@ -38,31 +36,17 @@ struct Release: Equatable {
         return try #require(release)
     }
 
-    /// The first and the newest release of each format, whose databases, queues and backups are kept.
-    ///
-    /// To save time, the core leaves out 1.5.0, 1.6.0 and 1.10.0, whose tables are those of 1.11.0 without the one
-    /// for delayed events.
+    /// To save time, the core leaves out 1.5.0, 1.6.0, 1.10.0 and 1.11.0. Their services have the tables of 1.12.0,
+    /// except that only 1.11.0 has the one for delayed events.
     static func withData(sinceFormat format: Int) -> [Release] {
-        all.filter { $0.format >= format && $0.isFirstOrNewestOfFormat }.exceptInCore("1.5.0", "1.6.0", "1.10.0")
-    }
-
-    /// The oldest and the newest release, because each release was checked against the earlier ones. Also 1.8.0, which was
-    /// the last before the code was restructured.
-    static func withBehavior(sinceFormat format: Int) -> [Release] {
-        let releases = all.filter { $0.format >= format }
-        return releases.filter { $0 == releases.first || $0 == releases.last || $0.version == "1.8.0" }
+        all.filter { $0.format >= format }.exceptInCore("1.5.0", "1.6.0", "1.10.0", "1.11.0")
     }
 
     /// Runs a function of `Tests/Scripts/Scenarios/compatibility.py`.
     ///
     /// The checks share their code with the recorder, and none with the programs, so they cannot change with them.
-    func check(_ function: String) async throws {
-        try await Scenario.run("compatibility", function, commit)
-    }
-
-    private var isFirstOrNewestOfFormat: Bool {
-        let releases = Self.all.filter { $0.format == format }
-        return self == releases.first || self == releases.last
+    func check(_ function: String, python: String = Scenario.systemPython) async throws {
+        try await Scenario.run("compatibility", function, commit, python: python)
     }
 }
 

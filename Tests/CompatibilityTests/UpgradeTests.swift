@@ -3,12 +3,14 @@ import Testing
 
 @Suite("Upgrading from an earlier release", .serialized, .broker, .tags(.core, .postgreSQL, .long))
 struct UpgradeTests {
-    @Test(
-        "responses, events, metrics, templates, filters and the README's service work as before",
-        arguments: Release.withBehavior(sinceFormat: 2)
-    )
-    func behavior(release: Release) async throws {
-        try await release.check("same_behavior")
+    @Test("responses, events, metrics, templates, filters and the README's service work as in the baseline")
+    func behavior() async throws {
+        try await Scenario.run("compatibility", "same_behavior")
+    }
+
+    @Test("baskets, cancellations and erasures work as in the baseline")
+    func baskets() async throws {
+        try await Scenario.run("compatibility", "same_baskets")
     }
 
     @Test(
@@ -17,11 +19,6 @@ struct UpgradeTests {
     )
     func data(release: Release) async throws {
         try await release.check("data")
-    }
-
-    @Test("baskets, cancellations and erasures work as before", arguments: Release.withBehavior(sinceFormat: 3))
-    func baskets(release: Release) async throws {
-        try await release.check("same_baskets")
     }
 
     @Test(
@@ -82,14 +79,31 @@ struct UpgradeTests {
         try await release.check("http_service")
     }
 
+    @Test(
+        "no order changes its status or its sums by an upgrade or a restore, and the audit is clean",
+        arguments: Release.withData(sinceFormat: 11)
+    )
+    func orderStatuses(release: Release) async throws {
+        try await release.check("order_statuses")
+    }
+
+    @Test(
+        "Django's tasks keep their results, and the unfinished ones run",
+        .sqliteOnly,
+        arguments: Release.withData(sinceFormat: 11)
+    )
+    func djangoTasks(release: Release) async throws {
+        try await release.check("django_tasks", python: Scenario.pythonWithPackages)
+    }
+
     @Test("the sums of odd amounts stay after an upgrade and a restore, and the audit accepts them")
     func oddAmounts() async throws {
         try await Release.at("a2ebc72").check("odd_amounts")
     }
 
-    @Test("unusual inputs that worked in 1.1.0 work, and none is guessed", arguments: ["events", "operations"])
+    @Test("unusual inputs work or are refused, and none is guessed", arguments: ["events", "operations"])
     func unusualInputs(kind: String) async throws {
-        try await Release.at("a2ebc72").check("unusual_\(kind)")
+        try await Scenario.run("compatibility", "unusual_\(kind)")
     }
 
     @Test("the databases of the first release, which had only SQLite, are migrated", .sqliteOnly)

@@ -15,8 +15,8 @@ from pathlib import Path
 
 from harness.basics import ROOT, eventually, http, process, run
 from harness.nodes import Cluster
-from harness.scenario import ShopTest
-from harness.system import PROGRAMS, RELEASES, System
+from harness.scenario import BASELINE, ShopTest
+from harness.system import PROGRAMS, System
 
 ORDER = {"items": [{"sku": "flow", "quantity": 1, "price": 1}]}
 
@@ -48,7 +48,7 @@ class Guide(ShopTest):
         management = f"http://{cls.nodes[0].host}:{cls.cluster.management}"
         first, postgres = cls.urls.split(",")[0], os.environ.get("TEST_POSTGRES_URL")
         eventually("the operator exists", lambda: "operator" in cls.nodes[0].run("rabbitmqctl", "list_users"))
-        system = cls.enterClassContext(System(ROOT, cls.programs, RELEASES / "a2ebc72", first, management, postgres))
+        system = cls.enterClassContext(System(ROOT, cls.programs, BASELINE, first, management, postgres))
         cls.system = system
         database = system.settings.pop("DATABASE_URL", None)
         del system.settings["RABBITMQ_URL"], system.settings["MANAGEMENT_URL"]

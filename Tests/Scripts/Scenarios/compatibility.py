@@ -1,4 +1,4 @@
-"""Checks the current programs against the fixtures of a release.
+"""Checks the current programs against the interfaces of the baseline, and against the data of a release.
 
 usage: compatibility.py FUNCTION [RELEASE]
 """
@@ -10,9 +10,24 @@ import unittest
 from collections import Counter
 
 from harness.basics import ROOT, eventually, load, run
+from harness.scenario import BASELINE
 from harness.system import NO_WORKERS, PROGRAMS, RELEASES, WORKERS, System
-from releases import amounts, baskets, behavior, canceled, erasures, interfaces, invoices, jobs, payments, timers
-from releases.comparison import assert_kept
+from releases import (
+    amounts,
+    baskets,
+    behavior,
+    canceled,
+    django_table,
+    erasures,
+    interfaces,
+    invoices,
+    jobs,
+    payments,
+    statuses,
+    timers,
+)
+from releases.changes import assert_deliberate
+from releases.comparison import assert_kept, differences
 
 # The names of the orders are those of `record_data` in record.py.
 SOLD = {"sold", "repeat", "sold-unreported", "queued", "unpublished"}
@@ -21,28 +36,28 @@ REJECTED = {"rejected", "rejected-unreported"}
 
 def commands():
     missing = lines(RELEASES / "commands.txt") - interfaces.commands(PROGRAMS)
-    assert not missing, sorted(missing)
+    assert_deliberate("commands", [f"removed: {line}" for line in missing])
 
 
 def declarations():
     changes = interfaces.breaking_changes(lines(RELEASES / "declarations.txt"), interfaces.declarations(PROGRAMS))
-    assert not changes, "\n".join(changes)
+    assert_deliberate("declarations", changes)
 
 
-def same_behavior(release):
-    # The folder is a link if an earlier release had the same service.
-    service = f"ReadmeService{(release / 'ReadmeService').resolve().parent.name}"
-    with System.current(release) as system:
-        assert_kept(load(release / "behavior.json"), behavior.observe(system, service))
+def same_behavior():
+    with System.current(BASELINE) as system:
+        seen = behavior.observe(system, "ReadmeService")
+    assert_deliberate("behavior", differences(load(BASELINE / "behavior.json"), seen))
 
 
-def same_baskets(release):
-    with System.current(release) as system, system.up():
-        assert_kept(load(release / system.engine / "baskets.json"), baskets.observe(system))
+def same_baskets():
+    with System.current(BASELINE) as system, system.up():
+        seen = baskets.observe(system)
+    assert_deliberate("baskets", differences(load(BASELINE / "baskets.json"), seen))
 
 
 def backup(release):
-    with System.current(release) as system:
+    with System.current(BASELINE) as system:
         folder = release / system.engine
         restore_backup(system, folder)
         with system.up():
@@ -57,10 +72,10 @@ def restore_backup(system, folder):
 
 
 def timers_and_posted_events(release):
-    with System.current(release) as system:
+    with System.current(BASELINE) as system:
         orders = system.restore(release / "timers")
         timers.assert_continued(system, orders)
-    with System.current(release) as system:
+    with System.current(BASELINE) as system:
         # A restore is much faster if the queues exist. `backup` covers an empty broker.
         system.broker("POST", "definitions/{}", load(release / "timers/topology.json"))
         restore_backup(system, release / "timers" / system.engine)
@@ -68,20 +83,20 @@ def timers_and_posted_events(release):
 
 
 def payments_and_services(release):
-    with System.current(release) as system:
+    with System.current(BASELINE) as system:
         state = system.restore(release / "payments")
         payments.assert_continued(system, state)
-    with System.current(release) as system:
+    with System.current(BASELINE) as system:
         system.broker("POST", "definitions/{}", load(release / "payments/topology.json"))
         restore_backup(system, release / "payments" / system.engine)
         payments.assert_continued(system, state)
 
 
 def pending_erasures(release):
-    with System.current(release) as system:
+    with System.current(BASELINE) as system:
         state = system.restore(release / "erasures")
         erasures.assert_continued(system, state)
-    with System.current(release) as system:
+    with System.current(BASELINE) as system:
         system.broker("POST", "definitions/{}", load(release / "erasures/topology.json"))
         restore_backup(system, release / "erasures" / system.engine)
         erasures.assert_continued(system, state)
@@ -89,57 +104,72 @@ def pending_erasures(release):
 
 def job_results_and_leases(release):
     has_service_leases = "service-leases-1" in load(release / "migrations.json")
-    with System.current(release) as system:
+    with System.current(BASELINE) as system:
         state = system.restore(release / "jobs")
         jobs.assert_continued(system, state, has_service_leases)
-    with System.current(release) as system:
+    with System.current(BASELINE) as system:
         system.broker("POST", "definitions/{}", load(release / "jobs/topology.json"))
         restore_backup(system, release / "jobs" / system.engine)
         jobs.assert_continued(system, state, has_service_leases)
 
 
 def canceled_jobs(release):
-    with System.current(release) as system:
+    with System.current(BASELINE) as system:
         state = system.restore(release / "canceled")
         canceled.assert_continued(system, state)
-    with System.current(release) as system:
+    with System.current(BASELINE) as system:
         system.broker("POST", "definitions/{}", load(release / "canceled/topology.json"))
         restore_backup(system, release / "canceled" / system.engine)
         canceled.assert_continued(system, state)
 
 
 def http_service(release):
-    with System.current(release) as system:
+    with System.current(BASELINE) as system:
         ids = system.restore(release / "invoices")
         invoices.assert_continued(system, ids)
-    with System.current(release) as system:
+    with System.current(BASELINE) as system:
         system.broker("POST", "definitions/{}", load(release / "invoices/topology.json"))
         restore_backup(system, release / "invoices" / system.engine)
         invoices.assert_continued(system, ids)
 
 
 def odd_amounts(release):
-    with System.current(release) as system:
+    with System.current(BASELINE) as system:
         system.settings |= payments.SETTINGS
         state = system.restore(release / "amounts")
         amounts.assert_continued(system, state)
-    with System.current(release) as system:
+    with System.current(BASELINE) as system:
         system.settings |= payments.SETTINGS
         system.broker("POST", "definitions/{}", load(release / "amounts/topology.json"))
         restore_backup(system, release / "amounts" / system.engine)
         amounts.assert_continued(system, state)
 
 
-def unusual_events(_):
+def order_statuses(release):
+    with System.current(BASELINE) as system:
+        state = system.restore(release / "statuses")
+        statuses.assert_continued(system, state)
+    with System.current(BASELINE) as system:
+        system.broker("POST", "definitions/{}", load(release / "statuses/topology.json"))
+        restore_backup(system, release / "statuses" / system.engine)
+        statuses.assert_continued(system, state)
+
+
+def django_tasks(release):
+    with System.current(BASELINE) as system:
+        django_table.assert_continued(system, system.restore(release / "django"))
+
+
+def unusual_events():
     unittest.main("unusual_events", argv=["check"], verbosity=2)
 
 
-def unusual_operations(_):
+def unusual_operations():
     unittest.main("unusual_operations", argv=["check"], verbosity=2)
 
 
 def data(release):
-    with System.current(release) as system:
+    with System.current(BASELINE) as system:
         orders = Orders(system, release)
         with system.up("--workers", "loyalty=1"):
             orders.assert_stored()
@@ -168,15 +198,15 @@ def data(release):
 
 
 def old_orders(release):
-    with System.current(release) as system:
+    with System.current(BASELINE) as system:
         orders = Orders(system, release)
-        statuses = dict.fromkeys(SOLD, "reserved") | dict.fromkeys(REJECTED, "rejected") | {"dead": "accepted"}
+        expected = dict.fromkeys(SOLD, "reserved") | dict.fromkeys(REJECTED, "rejected") | {"dead": "accepted"}
         with system.up(*NO_WORKERS):
-            orders.await_statuses({name: statuses[name] for name in statuses.keys() - {"queued", "unpublished"}})
+            orders.await_statuses({name: expected[name] for name in expected.keys() - {"queued", "unpublished"}})
             orders.await_statuses({"unpublished": "accepted"})
             orders.cancel("queued")
         with system.up():
-            orders.await_statuses(statuses | {"queued": "canceled"})
+            orders.await_statuses(expected | {"queued": "canceled"})
             assert_kept(3, len(system.get("/orders?customer_id=1001")["orders"]))
             assert_kept(2, len(system.get("/orders?status=rejected")["orders"]))
             sold = SOLD - {"queued"}
@@ -194,14 +224,14 @@ def old_orders(release):
             orders.await_audit()
             orders.await_sold(sold - {"sold"})
             orders.await_counted(sold - {"sold"}, rejected=2, canceled=3)
-            orders.await_statuses(statuses | dict.fromkeys(["queued", "sold", "dead"], "canceled"))
+            orders.await_statuses(expected | dict.fromkeys(["queued", "sold", "dead"], "canceled"))
             assert_kept({"sold": 1, "dead": 1}, orders.mails())
             cohorts = {row["cohort"]: row["orders"] for row in system.report("stats")["cohorts"]}
             assert_kept({"first": 2, "repeat": 1}, cohorts)
 
 
 def expired_orders(release):
-    with System.current(release) as system:
+    with System.current(BASELINE) as system:
         orders = Orders(system, release)
         # What `event.retention` does to the three oldest orders.
         last = orders.placed["rejected"]["id"]
@@ -218,8 +248,7 @@ def expired_orders(release):
 
 
 def first_format(release):
-    # The catalog, the customers and the templates of both releases are the same.
-    with System.current(RELEASES / "3c00dd2") as system:
+    with System.current(BASELINE) as system:
         orders = Orders(system, release)
         with system.up():
             orders.assert_stored()

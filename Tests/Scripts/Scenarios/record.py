@@ -1,9 +1,9 @@
 """Records the fixtures of a release with its own programs.
 
-usage: Config/postgresql python3 Tests/Scripts/Scenarios/record.py CHECKOUT NAME
+usage: Config/postgresql .build/test-python/bin/python3 Tests/Scripts/Scenarios/record.py CHECKOUT NAME
 
 CHECKOUT is a clone of the release after `swift build`. The fixtures go to the new folder NAME in
-Tests/CompatibilityTests/Releases, and its new commands and declarations are added to the lists there.
+Tests/CompatibilityTests/Releases, and its commands and declarations replace the lists there.
 """
 
 import json
@@ -19,16 +19,17 @@ from pathlib import Path
 from harness.basics import eventually, http, load, process
 from harness.system import NO_WORKERS, RELEASES, WORKERS, System
 from releases import (
-    amounts,
     baskets,
     behavior,
     canceled,
     delays,
+    django_table,
     erasures,
     interfaces,
     invoices,
     jobs,
     payments,
+    statuses,
     timers,
 )
 
@@ -40,11 +41,10 @@ def record(checkout, folder):
     shutil.copytree(checkout / "Config/templates", folder / "templates")
     shutil.copytree(checkout / "Sources/LoyaltyWorker", folder / "ReadmeService")
     for name in ["catalog.csv", "customers.csv"]:
-        shutil.copy(checkout / "Config" / name, folder)
+        shutil.copy(checkout / "Tests/Support/SampleData" / name, folder)
     save(folder / "migrations.json", migrations(checkout))
     for name, read in [("commands.txt", interfaces.commands), ("declarations.txt", interfaces.declarations)]:
-        lines = read(programs) | set((RELEASES / name).read_text(encoding="utf-8").splitlines())
-        (RELEASES / name).write_text("\n".join(sorted(lines)) + "\n", encoding="utf-8")
+        (RELEASES / name).write_text("\n".join(sorted(read(programs))) + "\n", encoding="utf-8")
     with tempfile.TemporaryDirectory() as directory:
         # This system only provides the broker.
         up = [programs / "orderctl", "up", "--directory", directory, *NO_WORKERS]
@@ -70,29 +70,10 @@ def record(checkout, folder):
                     record_canceled(system, folder / "canceled")
                 with System(*arguments, postgres) as system:
                     record_invoices(system, folder / "invoices")
-                if folder.name == "a2ebc72":
-                    with System(*arguments, postgres) as system:
-                        record_amounts(system, folder / "amounts")
-    link_identical(folder)
-
-
-def link_identical(folder):
-    """Replaces fixtures with links to identical ones. A README service is then built only once."""
-
-    def contents(path):
-        # The order of a journey's entries varies between runs.
-        if path.suffix == ".json":
-            return load(path)
-        return {file.name: file.read_bytes() for file in path.iterdir()} if path.is_dir() else path.read_bytes()
-
-    for pattern in ["ReadmeService", "templates", "catalog.csv", "customers.csv", "*/baskets.json"]:
-        for path in sorted(folder.glob(pattern)):
-            originals = [other for other in RELEASES.glob(f"*/{pattern}") if other != path and not other.is_symlink()]
-            original = next((other for other in originals if contents(other) == contents(path)), None)
-            if original and not path.is_symlink():
-                remove = shutil.rmtree if path.is_dir() else os.remove
-                remove(path)
-                path.symlink_to(os.path.relpath(original, path.parent))
+                with System(*arguments, postgres) as system:
+                    record_statuses(system, folder / "statuses")
+                with System(*arguments, postgres) as system:
+                    record_django(system, folder / "django")
 
 
 def migrations(checkout):
@@ -171,7 +152,7 @@ def record_backup(system, release):
     """Makes a backup with baskets in each status, a dead letter, and an order that no worker has handled."""
     folder = release / system.engine
     with system.up():
-        save(folder / "baskets.json", baskets.observe(system))
+        save(release / "baskets.json", baskets.observe(system))
         system.orderctl("scale", *(f"{service}=0" for service in WORKERS))
         system.request("POST", "/orders", baskets.BASKET | {"reference": "queued"})
         system.orderctl("backup", system.directory / "backup")
@@ -183,7 +164,7 @@ def record_backup(system, release):
 
 def record_timers(system, release):
     """Saves the same state twice: as databases and queues, and as a backup."""
-    system.settings["PAYMENT_DEADLINE"] = "60s"
+    system.settings |= timers.SETTINGS | {"PAYMENT_DEADLINE": "60s"}
     with system.up(*timers.WITH_FULFILLMENT):
         orders = timers.leave_waiting(system)
         system.orderctl("backup", system.directory / "backup")
@@ -238,13 +219,20 @@ def record_invoices(system, release):
     save_backup(system, release / system.engine)
 
 
-def record_amounts(system, release):
-    system.settings |= payments.SETTINGS
-    with system.up():
-        state = amounts.leave_odd(system)
+def record_statuses(system, release):
+    with statuses.running(system):
+        state = statuses.leave_orders(system)
         system.orderctl("backup", system.directory / "backup")
-    save_data(system, release, ["order-service", *WORKERS], {}, state)
+    messages = {queue: system.take_messages(queue) for queue in statuses.DEAD_LETTER_QUEUES}
+    save_data(system, release, statuses.SERVICES, messages, state)
     save_backup(system, release / system.engine)
+
+
+def record_django(system, release):
+    folder = release / system.engine
+    folder.mkdir(parents=True)
+    save(folder / "orders.json", django_table.leave_rows(system))
+    (folder / f"{django_table.DATABASE}.sql").write_text(system.dump(django_table.DATABASE), encoding="utf-8")
 
 
 def save_backup(system, folder):

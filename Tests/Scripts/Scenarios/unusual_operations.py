@@ -7,8 +7,8 @@ import tempfile
 from pathlib import Path
 
 from harness.basics import eventually, run
-from harness.scenario import ShopTest, receiver
-from harness.system import NO_WORKERS, RELEASES, System
+from harness.scenario import BASELINE, ShopTest, receiver
+from harness.system import NO_WORKERS, System
 
 STOPPED = {"OTHER_SERVICES": "reviews", "REVIEWS_URL": "http://127.0.0.1:1"}
 
@@ -177,7 +177,7 @@ class Backup(ShopTest):
         self.system.broker("DELETE", "policies/{}/limit")
         self.assertIn("unknown product", self.dead_letters("inventory"))
 
-        with System.current(RELEASES / "a2ebc72") as restored:
+        with System.current(BASELINE) as restored:
             command = [restored.programs / "orderctl", "restore", folder, "--directory", restored.directory, "--json"]
             report = json.loads(run(*command, env=restored.settings | {"PATH": os.environ["PATH"]}))
             self.assertIn("inventory.dead", report["notes"][0])

@@ -12,6 +12,9 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from harness.basics import TIMEOUT, eventually
 from harness.system import RELEASES, System
 
+# The release whose programs must keep working. Its catalog, customers and templates also serve other tests.
+BASELINE = RELEASES / "5fb68383"
+
 
 @contextlib.contextmanager
 def receiver(status=204, body=None):
@@ -47,7 +50,7 @@ class ShopTest(unittest.TestCase):
 
     @classmethod
     def start(cls, *arguments, **settings):
-        cls.system = cls.enterClassContext(System.current(RELEASES / "a2ebc72"))
+        cls.system = cls.enterClassContext(System.current(BASELINE))
         types = "order.reserved,payment.completed,payment.refunded,parcel.scanned"
         cls.system.settings |= {"EVENT_TYPES": types} | settings
         cls.enterClassContext(cls.system.up(*arguments))

@@ -1,29 +1,12 @@
-"""Payments with odd amounts, which 1.2.0 counted as the total. The fixtures are in its folder `amounts`."""
+"""Payments with odd amounts, which 1.2.0 counted as the total. The fixtures are in its folder `amounts`.
+
+They have amounts such as "12,50", "€5.00", {"value": 4900}, "n/a" and -5, in payments and in refunds.
+"""
 
 import json
 
 from harness.basics import eventually
-from releases import baskets
 from releases.comparison import assert_kept
-
-PAYMENTS = ["12,50", "€5.00", "1,034.45", {"value": "5.00", "currency": "SEK"}, {"value": 4900}, "n/a", "", None, -5]
-# A payment (+) or refund (-) each.
-SEQUENCES = [[("+", amount)] for amount in PAYMENTS] + [
-    [("+", 76.4), ("-", "4,90")],
-    [("+", 76.4), ("-", "n/a")],
-    [("+", 76.4), ("-", -5)],
-    [("-", None), ("+", 76.4)],
-]
-
-
-def leave_odd(system):
-    """Returns the payment of each order."""
-    orders = [system.request("POST", "/orders", baskets.BASKET).body["order"]["id"] for _ in SEQUENCES]
-    for order, sequence in zip(orders, SEQUENCES):
-        for sign, amount in sequence:
-            post(system, order, sign, amount, f"{order}{sign}")
-    await_clean_audit(system)
-    return {order: system.get(f"/orders/{order}")["payment"] for order in orders}
 
 
 def post(system, order, sign, amount, key):

@@ -86,15 +86,7 @@ def declarations(programs):
                 found.add(f"{paths[link['source']]} | conforms to {target}")
             elif link["kind"] == "requirementOf" and link["source"] not in defaults:
                 found.add(f"{paths[link['source']]} | is required")
-    return found | under_earlier_names(found)
-
-
-def under_earlier_names(found):
-    """A deprecated alias provides all declarations of its type under its own name."""
-    text = "\n".join(found)
-    for alias, name in re.findall(r"^\w+\.\w+ \| typealias (\w+) = (\w+)$", text, re.MULTILINE):
-        text = re.sub(rf"\b{name}\b", alias, text)
-    return set(text.splitlines())
+    return found
 
 
 def breaking_changes(old, new):

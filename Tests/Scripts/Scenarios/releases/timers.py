@@ -7,6 +7,7 @@ from releases.comparison import assert_kept
 
 SERVICES = ["order-service", "fulfillment"]
 WITH_FULFILLMENT = ["--workers", "fulfillment=1"]
+SETTINGS = {"SHIPPING_MANUAL": "false"}
 
 
 def leave_waiting(system):
@@ -38,7 +39,7 @@ def assert_continued(system, orders):
     def statuses():
         return {name: system.get(f"/orders/{order['id']}")["status"] for name, order in orders.items()}
 
-    system.settings["PAYMENT_GRACE"] = "1s"
+    system.settings |= SETTINGS | {"PAYMENT_GRACE": "1s"}
     with system.up(*NO_WORKERS, *WITH_FULFILLMENT):
         eventually("the statuses", statuses, {"paid": "shipped", "unpaid": "canceled"})
         assert_kept(orders["paid"]["payment"], pay(system, orders).body)
