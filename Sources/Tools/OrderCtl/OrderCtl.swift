@@ -66,6 +66,7 @@ struct OrderCtl: AsyncParsableCommand {
         signal(SIGPIPE, SIG_IGN)
         do {
             let command = try parseAsRoot()
+            try Timestamp.checkZone(environment: ProcessInfo.processInfo.environment)
             if let warning = Timestamp.zoneWarning(environment: ProcessInfo.processInfo.environment) {
                 Console.error("Warning: \(warning).")
             }

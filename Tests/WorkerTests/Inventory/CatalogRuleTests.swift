@@ -85,13 +85,19 @@ struct CatalogRuleTests {
     }
 
     @Test(
-        "a TZ that names no zone, or whose sign is misleading, gives a warning",
+        "a TZ whose sign is misleading gives a warning",
         arguments: [
-            ("Europe/Berln", true), ("Europe", true), ("CET-1CEST", false), ("", false), ("UTC+01:00", true),
+            ("CET-1CEST", false), ("", false), ("UTC+01:00", true),
             ("gmt-5", true), ("UTC+00:00", false), ("UTC0", false),
         ]
     )
     func zone(name: String, warns: Bool) {
         #expect((Timestamp.zoneWarning(environment: ["TZ": name]) != nil) == warns)
+        #expect(throws: Never.self) { try Timestamp.checkZone(environment: ["TZ": name]) }
+    }
+
+    @Test("a TZ that names no zone is refused", arguments: ["Europe/Berln", "Europe", "+01:00"])
+    func invalidZone(name: String) {
+        #expect(throws: SettingsError.self) { try Timestamp.checkZone(environment: ["TZ": name]) }
     }
 }

@@ -88,6 +88,7 @@ public struct Program<Settings: Sendable>: Sendable {
         }
         do {
             try reader.finish()
+            try Timestamp.checkZone(environment: environment)
             log.bootstrap(isColorAllowed: environment["NO_COLOR"] == nil)
             let warnings: [String] =
                 reader.warnings + [Timestamp.zoneWarning(environment: environment)].compactMap(\.self)

@@ -53,22 +53,30 @@ extension Timestamp {
         return "UTC\(offset < 0 ? "-" : "+")\(hoursAndMinutes)"
     }
 
-    /// The C library silently uses UTC if `TZ` is neither a file nor a POSIX rule such as `CET-1CEST`. In such a rule,
-    /// the sign is the opposite of that in ``localZoneText``.
-    package static func zoneWarning(environment: [String: String]) -> String? {
-        let zone: Substring = (environment["TZ"] ?? "").trimmingPrefix(":")
-        if let match = zone.wholeMatch(of: /(?i)(?:UTC|GMT)([+-])[0:]*[1-9][0-9:]*/) {
-            let side: String = match.1 == "+" ? "west of Greenwich, behind UTC" : "east of Greenwich, ahead of UTC"
-            return "TZ is \(zone), which in this variable means \(side); use a name such as Europe/Berlin"
-        }
+    /// The C library silently uses UTC if `TZ` is neither a file nor a POSIX rule such as `CET-1CEST`.
+    package static func checkZone(environment: [String: String]) throws(SettingsError) {
+        let zone = zone(in: environment)
         guard !["", "UTC", "GMT", "Etc/UTC"].contains(zone),
             zone.prefixMatch(of: /([A-Za-z]{3,}|<[^>]+>)[+-]?[0-9]/) == nil
-        else { return nil }
-        let path: String =
-            zone.hasPrefix("/") ? String(zone) : "\(environment["TZDIR"] ?? "/usr/share/zoneinfo")/\(zone)"
-        guard FileManager.default.contents(atPath: path)?.starts(with: "TZif".utf8) != true else { return nil }
-        return "TZ is \(LogText.escaped(zone)), which is not a time zone on this machine, so UTC applies; use a name "
-            + "such as Europe/Berlin, and install tzdata"
+        else { return }
+        let path = zone.hasPrefix("/") ? zone : "\(environment["TZDIR"] ?? "/usr/share/zoneinfo")/\(zone)"
+        guard FileManager.default.contents(atPath: path)?.starts(with: "TZif".utf8) != true else { return }
+        throw SettingsError(problems: [
+            "TZ: \(LogText.escaped(zone)) is not a time zone on this machine; use a name such as Europe/Berlin, "
+                + "and install tzdata"
+        ])
+    }
+
+    /// In a POSIX rule such as `UTC+1`, the sign is the opposite of that in ``localZoneText``.
+    package static func zoneWarning(environment: [String: String]) -> String? {
+        let zone = zone(in: environment)
+        guard let match = zone.wholeMatch(of: /(?i)(?:UTC|GMT)([+-])[0:]*[1-9][0-9:]*/) else { return nil }
+        let side = match.1 == "+" ? "west of Greenwich, behind UTC" : "east of Greenwich, ahead of UTC"
+        return "TZ is \(zone), which in this variable means \(side); use a name such as Europe/Berlin"
+    }
+
+    private static func zone(in environment: [String: String]) -> String {
+        String((environment["TZ"] ?? "").trimmingPrefix(":"))
     }
 
     private var onLocalClock: Timestamp {
