@@ -43,7 +43,7 @@ package struct Doctor {
         }
         findings += await UnhandledTypes(client, timeout: .seconds(5)).findings(known)
         findings += await check.run(known, on: events).doctorFindings
-        findings += ofBroker + newHTTPServices(known)
+        findings += ofBroker + newHTTPServices(known) + SettingsFileChecks(location: location).findings
         findings += SettingDifference.all(among: consumers)
             .map {
                 .warning($0.service, $0.text, "orderctl doctor  # after you have started them with the same settings")
