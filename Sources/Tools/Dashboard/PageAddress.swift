@@ -20,7 +20,7 @@ struct PageAddress: Sendable {
         // A form sends a space as a plus sign.
         let parameters = URI("/?" + (uri.query ?? "").replacing("+", with: "%20")).queryParameters
         query = Dictionary(parameters.map { (String($0.key), String($0.value)) }) { first, _ in first }
-            .filter { $0.key != "token" && !$0.value.isEmpty }
+            .filter { $0.key != "token" && !$0.value.withoutOuterSpaces.isEmpty }
         root = path.count < 2 ? "./" : String(repeating: "../", count: path.count - 1)
         text =
             uri.path

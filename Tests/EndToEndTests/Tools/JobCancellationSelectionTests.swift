@@ -65,24 +65,15 @@ struct JobCancellationSelectionTests {
         }
     }
 
-    @Test("the first line of a preview says that --since selects all waiting timers")
+    @Test("the first line of a preview says that a type alone selects all waiting timers")
     func timers() async throws {
         try await OrderSystem.run(["--workers", "fulfillment=1"]) { system in
             for _ in 1...3 { try await system.order() }
             try await eventually("each has a deadline") {
                 try await system.count("event_timers", of: "fulfillment") == 3
             }
-            let preview = try await system.orderctl(
-                "jobs",
-                "cancel",
-                "fulfillment",
-                "--type",
-                "fulfillment.deadline",
-                "--since",
-                "30s"
-            )
+            let preview = try await system.orderctl("jobs", "cancel", "fulfillment", "--type", "fulfillment.deadline")
             #expect(preview.output.hasPrefix("Would cancel 3 jobs of fulfillment: all 3 waiting timers, due from 20"))
-            #expect(try await system.orderctl("jobs", "cancel", "--help").output.contains(/all\s+waiting\s+timers/))
         }
     }
 

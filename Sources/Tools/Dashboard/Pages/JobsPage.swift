@@ -25,7 +25,7 @@ extension DashboardPages {
                     hasTimers: $0.hasTimers
                 )
             }
-        let subject: String? = address.query["subject"].map(\.withoutOuterSpaces).flatMap { $0.isEmpty ? nil : $0 }
+        let subject: String? = address.query["subject"]?.withoutOuterSpaces
         let lastPage: Int = JobList.Selection.maxEnd / Self.jobsPerPage
         let page: Int = min(max(address.query["page"].flatMap { Int($0) } ?? 1, 1), lastPage)
         let selection = JobList.Selection(

@@ -73,6 +73,12 @@ package struct DeadLetter: Hashable, Sendable {
     /// Identifies the message in its queue: its id, or a digest of its body if it has none.
     package var key: String { id ?? "body-\(Hex.text(Digest.sha256(message.body)).prefix(32))" }
 
+    /// Orders messages by their last failure. Unlike their order in the queue, this does not change when they are read.
+    package static func isOlder(_ first: DeadLetter, _ second: DeadLetter) -> Bool {
+        first.lastFailedAt == second.lastFailedAt
+            ? first.key < second.key : first.lastFailedAt ?? "" < second.lastFailedAt ?? ""
+    }
+
     /// The id of the order that the event concerns.
     package var orderID: String? { subject.flatMap { UUIDv7($0) }?.description }
 

@@ -10,6 +10,9 @@ package struct DeadLetterFilter: Hashable, Sendable {
     package var error: String?
     /// Measured from the last failure.
     package var olderThan: Duration?
+    /// The bounds for the time of the last failure; both are inclusive.
+    package var since: Timestamp?
+    package var until: Timestamp?
     /// The ids of the orders.
     package var orders: [String]?
     package var subjects: [String]?
@@ -19,13 +22,17 @@ package struct DeadLetterFilter: Hashable, Sendable {
         type: String? = nil,
         reason: String? = nil,
         error: String? = nil,
-        olderThan: Duration? = nil
+        olderThan: Duration? = nil,
+        since: Timestamp? = nil,
+        until: Timestamp? = nil
     ) {
         self.id = id
         self.type = type
         self.reason = reason
         self.error = error
         self.olderThan = olderThan
+        self.since = since
+        self.until = until
     }
 
     package func selects(_ letter: DeadLetter, now: Timestamp = .now) -> Bool {
@@ -38,9 +45,12 @@ package struct DeadLetterFilter: Hashable, Sendable {
         {
             return false
         }
-        guard let olderThan else { return true }
+        guard olderThan != nil || since != nil || until != nil else { return true }
         guard let failedAt = letter.lastFailedAt.flatMap({ Timestamp($0) }) else { return false }
-        return now.milliseconds - failedAt.milliseconds >= olderThan.milliseconds
+        if let olderThan, now.milliseconds - failedAt.milliseconds < olderThan.milliseconds { return false }
+        if let since, failedAt < since { return false }
+        if let until, failedAt > until { return false }
+        return true
     }
 
     /// Phrases that a release has reworded. Scripts may search for either one, and queues and backups can contain both.

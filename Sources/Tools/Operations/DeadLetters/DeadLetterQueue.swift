@@ -108,7 +108,7 @@ package struct DeadLetterQueue: Sendable {
         return Set(try await read(limit: .max, with: settings).compactMap(\.id))
     }
 
-    /// Takes matching messages out of the queue, oldest first. The others return to it at once.
+    /// Takes matching messages out of the queue, in its order. The others return to it at once.
     ///
     /// The broker keeps the messages until they are acked, and returns them to the queue if the connection ends.
     ///

@@ -15,7 +15,7 @@ package struct DeadLetterRepair: Sendable {
     /// Deletes messages from the queue. They can be restored within a week.
     package func discard(_ letters: [DeadLetter], of service: String) async throws {
         try await DeadLetterQueue.withLock(of: service, at: location) { queue, _ in
-            let taken = try await queue.take(letters.map(RepairStore.ReplayMessage.init))
+            let taken = try await queue.take(exactly: letters)
             guard !taken.isEmpty else { throw Self.missing }
             let result = try await discard(taken, in: queue, of: service)
             guard result.failed == 0 else { throw CommandError.unavailable(result.lastFailure ?? "") }
@@ -48,7 +48,7 @@ package struct DeadLetterRepair: Sendable {
         }
         return try await DeadLetterQueue.withLock(of: service, at: location) { queue, _ in
             let key = letter.key
-            guard let letter = try await queue.take([RepairStore.ReplayMessage(letter)]).first else {
+            guard let letter = try await queue.take(exactly: [letter]).first else {
                 throw Self.missing
             }
             let id = UUIDv7(derivedFrom: key, for: "edited \(Hex.text(Digest.sha256(body)))").description

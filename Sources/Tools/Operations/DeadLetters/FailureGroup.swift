@@ -45,7 +45,7 @@ package struct FailureGroup: Sendable {
                     reason: key.reason,
                     type: key.type,
                     cause: key.cause,
-                    letters: group.letters.sorted { ($0.lastFailedAt ?? "", $0.key) < ($1.lastFailedAt ?? "", $1.key) },
+                    letters: group.letters.sorted(by: DeadLetter.isOlder),
                     values: group.values.sorted { ($1.value, $0.key) < ($0.value, $1.key) }
                         .map { (text: $0.key, count: $0.value) },
                     title: title(of: Set(group.letters.compactMap(\.error)), cause: key.cause)

@@ -301,8 +301,14 @@ package struct ReplayEngine: Sendable {
 }
 
 extension DeadLetterQueue {
+    /// Takes messages that were read earlier, as far as they are still in the queue.
+    package func take(exactly letters: [DeadLetter], progress: (Int) -> Void = { _ in }) async throws -> [DeadLetter] {
+        try await take(letters.map(RepairStore.ReplayMessage.init), progress: progress)
+    }
+
     /// Takes exactly these messages out of the queue, each once.
-    func take(_ messages: [RepairStore.ReplayMessage]) async throws -> [DeadLetter] {
+    func take(_ messages: [RepairStore.ReplayMessage], progress: (Int) -> Void = { _ in }) async throws -> [DeadLetter]
+    {
         // Messages without an id can be equal.
         var missing = messages.reduce(into: [:]) { $0[$1.identity, default: 0] += 1 }
         return try await take(
@@ -312,7 +318,8 @@ extension DeadLetterQueue {
                 missing[identity] = count - 1
                 return true
             },
-            limit: messages.count
+            limit: messages.count,
+            progress: progress
         )
     }
 }

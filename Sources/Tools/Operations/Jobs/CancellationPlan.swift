@@ -64,6 +64,22 @@ struct CancellationPlan {
         }
     }
 
+    /// A timer's time is the one at which it is due, so `--since 2s` alone would also select all future timers.
+    static func checkPeriod(
+        of selection: JobCancellation.Selection,
+        timers: [Candidate],
+        now: Timestamp
+    ) throws(CommandError) {
+        guard selection.since != nil, selection.until == nil else { return }
+        let count = timers.count { $0.due.map { $0 > now } ?? true }
+        guard count > 0 else { return }
+        throw .usage(
+            "Nothing was canceled: the time of a timer is the one at which it is due, so --since also selects "
+                + "\(counted(count, "timer")) that will be due later. Add --until 0s to leave such timers alone, or "
+                + "--until with a future time to cancel them."
+        )
+    }
+
     // MARK: - One job
 
     /// Sets ``refusal`` unless the receipt is absent.

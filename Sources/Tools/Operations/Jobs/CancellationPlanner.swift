@@ -87,12 +87,8 @@ struct CancellationPlanner {
         _ stored: JobCancellation.Candidates
     ) async throws {
         try plan.check(selection.type ?? "", isTimer: !timers.isEmpty, stored)
+        try CancellationPlan.checkPeriod(of: selection, timers: timers, now: .now)
         guard timers.count <= JobCancellation.maxJobs else { throw CancellationPlan.tooMany }
-        if !timers.isEmpty, selection.since != nil, selection.until == nil {
-            plan.report.notes.append(
-                "The time of a timer is the one at which it is due, so --since selects all that are not due yet."
-            )
-        }
         if try await !client.delayedEvents(of: service, type: selection.type, subject: selection.subject, limit: 1)
             .isEmpty
         {

@@ -40,9 +40,7 @@ package struct CancellationReport: Encodable, Sendable {
     /// - Parameter times: One per timer; nil if the worker does not report it.
     mutating func describeTimers(due times: [Timestamp?], selectedBy selection: JobCancellation.Selection) {
         guard !times.isEmpty else { return }
-        let isAll: Bool =
-            selection.id == nil && selection.subject == nil && selection.until == nil
-            && selection.since.map { $0 <= .now } != false
+        let isAll = selection.id == nil && selection.subject == nil && selection.since == nil && selection.until == nil
         timers = (isAll ? "all " : "") + counted(times.count, "waiting timer")
         let known: [Timestamp] = times.compactMap(\.self)
         guard let first = known.min(), let last = known.max() else { return }

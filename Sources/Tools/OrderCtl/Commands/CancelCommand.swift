@@ -15,15 +15,13 @@ struct CancelCommand: AsyncParsableCommand {
 
     @Argument(help: "The order's id or reference.", transform: textArgument) var order: String
     @Option(help: "The reason, one line of at most 500 characters.") var reason: String?
-    @Option(help: "Do not cancel if the order has an event of this type, such as payment.completed.")
+    @Option(
+        help: "Do not cancel if the order has an event of this type, such as payment.completed.",
+        transform: nonEmptyArgument
+    )
     var unless: String?
     @Flag(inversion: .prefixedNo, help: "Whether the customer gets a message.") var notify: Bool = true
     @OptionGroup var location: LocationOptions
-
-    func validate() throws {
-        // The order service would ignore it, and an unset variable in a script must not cancel a paid order.
-        guard unless != "" else { throw ValidationError("--unless must not be empty") }
-    }
 
     func run() async throws {
         let client = ServiceClient(try await location.locate())

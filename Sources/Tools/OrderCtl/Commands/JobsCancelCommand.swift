@@ -9,7 +9,7 @@ struct JobsCancelCommand: AsyncParsableCommand {
         abstract: "Cancels jobs that are queued, retrying or scheduled, so that they never run. This cannot be undone.",
         discussion: """
             Finished, dead and running jobs are left alone, but those that wait in a worker for their server are canceled. The \
-            time of a timer is the one at which it is due, so --since 30s selects all waiting timers, not just the new ones. A \
+            time of a timer is the one at which it is due; --since needs --until to select timers that are not due yet. A \
             canceled job can run after `events replay --again`, or after the restore of an earlier backup. If no worker \
             can store the cancellation, the command opens the service's database as `backup` does. The limit is 100,000 jobs. \
             Only --id cancels a delayed event that is not due yet, because that applies to all its services.
@@ -32,9 +32,6 @@ struct JobsCancelCommand: AsyncParsableCommand {
         guard (id == nil) != (type == nil) else { throw ValidationError("cancel requires either --id or --type") }
         guard id == nil || [subject, time.since, time.until].allSatisfy({ $0 == nil }) else {
             throw ValidationError("--subject, --since and --until require --type")
-        }
-        for (name, text) in [("id", id), ("type", type), ("subject", subject)] where text?.isEmpty == true {
-            throw ValidationError("--\(name) must not be empty")
         }
     }
 

@@ -40,7 +40,6 @@ struct JobsCommand: AsyncParsableCommand {
 
         func validate() throws {
             try check("--limit", limit, in: 1...JobList.Selection.maxEnd)
-            guard subject?.isEmpty != true else { throw ValidationError("--subject must not be empty") }
         }
 
         func run() async throws {

@@ -48,10 +48,6 @@ struct OrdersCommand: AsyncParsableCommand {
         if let payment, OrderPayment.Status(rawValue: payment) == nil {
             throw ValidationError("--payment \(OrderPayment.Status.rule)")
         }
-        // An unset shell variable must not select all orders.
-        for (flag, text) in [("--customer", customer), ("--reference", reference)] where text == "" {
-            throw ValidationError("\(flag) must not be empty")
-        }
         if let email, !Contact.isEmail(email.withoutOuterSpaces) {
             throw ValidationError("--email \(Contact.emailRule)")
         }
@@ -69,6 +65,9 @@ struct OrdersCommand: AsyncParsableCommand {
         let client = ServiceClient(try await location.locate())
         try byteOrderMark.print(forCSV: csv)
         let period = try Period(since: since, until: until, now: .now)
+        if payment != nil, try await !client.countsPayments() {
+            throw CommandError.settings("--payment needs payment.completed in the order service's setting event.types.")
+        }
         var listing = OrderListing(format: csv ? .csv : location.json ? .json : .table)
         let limit: Int = limit ?? .max
         let pages = Pages<ListedOrder.Page> { id throws(CommandError) in
@@ -86,14 +85,7 @@ struct OrdersCommand: AsyncParsableCommand {
         for try await page in pages {
             if listing.count == 0 {
                 listing.hasPayments = page.orders.first?.payment != nil
-                if page.orders.isEmpty, csv || payment != nil {
-                    listing.hasPayments = try await client.countsPayments()
-                }
-            }
-            guard payment == nil || listing.hasPayments else {
-                throw CommandError.settings(
-                    "--payment needs payment.completed in the order service's setting event.types."
-                )
+                if page.orders.isEmpty, csv { listing.hasPayments = try await client.countsPayments() }
             }
             guard try listing.add(page.orders) else { return }
             guard listing.count < limit else { break }

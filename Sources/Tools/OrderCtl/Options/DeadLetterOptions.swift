@@ -6,35 +6,41 @@ import RabbitMQ
 import ServiceKit
 
 struct DeadLetterOptions: ParsableArguments {
-    @Option(help: "Only the event with this id.") var id: String?
+    @Option(help: "Only the event with this id.", transform: nonEmptyArgument) var id: String?
     @Option(help: "Only events of the order with this id or reference.", transform: textArgument) var order: String?
     @Option(
         help: "Only events with this subject, or those of the order with this id or reference.",
         transform: textArgument
     ) var subject: String?
-    @Option(help: "Only events of this type.") var type: String?
-    @Option(help: "Only messages with this reason: exhausted, permanent, undecodable, rejected or delivery-limit.")
+    @Option(help: "Only events of this type.", transform: nonEmptyArgument) var type: String?
+    @Option(
+        help: "Only messages with this reason: exhausted, permanent, undecodable, rejected or delivery-limit.",
+        transform: nonEmptyArgument
+    )
     var reason: String?
-    @Option(help: "Only messages whose error contains this text.") var error: String?
+    @Option(help: "Only messages whose error contains this text.", transform: nonEmptyArgument) var error: String?
     @Option(help: "Only messages whose last failure was at least this long ago: 30s, 5m, 2h.") var olderThan: String?
-    @Option(help: "Maximum number of messages per service.") var limit: Int?
+    @Option(help: "Maximum number of messages per service, oldest first.") var limit: Int?
+    @OptionGroup(title: "Time of the last failure") var time: TimeOptions
     @OptionGroup var location: LocationOptions
 
     func validate() throws {
         if let limit, limit < 1 { throw ValidationError("--limit must be a positive integer") }
-        guard subject?.isEmpty != true else { throw ValidationError("--subject must not be empty") }
         if let olderThan, Duration(text: olderThan) == nil {
             throw ValidationError("--older-than \(Duration.textRule)")
         }
     }
 
     var filter: DeadLetterFilter {
-        DeadLetterFilter(
+        let now = Timestamp.now
+        return DeadLetterFilter(
             id: id,
             type: type,
             reason: reason,
             error: error,
-            olderThan: olderThan.flatMap { Duration(text: $0) }
+            olderThan: olderThan.flatMap { Duration(text: $0) },
+            since: time.start(now: now),
+            until: time.end(now: now)
         )
     }
 
@@ -78,8 +84,7 @@ struct DeadLetterOptions: ParsableArguments {
 
     /// The matching dead letters within the limit, oldest first.
     func select(_ letters: [DeadLetter], _ filter: DeadLetterFilter) -> [DeadLetter] {
-        let selected: [DeadLetter] = letters.filter { filter.selects($0) }
-        return Array(selected.sorted { ($0.lastFailedAt ?? "") < ($1.lastFailedAt ?? "") }.prefix(limit ?? .max))
+        Array(letters.filter { filter.selects($0) }.sorted(by: DeadLetter.isOlder).prefix(limit ?? .max))
     }
 
     /// - Parameter service: Nil for all.
@@ -142,11 +147,17 @@ struct DeadLetterOptions: ParsableArguments {
         _ work: ([DeadLetter], DeadLetterQueue, SystemLocation) async throws -> DeadLetterQueue.Result
     ) async throws {
         let filter = try await completeFilter(toChange: true)
+        // The limit is applied to all matches, because each read can change the order of the queue.
+        let oldest: [DeadLetter]? = if limit != nil { select(try await readAll(from: service), filter) } else { nil }
         let (letters, result) = try await withQueue(of: service) { queue, location in
             var progress = Progress("dead letters read", total: try await queue.count() ?? 0)
-            let letters = try await queue.take(where: { filter.selects($0) }, limit: limit ?? .max) {
-                progress.advance(to: $0)
-            }
+            let taken: [DeadLetter] =
+                if let oldest {
+                    try await queue.take(exactly: oldest) { progress.advance(to: $0) }
+                } else {
+                    try await queue.take(where: { filter.selects($0) }, progress: { progress.advance(to: $0) })
+                }
+            let letters = taken.sorted(by: DeadLetter.isOlder)
             if dryRun { queue.putBack(letters) }
             let result = dryRun ? nil : try await work(letters, queue, location)
             return (letters, result)
