@@ -11,8 +11,12 @@ package enum Restore {
         package var databases: [String]
         /// The number of messages by queue.
         package var messages: [String: Int]
-        /// The orders that were newer than the backup; nil if the replaced database was unreadable.
-        package var deletedOrders: Int?
+        // What was newer than the backup; nil if the replaced database was unreadable.
+        var deletedOrders: Int?
+        var deletedPayments: Int?
+        var deletedShipments: Int?
+        var deletedCancellations: Int?
+        var deletedJobs: Int?
         /// The timers that fire when the services start.
         package var overdueTimers: Int
         package var notes: [String]
@@ -22,7 +26,7 @@ package enum Restore {
         from path: FilePath,
         directory named: String?,
         force: Bool
-    ) async throws -> (Report, SystemData) {
+    ) async throws -> (Report, NewerData, SystemData) {
         umask(0o077)
         let folder = BackupFolder(path: path)
         let manifest = try folder.verify()
@@ -31,10 +35,8 @@ package enum Restore {
         let directory = system.followsUp || system.directory.exists ? RestoredDirectory(system.directory) : nil
         let lock: UpLock? = try directory?.lock()
         let queues = RestoredQueues(of: manifest.services, environment: system.environment)
-        // A damaged database must not prevent its restore.
-        let newer = try? await databases.first { $0.service == OrderEvents.orderService }?
-            .countOrders(newerThan: folder)
-        try await check(databases, queues, of: system, from: folder, newerOrders: newer, force: force)
+        let newer = await newerData(in: databases, than: folder, manifest)
+        try await check(databases, queues, of: system, from: folder, newer: newer, force: force)
 
         let repeatIt = "The restore is incomplete. Repeat it with --force before you start any program."
         let summary = try await untilInterrupted(repeatIt) {
@@ -66,17 +68,30 @@ package enum Restore {
             startedAt: manifest.startedAt,
             databases: databases.map(\.service),
             messages: summary.messages,
-            deletedOrders: newer,
+            deletedOrders: newer.orders,
+            deletedPayments: newer.payments,
+            deletedShipments: newer.shipments,
+            deletedCancellations: newer.cancellations,
+            deletedJobs: newer.jobs,
             overdueTimers: summary.overdueTimers,
             notes: manifest.notes + earlier
         )
-        return (report, system)
+        return (report, newer, system)
     }
 
-    /// Nil if there are none.
-    package static func describe(newerOrders count: Int?) -> String? {
-        guard let count else { return "any orders newer than the backup, which could not be counted" }
-        return count == 0 ? nil : "\(counted(count, "order")) newer than the backup"
+    /// Does not throw, because a damaged database must not prevent its restore.
+    private static func newerData(
+        in databases: [DatabaseSnapshot],
+        than folder: BackupFolder,
+        _ manifest: BackupFolder.Manifest
+    ) async -> NewerData {
+        guard let database = databases.first(where: { $0.service == OrderEvents.orderService }),
+            let start = Timestamp(manifest.startedAt)
+        else { return NewerData(orders: nil, events: nil) }
+        return NewerData(
+            orders: try? await database.countOrders(newerThan: folder),
+            events: try? await database.countEvents(newerThan: folder, startedAt: start)
+        )
     }
 
     private static func databases(
@@ -102,7 +117,7 @@ package enum Restore {
         _ queues: RestoredQueues,
         of system: SystemData,
         from folder: BackupFolder,
-        newerOrders: Int?,
+        newer: NewerData,
         force: Bool
     ) async throws {
         var existing = try databases.filter { try $0.hasData() }.map { "\($0.location)" }
@@ -113,7 +128,7 @@ package enum Restore {
         }
         guard existing.isEmpty || force else {
             let list = existing.map { "\n  \($0)" }.joined()
-            let loss = describe(newerOrders: newerOrders).map { "\nThat deletes \($0)." } ?? ""
+            let loss = newer.text.map { "\nThat deletes \($0)." } ?? ""
             throw CommandError.negativeResult(
                 "Nothing was restored, because data exists. --force replaces:\(list)\(loss)"
             )

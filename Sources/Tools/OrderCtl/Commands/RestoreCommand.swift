@@ -18,13 +18,17 @@ struct RestoreCommand: AsyncParsableCommand {
     @OptionGroup var options: BackupOptions
 
     func run() async throws {
-        let (report, system) = try await Restore.run(from: FilePath(folder), directory: options.directory, force: force)
+        let (report, deleted, system) = try await Restore.run(
+            from: FilePath(folder),
+            directory: options.directory,
+            force: force
+        )
         guard !options.json else { return try Console.json(report) }
         var lines = ["Restored from \(report.startedAt): \(report.databases.joined(separator: ", "))."]
         if report.overdueTimers > 0 {
             lines.insert("\(counted(report.overdueTimers, "overdue timer")) will fire when the services start.", at: 0)
         }
-        if let orders = Restore.describe(newerOrders: report.deletedOrders) { lines.append("Deleted \(orders).") }
+        if let text = deleted.text { lines.append("Deleted \(text).") }
         var table = Table("QUEUE", "MESSAGES")
         for (queue, count) in report.messages.sorted(by: { $0.key < $1.key }) { table.add(queue, "\(count)") }
         if !table.rows.isEmpty { lines.append(table.text) }

@@ -16,7 +16,7 @@ package struct SQLiteFile {
     }
 
     /// Like ``text(selectedBy:)``, for all rows and columns.
-    func rows(selectedBy sql: String) throws -> [[String]] {
+    package func rows(selectedBy sql: String) throws -> [[String]] {
         var configuration = Configuration()
         configuration.readonly = true
         configuration.busyMode = .timeout(5)
