@@ -141,7 +141,7 @@ paths:
       parameters:
         - name: personal
           in: query
-          description: Adds name, contact, language and metadata. Always requires a key with the scope `admin`.
+          description: Adds name, contact, language, metadata, carrier and tracking data. Always requires a key with the scope `admin`.
           schema: { type: boolean, default: false }
         - { name: id, in: path, required: true, schema: { type: string } }
       responses:
@@ -765,6 +765,9 @@ paths:
                     { type: array, items: { type: string }, description: Their customer ids that contain an address. }
                   all_customer_ids:
                     { type: array, items: { type: string }, description: Their customer ids that no other person has. }
+                  order_events:
+                    { type: array, items: { type: string }, description: The ids of their events and timers. }
+                  jobs: { type: array, items: { type: string }, description: The ids of the person's other events and jobs. }
                   paid_unshipped: { type: integer, description: How many of them are paid but not shipped. }
                   next: { type: [string, 'null'] }
         '400': { $ref: '#/components/responses/Problem' }
@@ -803,6 +806,11 @@ paths:
                   items: { type: string }
                   maxItems: 100
                   description: Orders and mentions from the search.
+                keep_jobs:
+                  type: array
+                  items: { type: string }
+                  maxItems: 100
+                  description: The search finds these jobs again until they are among the subjects of a later request.
                 keep:
                   enum: [key, email]
                   description: >-
@@ -1170,6 +1178,9 @@ components:
             phone: { type: string }
             language: { type: string }
             metadata: { type: object }
+            carrier: { type: string }
+            tracking_number: { type: string }
+            tracking_url: { type: string }
     JourneyEntry:
       type: object
       required: [service, state, attempt, at, event_type, event_id]

@@ -48,7 +48,7 @@ struct OrderSchemaDescriptionTests {
         let added = try JSONObject(body: JSONWriter.object(order.writePersonalData)).members.map(\.name)
         let schema = try compose(yaml: APIDescriptions.openAPI)?["components"]?["schemas"]?["ShownOrder"]
         let properties = try #require(schema?["allOf"]?.sequence?.last?["properties"]?.mapping)
-        #expect(Set(properties.keys.compactMap(\.string)).symmetricDifference(added + ["ignored"]) == [])
+        #expect(Set(properties.keys.compactMap(\.string)).symmetricDifference(added + Parcel.names + ["ignored"]) == [])
     }
 
     @Test("OpenAPI and AsyncAPI state the limits of an order that the service applies")

@@ -45,9 +45,7 @@ extension Erasure {
     private func applied(to entry: JourneyEntry, isOwn: Bool) -> JourneyEntry {
         var erased: JourneyEntry = entry
         erased.subject = entry.subject.map { redacted($0, isOwn: isOwn) }
-        erased.detail = entry.detail.map {
-            entry.state.isFinal ? redacted($0, isOwn: true) : redacted(error: $0, of: entry.service, isOwn: true)
-        }
+        erased.detail = redactedDetail(of: entry, isOwn: true)
         return erased
     }
 

@@ -75,12 +75,26 @@ extension Erasure {
             || tx.query(sql: select, as: String.self).allSatisfy { owns(customerID: nil, email: $0) }
     }
 
+    func applied(to parcel: Parcel, isOwn: Bool) -> Parcel {
+        let erased = applied(to: .object(parcel.json), isOwn: isOwn).object
+        return Parcel(
+            carrier: erased?["carrier"]?.string,
+            trackingNumber: erased?["tracking_number"]?.string,
+            trackingURL: erased?["tracking_url"]?.string
+        )
+    }
+
     /// Returns whether the order is erased, now or since an earlier erasure.
     private func apply(to stored: StoredOrder, in tx: Transaction) throws -> Bool {
         let order = try applied(to: stored.order, isOwn: stored.order.isErased)
         // The reason for a cancellation is free text.
         let reason = order.isErased && stored.status == .canceled ? nil : stored.statusReason.map { redacted($0) }
-        try StoredOrder.update(order, statusReason: reason, in: tx)
+        try StoredOrder.update(
+            order,
+            statusReason: reason,
+            parcel: applied(to: stored.parcel, isOwn: order.isErased),
+            in: tx
+        )
         // Other keys stay, so that a repeated request does not place the order again.
         if order.isErased, let address = stored.order.email?.lowercased() ?? email {
             let select: SQLStatement = "SELECT key FROM idempotency_keys WHERE order_id = \(order.id)"
@@ -93,11 +107,7 @@ extension Erasure {
 
     private func applyToJourney(of order: String, isOwn: Bool, in tx: Transaction) throws {
         for entry in try JourneyStore.entries(of: order, after: 0, limit: .max, in: tx) {
-            guard let detail = entry.detail else { continue }
-            let erased =
-                entry.state.isFinal
-                ? redacted(detail, isOwn: isOwn) : redacted(error: detail, of: entry.service, isOwn: isOwn)
-            guard erased != detail else { continue }
+            guard let erased = redactedDetail(of: entry, isOwn: isOwn), erased != entry.detail else { continue }
             try tx.enqueue(
                 sql: "UPDATE journey SET detail = \(erased) WHERE order_id = \(order) AND number = \(entry.number)"
             )

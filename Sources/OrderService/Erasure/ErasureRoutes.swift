@@ -26,7 +26,7 @@ struct ErasureRoutes: Sendable {
         let lists: [(String, [String])] = [
             ("orders", found.orders), ("mentions", found.mentions), ("emails", found.emails.sorted()),
             ("customer_ids", found.customerIDs.filter { erasure.redacted($0, isOwn: true) != $0 }.sorted()),
-            ("all_customer_ids", found.customerIDs.sorted()),
+            ("all_customer_ids", found.customerIDs.sorted()), ("order_events", found.orderEvents), ("jobs", found.jobs),
         ]
         return Response.json { writer in
             for (name, texts) in lists { writer.member(name, JSONValue.array(texts.map { .string($0) })) }
@@ -38,6 +38,7 @@ struct ErasureRoutes: Sendable {
     private func erase(_ body: [UInt8]) async throws -> Response {
         var reader = try FieldReader(requestBody: body)
         let subjects = reader.identifiers("subjects", limit: 100)
+        let keptJobs = reader.identifiers("keep_jobs", limit: 100)
         let kept: Erasure.Kept? = reader.value("keep", "must be key or email") {
             $0.string.flatMap { Erasure.Kept(rawValue: $0) }
         }
@@ -52,6 +53,11 @@ struct ErasureRoutes: Sendable {
                 return (count, jobs)
             }
             (events, retrying) = (events + count, retrying + jobs)
+        }
+        if !keptJobs.isEmpty {
+            try await database.write(timeout: Self.timeout) { tx in
+                for job in keptJobs { try PendingJob.add(job, of: erasure, in: tx) }
+            }
         }
         return Response.json { json in
             json.member("events", events)

@@ -28,6 +28,10 @@ struct ErasureSearch: Sendable {
     private(set) var orders: [String] = []
     /// The subjects of other orders, events and journeys that the erasure changes, and the event ids of other jobs.
     private(set) var mentions: [String] = []
+    /// The ids of the events and timers of the person's orders, as far as they are still known.
+    private(set) var orderEvents: [String] = []
+    /// The ids of the person's other events and jobs. They can include some of ``orderEvents``.
+    private(set) var jobs: [String] = []
     /// The email addresses in the person's orders.
     private(set) var emails: Set<String> = []
     /// The customer ids of these orders, except those that other people share, such as the id of all guests.
@@ -59,12 +63,27 @@ struct ErasureSearch: Sendable {
                 addOrder(pending.orderID, customerID: pending.customerID, email: pending.email)
             }
         }
-        if table == .jobs, position.key.isEmpty { mentions += try PendingJob.all(of: erasure, in: tx) }
+        if table == .jobs, position.key.isEmpty {
+            let pending = try PendingJob.all(of: erasure, in: tx)
+            mentions += pending
+            jobs += pending
+        }
+        orderEvents = try orders.flatMap { try Self.eventIDs(ofOrder: $0, in: tx) }
         customerIDs = try customerIDs.filter { try erasure.ownsAllOrders(of: $0, in: tx) }
         let last = try rows.count == limit ? rows[limit - 1].text(key) : end
         next =
             last.map { Position(table: table, key: $0) }
             ?? Table.allCases.drop { $0 != table }.dropFirst().first.map { Position(table: $0) }
+    }
+
+    /// Timers are only in the journey. After `event.retention`, only the id of `order.created` is left.
+    private static func eventIDs(ofOrder id: String, in tx: Transaction) throws -> [String] {
+        let select: SQLStatement = """
+            SELECT event_id FROM orders WHERE id = \(id)
+            UNION SELECT id FROM events WHERE subject = \(id)
+            UNION SELECT event_id FROM journey WHERE order_id = \(id)
+            """
+        return try tx.query(sql: select, as: String.self)
     }
 
     /// A login without the privileges has stored none, but another one may have, and the search must then fail.
@@ -104,7 +123,10 @@ struct ErasureSearch: Sendable {
         let (select, columns): (SQLStatement, [SQLStatement]) =
             switch position.table {
             case .orders:
-                (StoredOrder.select, StoredOrder.textColumns.map { "\(unescaped: $0.name)" } + ["status_reason"])
+                (
+                    StoredOrder.select,
+                    (StoredOrder.textColumns.map(\.name) + Parcel.names + ["status_reason"]).map { "\(unescaped: $0)" }
+                )
             case .events, .delayedEvents:
                 ("SELECT id, subject, body FROM \(unescaped: position.table.rawValue)", ["subject", "body"])
             case .journey: ("SELECT order_id, detail FROM journey", ["detail"])
@@ -155,6 +177,7 @@ struct ErasureSearch: Sendable {
         case .events, .delayedEvents:
             let (subject, body) = (try row.text("subject"), try row.json("body") ?? .null)
             let isOwn: Bool = try erasure.owns(body) || erasure.ownsOrder(namedIn: body, in: tx)
+            if isOwn || erasure.redacted(subject) != subject { jobs.append(try row.text("id")) }
             if erasure.applied(to: body, isOwn: isOwn) != body || erasure.redacted(subject) != subject {
                 mentions.append(subject)
             } else if isOwn, case let id = try row.text("id"), try erasure.changesResults(ofOwnJob: id, in: tx) {
@@ -167,6 +190,7 @@ struct ErasureSearch: Sendable {
             let (subject, detail): (String, String) = (try row.text("subject"), try row.textIfPresent("detail") ?? "")
             if subject == erasure.customerID || [subject, detail].contains(where: { erasure.redacted($0) != $0 }) {
                 mentions.append(try row.text("event_id"))
+                jobs.append(try row.text("event_id"))
             }
         }
     }
@@ -178,6 +202,7 @@ struct ErasureSearch: Sendable {
             let isOpen: Bool = [.accepted, .reserved].contains(stored.status) && !order.isErased
             if isOpen, ![.unpaid, .refunded].contains(stored.payment.status) { unshipped += 1 }
         } else if try erasure.applied(to: order) != order
+            || erasure.applied(to: stored.parcel, isOwn: false) != stored.parcel
             || stored.statusReason.map({ erasure.redacted($0) }) != stored.statusReason
         {
             mentions.append(order.id)

@@ -17,6 +17,11 @@ extension JSONWriter {
         )
     }
 
+    mutating func personalMembers(of stored: StoredOrder) {
+        stored.order.writePersonalData(to: &self)
+        for (name, value) in stored.parcel.json.members { member(name, value) }
+    }
+
     mutating func members(of stored: StoredOrder, _ types: EventTypes) {
         stored.order.writeWithoutPersonalData(to: &self)
         member("status", stored.status.rawValue)

@@ -190,6 +190,7 @@ enum OrderSchema {
             JobOutcomes.migration,
             DelayedEvents.migration,
             .comparingBytes("delayed-events-2", in: ["event_timers"]),
+            Parcel.migration,
         ]
 
     /// What `data.retention` deletes. An order stays until its event is published.

@@ -65,11 +65,7 @@ struct OrderStore: Sendable {
     func place(_ draft: OrderDraft, key: IdempotencyKey?, traceParent: String?) async throws -> Placement {
         guard outbox.reserve() else {
             // The outbox is full, but a repeated request still gets its earlier order, because it adds no event.
-            guard let key else { return .outboxFull }
-            let earlier = try await database.read(timeout: Self.timeout) { tx in
-                try KeyedOrder.find([key.text], in: tx).orders[key.text]?.placement(of: draft)
-            }
-            return earlier ?? .outboxFull
+            return try await earlierPlacement(of: draft, key: key) ?? .outboxFull
         }
         var isStored = false
         defer { outbox.endReservation(isStored: isStored) }
@@ -81,6 +77,14 @@ struct OrderStore: Sendable {
         } catch {
             health.failed(error, isOrder: true)
             throw error
+        }
+    }
+
+    /// Nil if no order has the key.
+    func earlierPlacement(of draft: OrderDraft, key: IdempotencyKey?) async throws -> Placement? {
+        guard let key else { return nil }
+        return try await database.read(timeout: Self.timeout) { tx in
+            try KeyedOrder.find([key.text], in: tx).orders[key.text]?.placement(of: draft)
         }
     }
 
@@ -159,12 +163,15 @@ struct OrderStore: Sendable {
             case .ship(let shipment):
                 guard stored.status == .reserved else { return .unchanged(stored) }
                 stored.status = .shipped
-                payload = shipment.event(for: stored, at: now)
+                let event = shipment.event(for: stored, at: now)
+                stored.parcel = Parcel(event)
+                payload = event
             }
             guard hasPlace else { return .outboxFull }
             try tx.enqueue(
                 sql: """
-                    UPDATE orders SET status = \(stored.status.rawValue), status_reason = \(stored.statusReason)
+                    UPDATE orders SET status = \(stored.status.rawValue), status_reason = \(stored.statusReason),
+                        \(sql: stored.parcel.assignments)
                     WHERE id = \(id)
                     """
             )
@@ -183,12 +190,12 @@ struct OrderStore: Sendable {
         try await database.read(timeout: Self.timeout) { try StoredOrder.find(id.description, in: $0) }
     }
 
-    /// The body of an order's `order.shipped`; nil if the event log does not have that event, for example after it has expired.
+    /// The body of an order's `order.shipped`. After that event has expired, it has only the members of the parcel.
     func shipment(of id: String) async throws -> JSONObject? {
         try await database.read(timeout: Self.timeout) { tx in
-            try tx.queryOne(sql: "SELECT body FROM events WHERE subject = \(id) AND type = \(Order.Shipped.eventType)")?
-                .json("body")?
-                .object
+            let select: SQLStatement =
+                "SELECT body FROM events WHERE subject = \(id) AND type = \(Order.Shipped.eventType)"
+            return try tx.queryOne(sql: select)?.json("body")?.object ?? StoredOrder.find(id, in: tx)?.parcel.json
         }
     }
 

@@ -9,6 +9,7 @@ struct StoredOrder: Equatable, Sendable {
     var payment: OrderPayment
     var status: OrderStatus = .accepted
     var statusReason: String?
+    var parcel = Parcel()
     /// False while `order.created` is in the outbox.
     var isPublished: Bool = false
 
@@ -54,7 +55,7 @@ extension StoredOrder {
 
     static let select: SQLStatement = """
         SELECT \(unescaped: columns.map { "orders.\($0.name) AS \($0.name)" }.joined(separator: ", ")),
-            status_reason, is_erased, outbox.event_id AS unpublished,
+            status_reason, is_erased, carrier, tracking_number, tracking_url, outbox.event_id AS unpublished,
             paid_minor, refunded_minor, \(unescaped: Payments.status) AS payment
         FROM orders LEFT JOIN outbox ON outbox.event_id = orders.event_id
         """
@@ -75,12 +76,12 @@ extension StoredOrder {
     }
 
     /// Stores an order that an erasure has changed.
-    static func update(_ order: Order, statusReason: String?, in tx: Transaction) throws {
+    static func update(_ order: Order, statusReason: String?, parcel: Parcel, in tx: Transaction) throws {
         let texts: [SQLStatement] = textColumns.map { "\(unescaped: $0.name) = \($0.value(order))" }
         try tx.enqueue(
             sql: """
                 UPDATE orders SET \(sql: texts.joined(separator: ", ")), status_reason = \(statusReason),
-                    is_erased = \(order.isErased)
+                    is_erased = \(order.isErased), \(sql: parcel.assignments)
                 WHERE id = \(order.id)
                 """
         )
@@ -114,6 +115,7 @@ extension StoredOrder {
             payment: try OrderPayment(.init(rawValue: row.text("payment")) ?? .unpaid, PaymentEvent.Sums(row: row)),
             status: OrderStatus(rawValue: try row.text("status")) ?? .unknown,
             statusReason: try row.textIfPresent("status_reason"),
+            parcel: try Parcel(row: row),
             isPublished: try row.textIfPresent("unpublished") == nil
         )
     }

@@ -66,7 +66,7 @@ struct PersonalDataTests {
                 #expect(!(sent.joined() + page).contains(/zqx-value|987650001234/))
 
                 #expect(try await storedValues(system) != "0")
-                #expect(try await system.orderctl("erase", "--email", "ann@example.com").exit == .code(0))
+                #expect(try await system.orderctl("erase", "--email", "ann@example.com", "--force").exit == .code(0))
                 #expect(try await storedValues(system) == "0")
                 let stored = try await system.rows("SELECT body AS x FROM events", of: "order-service")
                 #expect(stored.count { $0.contains(Self.kept) } == bodies.count)

@@ -104,7 +104,7 @@ class Operations(ShopTest):
         self.await_status(shipped, "reserved")
         self.system.orderctl("ship", shipped)
         self.assertIn("would lose their address: 1.", self.command("erase", "--customer", "K-4", "--dry-run").stdout)
-        self.assertIn("have lost their address: 1.", self.command("erase", "--customer", "K-4").stdout)
+        self.assertIn("have lost their address: 1.", self.command("erase", "--customer", "K-4", "--force").stdout)
 
     def test_csv_on_a_terminal(self):
         order = self.settled(reference="T")

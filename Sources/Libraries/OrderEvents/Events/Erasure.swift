@@ -4,6 +4,10 @@
 /// address, for example the metadata of a gift. It loses only the address, and the personal members beside it.
 package struct Erasure: Sendable {
     package static let placeholder: String = "[erased]"
+    /// The results of these services never name a person. Audits and restores read some of them.
+    package static let servicesWithImpersonalResults: Set<String> = Set(
+        StandardService.names + ["fulfillment", OrderEvents.orderService]
+    )
     /// These are removed at the top level, because they are optional in an order's events. Others keep a placeholder.
     private static let optionalMembers: Set<String> = Set(PersonalData.ofOrders + PersonalData.erasedOnly)
     package static let orderMembers: [String] = ["order_id", "orderId", "orderID"]

@@ -52,6 +52,7 @@ extension Router where Context == ServiceRequestContext {
             ErasedCustomer.addRoute(to: self, database: database, erasers: setup.customerErasers)
         }
         TimerErasureRoute(database: database).add(to: self)
+        ReceiptErasureRoute(database: database).add(to: self)
         if !routes.contains(where: { $0.path.description.hasPrefix(JobCancellation.path) }) {
             JobCancellation.addRoutes(to: self, database: database, withoutReceipts: setup.typesWithoutReceipts)
         }

@@ -12,7 +12,13 @@ extension DashboardPages {
         let client = ServiceClient(try await location(), http: monitor.http)
         let log = try? await client.events(EventQuery(subject: order.order.id), after: nil, limit: 100).events
         let summary = await summary(of: order, state, log: log, root: address.root, mayChange: address.mayChange)
-        let timeline = await OrderTimeline(of: summary.id, log: log ?? [], root: address.root, client)
+        let timeline = await OrderTimeline(
+            of: summary.id,
+            isShipped: order.status == .shipped,
+            log: log ?? [],
+            root: address.root,
+            client
+        )
         let resend = ResendForms(
             order,
             root: address.root,

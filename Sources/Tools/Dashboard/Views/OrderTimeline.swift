@@ -27,9 +27,11 @@ struct OrderTimeline {
     let hasTimers: Bool
 
     /// Leaves out what a service does not return, so that the rest of the page still appears.
-    init(of order: String, log: [LoggedEvent], root: String, _ client: ServiceClient) async {
+    init(of order: String, isShipped: Bool, log: [LoggedEvent], root: String, _ client: ServiceClient) async {
         self.root = root
-        events = log.sorted { $0.time < $1.time }
+        let lacksShipment = isShipped && !log.contains { $0.type == Order.Shipped.eventType }
+        let stored: Event? = if lacksShipment { await Self.storedShipment(of: order, client) } else { nil }
+        let logged = log.sorted { $0.time < $1.time }
             .map {
                 Event(
                     time: $0.time.readableTime,
@@ -37,6 +39,7 @@ struct OrderTimeline {
                     data: Self.data(of: $0, client.location.personalData).shortened(to: 300)
                 )
             }
+        events = [stored].compactMap(\.self) + logged
         timers = await withTaskGroup(of: [Timer].self) { group in
             for service in client.location.servicesWithWorkers {
                 group.addTask {
@@ -63,8 +66,18 @@ struct OrderTimeline {
         guard (OrderEvents.builtInTypes + [Order.Reserved.eventType]).contains(event.type) else {
             return personalData.masked(String(decoding: event.data.bytes, as: UTF8.self))
         }
-        let data: JSONObject? =
-            event.type == Order.Shipped.eventType ? personalData.removed(from: event.data).object : nil
+        return event.type == Order.Shipped.eventType ? parcel(in: event.data, personalData) : ""
+    }
+
+    /// The order keeps the tracking number after its event has expired.
+    private static func storedShipment(of order: String, _ client: ServiceClient) async -> Event? {
+        guard let json = try? await client.order(order, withPersonalData: true)?.json else { return nil }
+        let data = parcel(in: json, client.location.personalData).shortened(to: 300)
+        return data.isEmpty ? nil : Event(time: "unknown", type: Order.Shipped.eventType, data: data)
+    }
+
+    private static func parcel(in json: JSONValue, _ personalData: PersonalData) -> String {
+        let data = personalData.removed(from: json).object
         return ["carrier", "tracking_number", "tracking_url"].compactMap { data?[$0]?.string }
             .joined(separator: ", ")
     }

@@ -14,6 +14,8 @@ struct ErasureClient {
         /// Missing in earlier releases.
         var allCustomerIds: [String]?
         var paidUnshipped: Int?
+        var orderEvents: [String]?
+        var jobs: [String]?
         var next: String?
     }
 
@@ -45,6 +47,8 @@ struct ErasureClient {
             all.emails += page.emails
             all.customerIds += page.customerIds
             all.allCustomerIds = (all.allCustomerIds ?? []) + (page.allCustomerIds ?? page.customerIds)
+            all.orderEvents = (all.orderEvents ?? []) + (page.orderEvents ?? [])
+            all.jobs = (all.jobs ?? []) + (page.jobs ?? [])
             all.paidUnshipped = (all.paidUnshipped ?? 0) + (page.paidUnshipped ?? 0)
         }
         all.orders = Set(all.orders).sorted()
@@ -88,6 +92,15 @@ struct ErasureClient {
         return try ServiceClient.decode(Changes.self, response, to: "/erasures", from: OrderEvents.orderService)
     }
 
+    /// Links erased jobs to the person, so that the next search finds them again.
+    func keep(jobs: [String], of erasure: Erasure) async throws {
+        for batch in jobs.batches(of: 100) {
+            let body = request(erasure) { $0.member("keep_jobs", list(batch)) }
+            let response = try await client.post(body, "/erasures", timeout: Self.timeout)
+            guard response.status == 200 else { throw ServiceClient.error(response, from: OrderEvents.orderService) }
+        }
+    }
+
     /// An order service before 1.6.0 accepts only one address per request.
     static func refusesOtherAddresses(_ error: CommandError) -> Bool { error.message.contains("other_addresses:") }
 
@@ -114,6 +127,19 @@ struct ErasureClient {
         struct Reply: Decodable { var timers: Int }
         let body = request(erasure) { $0.member("orders", list(orders)) }
         return try await post(Reply.self, body, "/erasures/timers", to: service)?.timers
+    }
+
+    /// Erases the results of these events, and the addresses in all other results. False if the service lacks the route.
+    func eraseReceipts(of events: [String], emails: [String], in service: String) async throws -> Bool {
+        for (name, texts) in [("events", events), ("emails", emails)] {
+            for batch in texts.batches(of: 1_000) {
+                let body = JSONWriter.object { $0.member(name, list(batch)) }
+                let response = try await client.post(body, "/erasures/receipts", to: service, timeout: Self.timeout)
+                if response.status == 404 { return false }
+                guard response.status == 204 else { throw ServiceClient.error(response, from: service) }
+            }
+        }
+        return true
     }
 
     /// Returns whether the deleted rows are gone from the service's files; nil if it lacks the route.

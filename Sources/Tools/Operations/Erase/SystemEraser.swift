@@ -12,17 +12,22 @@ import ServiceKit
 package struct SystemEraser {
     private let erasure: Erasure
     private let client: ServiceClient
+    private let isForced: Bool
     private var report: ErasureReport
     /// The event ids of the person's dead letters without an order. Only they show whose timers these were.
     private var failedJobs: [String] = []
+    /// The event ids of the person's jobs without an order.
+    private var jobs: Set<String> = []
     private var retries: Set<ErasureClient.Retry> = []
     /// What the next run needs in order to complete this one; nil while no step has failed.
     private var kept: Erasure.Kept?
 
     private var erasures: ErasureClient { ErasureClient(client: client) }
 
-    package init(_ erasure: Erasure, at location: SystemLocation, isDryRun: Bool) {
+    /// - Parameter isForced: Whether paid orders that are not shipped may lose their address.
+    package init(_ erasure: Erasure, at location: SystemLocation, isDryRun: Bool, isForced: Bool) {
         self.erasure = erasure
+        self.isForced = isForced
         client = ServiceClient(location)
         report = ErasureReport(dryRun: isDryRun)
     }
@@ -33,6 +38,14 @@ package struct SystemEraser {
         let mentions = Set(found.mentions).subtracting(found.orders).sorted()
         (report.orders, report.mentions) = (found.orders, mentions.count)
         report.paidUnshipped = found.paidUnshipped ?? 0
+        guard report.paidUnshipped == 0 || report.dryRun || isForced else {
+            throw CommandError.negativeResult(
+                "Nothing was erased, because \(counted(report.paidUnshipped, "paid order")) of this customer would lose "
+                    + "the address before the shipment. Ship or cancel such orders first, or add --force. "
+                    + "With --dry-run, the command lists the customer's orders."
+            )
+        }
+        jobs = Set(found.jobs ?? []).subtracting(found.orderEvents ?? [])
         let messages = MessageEraser(erasure, orders: found.orders, emails: found.emails)
         // Before the dead letters, because a queued event can become one.
         let waiting = try await countWaitingEvents(of: found.orders + mentions.filter { UUIDv7($0) != nil })
@@ -59,13 +72,15 @@ package struct SystemEraser {
             try await $0.eraseRepairs(messages, waiting: waiting)
         }
         guard !report.dryRun else { return report }
+        // Before the workers, because it finds further jobs.
+        await attempt("The results of jobs", keeping: .email) { try await $0.eraseJobResults(withAddressesIn: found) }
         for service in services where StandardService(rawValue: service) == nil {
             let record: ServiceRecord? = known.records[service]
-            await attempt("The timers and rows of \(service)", keeping: record?.hasErasure == false ? .key : .email) {
+            let needsEmail = record?.hasErasure != false || !Erasure.servicesWithImpersonalResults.contains(service)
+            await attempt("The timers and rows of \(service)", keeping: needsEmail ? .email : .key) {
                 try await $0.erase(found, in: service, record)
             }
         }
-        await attempt("The results of jobs", keeping: .email) { try await $0.eraseJobResults(withAddressesIn: found) }
         // The next outcome of a waiting job has the address again.
         if !retries.isEmpty { kept = .email }
         await purgeWorkers(of: services, known, customerIDs: found.customerIds)
@@ -78,6 +93,10 @@ package struct SystemEraser {
                 to: mentions + eraser.failedJobs + found.orders,
                 keeping: eraser.kept
             )
+            // The next run needs these ids for the receipts that this run may have missed.
+            if !eraser.report.failures.isEmpty {
+                try await eraser.erasures.keep(jobs: eraser.jobs.sorted(), of: eraser.erasure)
+            }
             try await eraser.purge(OrderEvents.orderService, customerIDs: [])
         }
         reportRetries()
@@ -171,16 +190,19 @@ package struct SystemEraser {
     /// A timer's key can be an address from an order, also if the command was given only the customer id. Other people
     /// can use the same address, so it selects no orders or events.
     private mutating func eraseJobResults(withAddressesIn found: ErasureClient.Found) async throws {
-        let texts: [String] = found.emails + found.customerIds + [erasure.customerID].compactMap(\.self)
-        let addresses: [String] = Set(texts.filter(Contact.isEmail).map { $0.lowercased() })
-            .filter { $0 != erasure.email }.sorted()
-        for batch in addresses.batches(of: 1_000) {
+        for batch in addresses(in: found).filter({ $0 != erasure.email }).batches(of: 1_000) {
             do {
                 try await eraseJobResults(with: batch)
             } catch let error as CommandError where ErasureClient.refusesOtherAddresses(error) {
                 for address in batch { try await eraseJobResults(with: [address]) }
             }
         }
+    }
+
+    /// All known email addresses of the person, in lower case.
+    private func addresses(in found: ErasureClient.Found) -> [String] {
+        let texts = found.emails + found.customerIds + [erasure.customerID, erasure.email].compactMap(\.self)
+        return Set(texts.filter(Contact.isEmail).map { $0.lowercased() }).sorted()
     }
 
     private mutating func eraseJobResults(with addresses: [String]) async throws {
@@ -190,8 +212,9 @@ package struct SystemEraser {
             otherAddresses: Array(addresses.dropFirst()),
             personalData: erasure.personalData
         )
-        let jobs: [String] = try await erasures.searchJobResults(for: owner)
-        try await apply(owner, to: Set(jobs).sorted(), keeping: .email)
+        let found = Set(try await erasures.searchJobResults(for: owner))
+        jobs.formUnion(found)
+        try await apply(owner, to: found.sorted(), keeping: .email)
     }
 
     /// Changes the order service's rows about orders, other subjects, and the event ids of jobs.
@@ -234,7 +257,7 @@ package struct SystemEraser {
             .sorted()
     }
 
-    /// The standard services need neither of these routes, and a worker of an earlier release may lack them.
+    /// The standard services need none of these routes, and a worker of an earlier release may lack them.
     private mutating func erase(_ found: ErasureClient.Found, in service: String, _ record: ServiceRecord?) async throws
     {
         guard record.map({ $0.hasTimers || $0.hasErasure }) == true || !client.addresses(of: service).isEmpty else {
@@ -243,8 +266,11 @@ package struct SystemEraser {
         guard (try? await client.checkLiveness(of: service)) != nil else {
             throw CommandError.unavailable(KnownServices.unreachable(service))
         }
-        // A worker in another language has no record, and may have no health checks.
-        if record != nil { try await client.checkAddress(of: service) }
+        // A worker in another language has no record and no receipts, and may have no health checks.
+        if record != nil {
+            try await client.checkAddress(of: service)
+            try await eraseReceipts(found, in: service)
+        }
         let ids = Set((found.allCustomerIds ?? []) + [erasure.customerID].compactMap(\.self))
         let emails = Set(found.emails.flatMap { [$0, $0.lowercased()] } + [erasure.email].compactMap(\.self))
         for start in stride(from: 0, to: max(found.orders.count, 1), by: 10_000) {
@@ -253,6 +279,13 @@ package struct SystemEraser {
             guard let timers = try await erasures.eraseTimers(erasure, orders: orders, in: service) else { return }
             report.timers += timers
         }
+    }
+
+    private mutating func eraseReceipts(_ found: ErasureClient.Found, in service: String) async throws {
+        guard !Erasure.servicesWithImpersonalResults.contains(service) else { return }
+        let events = jobs.union(found.orderEvents ?? []).sorted()
+        guard try await !erasures.eraseReceipts(of: events, emails: addresses(in: found), in: service) else { return }
+        report.notReached.append("The results in the receipts of \(service), which is an older version.")
     }
 
     private mutating func purgeWorkers(of services: [String], _ known: KnownServices, customerIDs: [String]) async {

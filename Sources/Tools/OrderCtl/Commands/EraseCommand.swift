@@ -9,28 +9,28 @@ struct EraseCommand: AsyncParsableCommand {
         abstract: "Removes the personal data of a customer. This cannot be undone.",
         discussion: """
             Removes names, addresses, telephone numbers, metadata and other personal data, at any depth, from \
-            orders, events, journeys, dead letters and discarded events. Lines, amounts and statuses stay, and the \
-            customer gets no more messages about these orders, except for events that are already in a queue. The \
+            orders, events, journeys, receipts, dead letters and discarded events. Lines, amounts and statuses stay, \
+            and the customer gets no more messages about these orders, except for events that are already in a queue. The \
             command counts these, lists what it cannot reach, and can be repeated. The exit code is 69 if a step \
             failed or events are still on their way.
             """
     )
 
-    @Option(help: "The orders with this customer id.") var customer: String?
+    @Option(help: "The orders with this customer id.", transform: nonEmptyArgument) var customer: String?
     @Option(help: "The orders with this address in any letter case, and all mentions of it.") var email: String?
     @Flag(help: "Dry run: count what would change.") var dryRun: Bool = false
+    @Flag(help: "Erase even if a paid order is not shipped yet.") var force = false
     @OptionGroup var location: LocationOptions
 
     func validate() throws {
         if customer == nil, email == nil { throw ValidationError("erase requires --customer, --email or both") }
-        if customer?.withoutOuterSpaces == "" { throw ValidationError("--customer must not be empty") }
         if let email, !Contact.isEmail(email) { throw ValidationError("--email \(Contact.emailRule)") }
     }
 
     func run() async throws {
         let system: SystemLocation = try await location.locate()
         let erasure = Erasure(customerID: customer?.withoutOuterSpaces, email: email, personalData: system.personalData)
-        var eraser = SystemEraser(erasure, at: system, isDryRun: dryRun)
+        var eraser = SystemEraser(erasure, at: system, isDryRun: dryRun, isForced: force)
         let report = try await eraser.run()
         if location.json { try Console.json(report) } else { Console.line(report.text) }
         guard report.failures.isEmpty else {

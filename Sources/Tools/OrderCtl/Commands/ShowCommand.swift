@@ -13,7 +13,10 @@ struct ShowCommand: AsyncParsableCommand {
 
     @Argument(help: "The order's id or reference.", transform: textArgument) var order: String
     @Flag(help: "Show the journey as it happens, until Ctrl-C.") var follow = false
-    @Flag(help: "Add the customer's name and contact, and the metadata. Needs a key with the scope admin.")
+    @Flag(
+        help:
+            "Add the customer's name and contact, the metadata and the tracking number. Needs a key with the scope admin."
+    )
     var personal: Bool = false
     @OptionGroup var location: LocationOptions
 

@@ -12,6 +12,7 @@ extension ErasureReport {
         if paidUnshipped > 0 {
             lines.append(
                 "Paid orders that are not shipped yet and \(dryRun ? "would lose" : "have lost") their address: \(paidUnshipped)."
+                    + (dryRun ? " Ship or cancel them first, or add --force." : "")
             )
         }
         if timers > 0 { lines.append("Timers with erased data: \(timers).") }
