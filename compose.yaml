@@ -334,7 +334,7 @@ services:
       - *config
       - webhooks-login:/run/login:ro
 
-  # Ships paid orders, and cancels unpaid ones.
+  # Ships paid orders, and cancels unpaid ones. It needs CARRIER_URL or SHIPPING_MANUAL.
   fulfillment-worker:
     <<: *program
     profiles: [fulfillment]

@@ -17,6 +17,7 @@ enum FulfillmentWorker {
         migrations: Facts.migrations,
         settings: Settings.init
     ) { settings, worker in
+        try await worker.requireSharedDatabase()
         worker.expireOrders(in: "fulfillments", id: "order_id")
         worker.compareWithOtherWorkers("carrier.url", settings.carrierURL, isSecret: true)
         worker.compareWithOtherWorkers("shipping.manual", "\(settings.isManual)")
@@ -29,10 +30,12 @@ enum FulfillmentWorker {
 
     private static func followOrders(_ settings: Settings, _ worker: WorkerSetup) {
         worker.on(Order.Created.self) { order, tx, context in
-            guard !context.isReplayed else { return .done("A replayed order gets no deadline") }
+            // Other replays include orders from before this service, which may be delivered without a reported payment.
+            guard !context.isReplayed || context.wasMissing else { return .done("A replayed order gets no deadline") }
             let facts = try Facts(of: order.id, in: tx)
             guard order.total.minorUnits > 0, !facts.isPaid, facts.endedBy == nil else { return .done }
-            let deadline = (Timestamp(order.createdAt) ?? .now) + settings.deadline
+            let start: Timestamp = context.wasMissing ? .now : Timestamp(order.createdAt) ?? .now
+            let deadline = start + settings.deadline
             try tx.schedule(Deadline(orderID: order.id, dueAt: deadline), at: deadline, key: order.id)
             return .done("Waiting for the payment until \(deadline.text)")
         }

@@ -16,7 +16,7 @@ struct Settings {
 
     init(_ reader: inout SettingsReader) {
         orders = OrderServiceClient(reading: &reader)
-        carrierURL = reader.url("carrier.url", "URL that books a parcel; with none, orders are shipped at once")
+        carrierURL = reader.url("carrier.url", "URL that books a parcel")
         carrierRate = reader.rate("carrier.rate", upTo: 10_000, default: 2, "calls per second, of all workers together")
         carrierTimeout = reader.duration(
             "carrier.timeout",
@@ -37,15 +37,21 @@ struct Settings {
             default: min(deadline, .seconds(3_600)),
             "further time to pay after an outage; unless set, payment.deadline, at most 1h"
         )
-        requirement = reader.choice("payment.require", default: .any, "the payment that an order needs to be shipped")
-        isManual = reader.flag(
+        requirement = reader.choice("payment.require", default: .full, "the payment that an order needs to be shipped")
+        let manual: Bool? = reader.optional(
             "shipping.manual",
-            "whether people ship the orders; the worker then only keeps the deadline"
-        )
-        if !isManual, carrierURL == nil {
-            reader.warn(
-                "carrier.url",
-                because: "is not set, so paid orders are shipped at once; if people pack them, set shipping.manual=true"
+            "whether people ship the orders; required without carrier.url"
+        ) { text throws(InvalidValue) in
+            guard let value = Bool(text.lowercased()) else { throw InvalidValue("must be true or false") }
+            return value
+        }
+        isManual = manual ?? false
+        if manual == nil, carrierURL == nil {
+            reader.refuse(
+                "shipping.manual",
+                because:
+                    "must be set unless carrier.url is. With true, people pack the orders and mark them as shipped. "
+                    + "With false, each paid order is marked as shipped at once, without a parcel"
             )
         }
     }

@@ -140,7 +140,7 @@ struct Steps {
         return switch state.payment?.status ?? (state.order.total.minorUnits == 0 ? .paid : .unpaid) {
         case .paid, .refundDue: nil
         case .partial: settings.requirement == .any || isGoodwill(state) ? nil : "the payment is partial"
-        // As in release 1.1.0, `any` includes a payment that only this worker has received.
+        // `any` includes a payment that only this worker has received.
         case .unpaid: settings.requirement == .any && facts.isPaid ? nil : "the order is unpaid"
         case .refunded: "the payment is refunded"
         }

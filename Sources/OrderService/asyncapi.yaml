@@ -618,6 +618,9 @@ components:
         replayed-again:
           const: true
           description: Asks a service to repeat its effect for an event that it has handled. Only webhooks does.
+        replayed-missing:
+          const: true
+          description: Present on a replayed event that the service should have received, but never did.
         needs-handler:
           const: true
           description: Present on retries, and on replayed dead letters that have failed in a worker. If no worker handles the type, it becomes a dead letter.

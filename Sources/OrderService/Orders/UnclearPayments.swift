@@ -48,7 +48,7 @@ enum UnclearPayments {
             .reduce(into: [:]) { errors, row in
                 errors[row.0] =
                     "this \(row.1) counts as 0, because \(row.2): \(row.3 ? "unless the order's later one has replaced it, " : "")"
-                    + "post the amount again as a number, with a new key and a code as the currency, and discard this dead letter"
+                    + "post the amount again as a number in data.amount, in the order's currency and with a new key, and discard this dead letter"
             }
     }
 

@@ -14,14 +14,37 @@ package struct PaymentEvent: Sendable {
 
     package var refundsRest: Bool { isRefund && amount == nil }
 
-    /// Nil for other types. Earlier releases accepted any data, so none is refused.
+    /// Nil for other types.
     package init?(type: String, data: JSONValue?, isLenient: Bool = false) {
+        self.init(type: type, data: data, isLenient: isLenient, assumesAmount: isLenient)
+    }
+
+    /// Each way in which a stored event may have been counted, beginning with today's. The log does not say which applies.
+    package static func readings(type: String, data: JSONValue?) -> [PaymentEvent] {
+        [
+            PaymentEvent(type: type, data: data),
+            PaymentEvent(type: type, data: data, isLenient: false, assumesAmount: true),
+            PaymentEvent(type: type, data: data, isLenient: true),
+        ]
+        .compactMap(\.self)
+    }
+
+    /// - Parameter assumesAmount: Whether any data without `amount` means the whole amount, as it did up to release 1.12.0.
+    private init?(type: String, data: JSONValue?, isLenient: Bool, assumesAmount: Bool) {
         guard Self.types.contains(type) else { return nil }
-        (isRefund, self.isLenient) = (type == Self.refunded, isLenient)
+        isRefund = type == Self.refunded
+        self.isLenient = isLenient
         let code: String = (data?.object?["currency"]?.string ?? "").filter { isLenient || !$0.isWhitespace }
         currency = code.isEmpty ? nil : code.uppercased()
         let value: JSONValue = data?.object?["amount"] ?? .null
-        amount = isLenient ? StatedAmount(decimal: value) : StatedAmount(value)
+        let stated: StatedAmount? = isLenient ? StatedAmount(decimal: value) : StatedAmount(value)
+        amount = stated ?? (assumesAmount || Self.hasAtMostCurrency(data) ? nil : .unreadable)
+    }
+
+    /// Any other member may be an amount under a name that is not read, such as `amount_total`.
+    private static func hasAtMostCurrency(_ data: JSONValue?) -> Bool {
+        guard let data, data != .null, data != .array([]) else { return true }
+        return data.object?.members.allSatisfy { $0.name == "currency" } ?? false
     }
 
     /// Why an event counts as 0.
@@ -39,7 +62,7 @@ package struct PaymentEvent: Sendable {
         let unit: String = self.currency ?? currency
         let meanings: [Substring]? = isLenient ? nil : StatedAmount.currencies(ofSymbol: unit)
         guard meanings?.contains(currency[...]) ?? (unit == currency), amount?.fits(currency) != false else {
-            return zero("the order's currency is \(currency)", isUnclear: false)
+            return zero("the order's currency is \(currency)", isUnclear: true)
         }
         guard (isRefund ? sums.refunded : sums.paid) ?? 0 <= .max / 4 else {
             return zero("the amount is out of range", isUnclear: isRefund)

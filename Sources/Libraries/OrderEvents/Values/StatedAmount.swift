@@ -13,6 +13,10 @@ struct StatedAmount: Sendable {
     /// For each code and symbol, the currencies that it can mean.
     private var currencies: [[Substring]] = []
 
+    static let unreadable = StatedAmount()
+
+    private init() {}
+
     /// Nil unless the value is a number or a decimal string.
     init?(decimal value: JSONValue) {
         switch value {

@@ -1,3 +1,5 @@
+import RabbitMQ
+
 /// Information about an event in addition to its body.
 public struct EventContext: Hashable, Sendable {
     /// The event with all its headers.
@@ -13,6 +15,8 @@ public struct EventContext: Hashable, Sendable {
     public var attempt: Int { envelope.attempts + 1 }
     /// Whether an operator replayed the event to this service only.
     public var isReplayed: Bool { envelope.isReplayed }
+    /// Whether the event was replayed with `--missing`, because the service should have received it, but never did.
+    public var wasMissing: Bool { envelope.properties.headers[EventHeaders.missing] == .bool(true) }
 
     package init(envelope: EventEnvelope) {
         self.envelope = envelope

@@ -128,6 +128,8 @@ package enum EventHeaders {
     package static let replayed = "replayed"
     /// Set by `events replay --again`. It is not a retry header, so retries and replayed dead letters keep it.
     package static let again: String = "replayed-again"
+    /// Set by `events replay --missing`, and kept like ``again``.
+    package static let missing: String = "replayed-missing"
     /// Marks a job that is shown as retrying or replayed, so that it is not dropped if its handler has been removed. It is
     /// not a retry header, so it stays when those are removed.
     package static let needsHandler: String = "needs-handler"

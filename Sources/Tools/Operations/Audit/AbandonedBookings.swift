@@ -82,9 +82,7 @@ struct AbandonedBookings: Sendable {
     }
 
     private func readOrders() async throws -> [ListedOrder] {
-        // An order service before 1.8.0 ignores `dead_lettered`, and would list all reserved orders.
-        var filters: OrderFilter.Values = [.status: "reserved", .deadLettered: Self.type]
-        if try await !client.supports(filters) { filters = [.status: "failing"] }
+        let filters: OrderFilter.Values = [.status: "reserved", .deadLettered: Self.type]
         var orders: [ListedOrder] = []
         for try await page in client.orderPages(filters, withJourneys: true) {
             orders += page.orders

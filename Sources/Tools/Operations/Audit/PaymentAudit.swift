@@ -10,12 +10,11 @@ struct PaymentAudit {
 
     private static let maxReadings: Int = 1_000
 
-    /// Each as it is counted today and as release 1.2.0 has counted it. The log does not say which release that was.
+    /// By order, all readings of each event.
     private var events: [String: [[PaymentEvent]]] = [:]
 
     mutating func record(_ event: LoggedEvent) {
-        let readings: [PaymentEvent] = [false, true]
-            .compactMap { PaymentEvent(type: event.type, data: event.data, isLenient: $0) }
+        let readings = PaymentEvent.readings(type: event.type, data: event.data)
         if !readings.isEmpty { events[event.subject, default: []].append(readings) }
     }
 

@@ -64,6 +64,16 @@ extension ServiceClient {
         return OrderResponse(json: try await changeOrder(body, "/orders/\(id)/ship"))
     }
 
+    /// Describes a refund that has, or may have, returned the whole payment. Like shipping, it needs only the scope `orders:write`.
+    package func refund(ofReservedOrder id: UUIDv7) async throws(CommandError) -> String? {
+        guard let state = try await jsonIfFound("/orders/\(id)/state")?.object,
+            state["status"]?.string == OrderStatus.reserved.rawValue
+        else { return nil }
+        if state["has_unclear_refund"] == .bool(true) { return "it has a refund of an unknown amount" }
+        let isRefunded: Bool = state["payment"]?.object?["status"]?.string == OrderPayment.Status.refunded.rawValue
+        return isRefunded ? "its payment was refunded" : nil
+    }
+
     private func changeOrder(_ body: [UInt8], _ path: String) async throws(CommandError) -> JSONValue {
         let response = try await post(body, path)
         guard try await !isNotFound(response, from: OrderEvents.orderService), response.status == 200,
@@ -76,12 +86,9 @@ extension ServiceClient {
 
     /// Unlike `GET /event-types`, this needs only the scope `orders:read`.
     package func countsPayments() async throws(CommandError) -> Bool {
-        try await supports([.payment: "refund_due"])
-    }
-
-    /// False if the order service would ignore one of the filters.
-    func supports(_ filters: OrderFilter.Values) async throws(CommandError) -> Bool {
-        try await json("/orders?limit=1\(Self.parameters(filters))").object?["ignored"] == nil
+        let response = try await send("GET", "/orders?limit=1&payment=refund_due")
+        guard [200, 422].contains(response.status) else { throw Self.error(response, from: OrderEvents.orderService) }
+        return response.status == 200
     }
 
     /// Nil if the order does not exist.

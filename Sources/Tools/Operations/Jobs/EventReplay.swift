@@ -268,6 +268,7 @@ package struct EventReplay {
             var message = event.message(exchange: "", routingKey: to)
             message.properties.headers[EventHeaders.replayed] = .bool(true)
             if again { message.properties.headers[EventHeaders.again] = .bool(true) }
+            if missing != nil { message.properties.headers[EventHeaders.missing] = .bool(true) }
             if to == StandardService.inventory.name { message.addDecision(event.orderStatus) }
             return message
         }
@@ -298,7 +299,9 @@ extension EventReplay.Report {
     fileprivate mutating func record(_ events: [LoggedEvent]) {
         oldest = oldest ?? events.first?.time
         newest = events.last?.time ?? newest
-        guard service == "fulfillment", events.contains(where: { $0.type == Order.Created.eventType }) else { return }
+        let isRepair: Bool = leftAlone != nil
+        guard service == "fulfillment", !isRepair, events.contains(where: { $0.type == Order.Created.eventType })
+        else { return }
         note =
             "An order that fulfillment first receives in a replay gets no payment deadline, so it is not canceled if it stays "
             + "unpaid. To list the unpaid orders, run: orderctl orders --payment unpaid --status reserved"

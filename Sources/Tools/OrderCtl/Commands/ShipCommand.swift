@@ -9,7 +9,8 @@ struct ShipCommand: AsyncParsableCommand {
         abstract: "Marks reserved orders as shipped.",
         discussion: """
             Shipping is final, and repeating it has no effect. The options apply to all orders. If an order does not \
-            exist or is not reserved, or a reference is shared, the others are still shipped, and the exit code is 1.
+            exist, is not reserved or was refunded, or a reference is shared, the others are still shipped, and the \
+            exit code is 1.
             """
     )
 
@@ -18,6 +19,7 @@ struct ShipCommand: AsyncParsableCommand {
     @Option(help: "The carrier's number of the parcel.") var trackingNumber: String?
     @Option(help: "The http or https address at which the customer can track the parcel.") var trackingURL: String?
     @Flag(inversion: .prefixedNo, help: "Whether the customer gets a message.") var notify: Bool = true
+    @Flag(help: "Ship an order although its payment was refunded.") var force: Bool = false
     @OptionGroup var location: LocationOptions
 
     func run() async throws {
@@ -27,6 +29,9 @@ struct ShipCommand: AsyncParsableCommand {
         for order in orders {
             do {
                 let id = try await OrderName.id(of: order, client)
+                if !force, let refund = try await client.refund(ofReservedOrder: id) {
+                    throw CommandError.negativeResult("Not shipped, because \(refund). To ship it anyway, add --force.")
+                }
                 let shipped = try await client.shipOrder(
                     id,
                     carrier: carrier,
@@ -36,8 +41,9 @@ struct ShipCommand: AsyncParsableCommand {
                 )
                 let ignored: String? = shipped.ignored?.joined(separator: ", ")
                 let text: String = ignored.map { "was already shipped; ignored: \($0)" } ?? "is shipped"
-                if let payment = (try? shipped.decoded())?.payment, [.unpaid, .refunded].contains(payment.status) {
-                    Console.error("Warning: order \(id) is \(payment.status.rawValue).")
+                // Cash on delivery is shipped before its payment.
+                if (try? shipped.decoded())?.payment?.status == .unpaid {
+                    Console.error("Warning: order \(id) is unpaid.")
                 }
                 Console.line(location.json ? LogText.escapedJSON(shipped.json.bytes) : "Order \(id) \(text).")
             } catch let error as CommandError {
