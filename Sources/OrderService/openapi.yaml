@@ -85,8 +85,8 @@ paths:
           schema:
             type: string
             pattern: '^([0-9a-fA-F]{8}-[0-9a-fA-F]{4}-7[0-9a-fA-F]{3}-[89abAB][0-9a-fA-F]{3}-[0-9a-fA-F]{12})?$'
-        - { name: customer_id, in: query, schema: { type: string, pattern: '^[^\x00]*$' } }
-        - { name: reference, in: query, schema: { type: string, pattern: '^[^\x00]*$' } }
+        - { name: customer_id, in: query, schema: { type: string, minLength: 1, pattern: '^[^\x00]*$' } }
+        - { name: reference, in: query, schema: { type: string, minLength: 1, pattern: '^[^\x00]*$' } }
         - name: user_id
           in: query
           description: Another name for a numeric `customer_id`.
@@ -98,10 +98,10 @@ paths:
         - name: dead_lettered
           in: query
           description: Only orders whose journey shows that an event of this type was dead-lettered, even if it was handled later.
-          schema: { type: string, pattern: '^[^\x00]*$' }
+          schema: { type: string, minLength: 1, pattern: '^[^\x00]*$' }
         - name: payment
           in: query
-          description: Listed under `ignored` unless `event.types` has `payment.completed`.
+          description: Refused unless `event.types` has `payment.completed`.
           schema: { $ref: '#/components/schemas/PaymentStatus' }
         - name: since
           in: query
@@ -128,7 +128,6 @@ paths:
                 properties:
                   orders: { type: array, items: { $ref: '#/components/schemas/ListedOrder' } }
                   next: { $ref: '#/components/schemas/Next' }
-                  ignored: { type: array, items: { type: string }, description: 'Unknown parameters, if there are any.' }
         '401': { $ref: '#/components/responses/Unauthorized' }
         '403': { $ref: '#/components/responses/Problem' }
         '422': { $ref: '#/components/responses/Invalid' }
@@ -985,7 +984,9 @@ components:
         - $ref: '#/components/schemas/ShortOrder'
         - $ref: '#/components/schemas/Basket'
     ShortOrder:
-      description: An order with one line. Other members have no effect; the response lists them in `ignored`.
+      description: >-
+        An order with one line. `items`, a `discount`, `shipping` or `tax` other than 0, a `total` other than quantity
+        times price, and a misspelled member are refused. Other members have no effect; the response lists them in `ignored`.
       type: object
       required: [user_id, product_id, quantity, price]
       properties:

@@ -43,7 +43,7 @@ struct DelayedEventRoutes: Sendable {
             query.text("id").map { "id = LOWER(\($0))" }, query.text("type").map { "type = \($0)" },
             query.text("subject").map { "subject = \(StoredEvent.normalized(subject: $0))" },
         ]
-        try query.finish()
+        try query.finishList()
         let (rows, records): ([Row], [String: ServiceRecord]) = try await log.database.read(timeout: Self.timeout) {
             tx in
             guard try DelayedEvents.isPermitted(in: tx) else { return ([], [:]) }

@@ -44,7 +44,7 @@ struct EventRoutes: Sendable {
             newestFirst: query.value("sort", "must be asc or desc") { ["asc": false, "desc": true][$0] } ?? false,
             withData: query.value("data", "must be true or false") { Bool($0) } ?? true
         )
-        try query.finish()
+        try query.finishList()
         let page = try await log.events(selection)
         return Response.json { writer in
             writer.member("events", objects: page.elements) { $0.members(of: $1) }

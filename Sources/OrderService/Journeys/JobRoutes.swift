@@ -22,7 +22,7 @@ struct JobRoutes: Sendable {
         var query = QueryReader(request)
         let limit: Int = query.integer("limit", in: 1...100_000, default: 50)
         let wanted: String? = query.text("subject")
-        try query.finish()
+        try query.finishList()
         let now: Timestamp = .now
         func waiting(in table: SQLStatement, key: SQLStatement, subject: SQLStatement) -> SQLStatement {
             let selection: SQLStatement = wanted.map { "AND \(sql: subject) = \($0)" } ?? ""

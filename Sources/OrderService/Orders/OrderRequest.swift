@@ -10,6 +10,8 @@ struct OrderDraft: Sendable {
     /// The JSON members that have no effect: unknown members of a short order (one with `product_id`), or the invalid
     /// telephone number of a basket (an order with `items`).
     var ignored: [String] = []
+    /// The ignored members of a short order that would change it. They prevent a new order, but not the repeat of a stored one.
+    var conflicts: [HTTPProblem.InvalidField] = []
 }
 
 extension OrderDraft {
@@ -19,6 +21,7 @@ extension OrderDraft {
     /// The largest difference in a total that counts as rounding, in the currency's smallest unit.
     private static let maxRounding: Int = 100
     private static let zero: Money = Money(minorUnits: 0)
+    private static let amounts: [String] = ["discount", "shipping", "tax", "total"]
     private static let orderSynonyms: [String: String] = [
         "lines": "items", "line_items": "items", "customer": "customer_id", "locale": "language",
     ]
@@ -44,12 +47,41 @@ extension OrderDraft {
         readPhone(&reader)
         if order.isShort {
             ignored = reader.unknownNames
+            if !ignored.isEmpty { conflicts = conflicts(in: object) }
         } else {
             reader.rejectUnknownMembers(synonyms: Self.orderSynonyms)
         }
         if object.members.isEmpty { reader.reject("items", "is missing; an order needs either items or product_id") }
         errors += reader.errors
         guard reader.errors.isEmpty else { return nil }
+    }
+
+    private func conflicts(in object: JSONObject) -> [HTTPProblem.InvalidField] {
+        let missing: [String] = (["currency", "email", "phone"] + Self.amounts).filter { object[$0] == nil }
+        return Array(object.members.compactMap { conflict(of: $0.name, $0.value, missing: missing) }.prefix(100))
+    }
+
+    /// Returns an error if ignoring this member of a short order would store another order than the client means.
+    private func conflict(of name: String, _ value: JSONValue, missing: [String]) -> HTTPProblem.InvalidField? {
+        guard ![.null, .string(""), .bool(false), .array([])].contains(value) else { return nil }
+        let amount: Money? = Money(requested: value.string.flatMap(JSONValue.init(decimal:)) ?? value)
+        let remedy = "; send a basket, which has items instead of product_id, quantity and price"
+        switch name {
+        case "items": return .init(name, "cannot be combined with product_id\(remedy)")
+        case "discount", "shipping", "tax":
+            return amount == Self.zero ? nil : .init(name, "must be 0 in an order with product_id\(remedy)")
+        case "total":
+            let sum: String = order.total.decimalText(in: order.currency)
+            return amount == order.total ? nil : .init(name, "must be quantity times price, which is \(sum)\(remedy)")
+        default:
+            // Many ordinary names resemble ours: `user_ip`, `shipping_id`, `tag`. So the intended member must be missing, about as
+            // long, and fit the value.
+            let candidates: [String] = missing.filter {
+                abs($0.count - name.count) <= 1 && (amount != nil || !Self.amounts.contains($0))
+            }
+            return nearestName(to: name, among: candidates)
+                .map { .init(name.singleLine(limit: 100), "is not a known member; did you mean \($0)?") }
+        }
     }
 
     /// Whether the request has the short form. A request with neither `product_id` nor `items` counts as the form that

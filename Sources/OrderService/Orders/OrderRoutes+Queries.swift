@@ -18,10 +18,13 @@ extension OrderRoutes {
         let status = query.value("status", "must be one of \(statuses.joined(separator: ", "))") { text in
             statuses.contains(text) ? text : nil
         }
+        let paymentRule: String =
+            eventTypes.countsPayments ? OrderPayment.Status.rule : "needs payment.completed in the setting event.types"
         let filter = OrderFilter(
             status: status.flatMap { OrderStatus(rawValue: $0) },
-            payment: eventTypes.countsPayments
-                ? query.value("payment", OrderPayment.Status.rule) { OrderPayment.Status(rawValue: $0) } : nil,
+            payment: query.value("payment", paymentRule) {
+                eventTypes.countsPayments ? OrderPayment.Status(rawValue: $0) : nil
+            },
             isFailing: status == "failing",
             deadLetteredType: query.text("dead_lettered"),
             customerID: query.text("customer_id")?.withoutOuterSpaces ?? userID,
@@ -30,8 +33,7 @@ extension OrderRoutes {
             until: query.time("until", isEnd: true)
         )
         let hasJourneys = query.value("journey", "must be true or false") { Bool($0) } ?? false
-        let ignored = query.rejectMisspelledParameters(synonyms: Self.parameterSynonyms)
-        try query.finish()
+        try query.finishList(synonyms: Self.parameterSynonyms)
         let page = try await store.page(limit: limit, after: after, filter: filter)
         let entries = hasJourneys ? try await journeys.entries(of: page.elements.map(\.id)) : [:]
         return Response.json { writer in
@@ -40,7 +42,6 @@ extension OrderRoutes {
                 if hasJourneys { writer.member(journey: entries[order.id] ?? []) }
             }
             writer.member(next: page.next)
-            writer.member(ignored: ignored)
         }
     }
 

@@ -63,6 +63,11 @@ struct OrderRoutes: Sendable {
         let key = request.idempotencyKey(isRequired: false, errors: &errors)
         let draft = OrderDraft(try JSONValue(requestBody: body), defaultCurrency: defaultCurrency, errors: &errors)
         guard let draft, errors.isEmpty else { throw HTTPProblem.invalid(errors) }
+        if !draft.conflicts.isEmpty {
+            guard case .replayed = try await store.earlierPlacement(of: draft, key: key) else {
+                throw HTTPProblem.invalid(draft.conflicts)
+            }
+        }
         CrashPoint.reached(.requestRead)
         let placement = try await OTLPTracer.withSpan("create \(Order.Created.eventType)", ofKind: .producer) { _ in
             try await store.place(draft, key: key, traceParent: request.traceParent)

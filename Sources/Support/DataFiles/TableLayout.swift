@@ -29,6 +29,9 @@ public struct TableLayout: Sendable {
     /// The labels of the columns that are still read if a user chooses them as the key, as in `customer_id=email`.
     private(set) var sharedWithKey: Set<String> = []
 
+    /// Whether `01234` under the numeric key is an error, because it can mean `1234`, or another key.
+    package var refusesLeadingZeros: Bool = false
+
     /// The labels of the columns, followed by those of the extras.
     var labels: [String] { columns.map { $0[0] } + extras.map(\.label) }
     var allNames: [[String]] { columns + extras.map(\.names) }

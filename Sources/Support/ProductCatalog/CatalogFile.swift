@@ -12,6 +12,8 @@ public struct CatalogFile: Sendable {
         public var columns: ColumnNames = ColumnNames()
         /// The flag that sets `skipsBadRows`. An error names it if at least half of the rows are valid.
         package var skipFlag: String?
+        /// Whether the file overwrites existing products, so that a misread id would change the wrong one.
+        package var isImport: Bool = false
 
         public init() {}
 
@@ -46,6 +48,15 @@ public struct CatalogFile: Sendable {
     /// Whether the file has a column with counts.
     public var hasCounts: Bool { ["stock", "on_hand", "stock_on_hand"].contains { columns[$0] != nil } }
 
+    /// The column that has supplied the counts, if it has those on the shelf and the options have not chosen it.
+    package func unchosenShelfColumn(_ options: Options) -> (name: String, header: String)? {
+        guard !options.isOnHand, columns["stock"] == nil else { return nil }
+        for (name, column) in [("on_hand", CatalogColumn.onHand), ("stock_on_hand", .stockOnHand)] {
+            if let header = columns[name] { return options.columns.contains(column.rawValue) ? nil : (name, header) }
+        }
+        return nil
+    }
+
     /// - Parameter setting: The setting or flag that names the file.
     public init(path: String, setting: String, options: Options = Options()) throws(SettingsError) {
         let file: TextFile = try TextFile(table: path, setting: setting)
@@ -54,13 +65,15 @@ public struct CatalogFile: Sendable {
         withoutStockOnHand.ignore(CatalogColumn.stockOnHand.rawValue)
         let ignoresCounts: Bool = options.columns.contains(CatalogColumn.stock.rawValue) && !options.isOnHand
         let names: ColumnNames = ignoresCounts ? withoutStockOnHand : options.columns
+        var layout: TableLayout = Self.layout
+        layout.refusesLeadingZeros = options.isImport
         func read(_ names: ColumnNames, skipsBadRows: Bool) -> Result<Table<CatalogRow>, SettingsError> {
             reader = CatalogRowReader(options: options, seenMarks: reader.seenMarks)
             return Result { () throws(SettingsError) in
                 try Table<CatalogRow>(
                     file,
                     path: path,
-                    layout: Self.layout.with(names),
+                    layout: layout.with(names),
                     skipsBadRows: skipsBadRows,
                     parse: { row throws(InvalidValue) in try reader.read(&row) },
                     include: { reader.include(&$0) },

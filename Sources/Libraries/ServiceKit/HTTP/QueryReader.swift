@@ -80,6 +80,21 @@ public struct QueryReader {
         return ignored
     }
 
+    /// Like ``finish()``, but also refuses a filter that is unknown or empty, because the list would then have all elements.
+    package mutating func finishList(synonyms: [String: String] = [:]) throws(HTTPProblem) {
+        let known: String = knownNames.joined(separator: ", ")
+        for name in rejectMisspelledParameters(synonyms: synonyms) {
+            errors.append(HTTPProblem.InvalidField(name, "is not a known parameter; the parameters are \(known)"))
+        }
+        for name in knownNames where !["after", "limit"].contains(name) {
+            guard parameters[values: name[...]].contains(where: { $0.allSatisfy(\.isWhitespace) }),
+                !errors.contains(where: { $0.name == name })
+            else { continue }
+            errors.append(HTTPProblem.InvalidField(name, "must not be empty; give a value, or leave the parameter out"))
+        }
+        try finish()
+    }
+
     /// Throws 422 if there are errors.
     public func finish() throws(HTTPProblem) {
         if !errors.isEmpty { throw .invalid(errors) }

@@ -1,3 +1,4 @@
+import BrokerNode
 import OrderEvents
 package import ProductCatalog
 import ServiceKit
@@ -70,6 +71,17 @@ package struct StockImport: Codable {
             throw .negativeResult(
                 "Nothing was imported: no row has a SKU in the column \"\(file.columns["sku"] ?? "")\". Give the products "
                     + "SKUs in the shop, or name another column with --columns."
+            )
+        }
+        if let (name, header) = file.unchosenShelfColumn(options) {
+            throw .negativeResult(
+                """
+                Nothing was imported: the column "\(header)" includes the items that are reserved but not shipped, which would be \
+                sold twice. Add one of these:
+                  --on-hand  subtracts those items
+                  --columns \("stock=\(header)".shellQuoted)  takes the counts as they are
+                  --columns \(name)=  does not read that column
+                """
             )
         }
         var warnings: [String] = file.warnings

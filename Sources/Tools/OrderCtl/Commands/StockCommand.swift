@@ -122,6 +122,7 @@ struct StockCommand: AsyncParsableCommand {
         var options = CatalogFile.Options()
         options.skipsBadRows = skipBadRows
         options.skipFlag = "--skip-bad-rows"
+        options.isImport = true
         options.isOnHand = onHand
         options.columns = try columnNames()
         options.isEmptyStockUnlimited = emptyStock == .unlimited

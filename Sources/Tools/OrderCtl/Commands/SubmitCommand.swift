@@ -60,6 +60,12 @@ struct SubmitCommand: AsyncParsableCommand {
         guard price.wholeMatch(of: /-?[0-9]{1,18}(\.[0-9]{1,18})?/) != nil else {
             throw ValidationError("--price must be a number such as 999.99")
         }
+        if let product, product.text != String(product.number) {
+            throw ValidationError(
+                "--product \(product.text) is ambiguous. For the product \(product.number), write that number. For the SKU "
+                    + #"\#(product.text), use --file with a basket: {"items": [{"sku": "\#(product.text)", …}]}"#
+            )
+        }
     }
 
     func run() async throws {
@@ -95,36 +101,8 @@ struct SubmitCommand: AsyncParsableCommand {
             }
             for await result in group { collect(result) }
         }
-        if !orders.isEmpty {
-            report(orders, in: started.duration(to: .now))
-            warnOfChangedSKU()
-        }
+        if !orders.isEmpty { report(orders, in: started.duration(to: .now)) }
         if let failure { throw failure }
-    }
-
-    /// A short order names its product by a number, so `01234` is the SKU `1234`.
-    private func warnOfChangedSKU() {
-        guard let product, let user, let quantity, let price, product.text != String(product.number) else { return }
-        let basket = JSONWriter.object { writer in
-            // Without a reference, `submit --file` would take a later, equal basket for a repeat.
-            writer.member("reference", "submit-\(Timestamp.now.milliseconds)")
-            writer.member("customer_id", String(user))
-            writer.member("email", email)
-            writer.member("phone", phone)
-            writer.member(
-                "items",
-                json: Array(#"[{"sku":"\#(product.text)","quantity":\#(quantity),"price":\#(price)}]"#.utf8)
-            )
-        }
-        let orderctl: String = Installation.current.orderctl
-        Console.error(
-            """
-            Warning: --product is a number, so \(product.text) means the SKU \(product.number). If you meant the SKU \
-            \(product.text), undo this with `\(orderctl) cancel <order>`, and submit a basket. \
-            The customer will see its reference:
-              printf '%s\\n' \(String(decoding: basket, as: UTF8.self).shellQuoted) | \(orderctl) submit --file -
-            """
-        )
     }
 
     private static func place(_ body: [UInt8], _ client: ServiceClient) async -> Result<JSONValue, CommandError> {
