@@ -23,8 +23,8 @@ admin:                  # /health/live, /health/ready, /metrics, /receipts, /sto
   # port: 0             # 0: a free port, which the log shows; off: no admin server
 
 http:
-  # API keys of the admin server, in the format of order-service.yaml. With none, GET requests need no key.
-  # keys: none
+  # API keys of the admin server, in the format of order-service.yaml. With local, direct GET requests need no key.
+  # keys: local
 
 worker:
   # prefetch: 256       # maximum number of unacknowledged messages

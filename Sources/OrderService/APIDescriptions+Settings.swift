@@ -6,15 +6,16 @@ import ServiceKit
 extension APIDescriptions {
     /// Adds `/openapi.yaml` and `/asyncapi.yaml`.
     static func add(to router: Router<ServiceRequestContext>, keys: APIKeys, retry: RetrySchedule) {
-        let documents = ["/openapi.yaml": openAPI(isOpen: keys.isOpen), "/asyncapi.yaml": asyncAPI(retry: retry)]
-        for (path, document) in documents {
-            let response = Response(
-                status: .ok,
-                headers: [.contentType: "application/yaml"],
-                body: ResponseBody(byteBuffer: ByteBuffer(string: document))
-            )
-            router.get(RouterPath(path)) { _, _ in response }
-        }
+        router.get("/openapi.yaml") { request, _ in response(openAPI(isOpen: keys.admits(request))) }
+        router.get("/asyncapi.yaml") { _, _ in response(asyncAPI(retry: retry)) }
+    }
+
+    private static func response(_ document: String) -> Response {
+        Response(
+            status: .ok,
+            headers: [.contentType: "application/yaml"],
+            body: ResponseBody(byteBuffer: ByteBuffer(string: document))
+        )
     }
 
     /// - Parameter isOpen: Whether customers need no API key.

@@ -127,7 +127,7 @@ class HTTPServices(Machine):
         self.add("invoices", variables="ENDPOINT_SECRET=own")
         self.set_up()
         file = "etc/order-events/invoices.env"
-        self.assertEqual(self.read(file), "ENDPOINT_SECRET=own\nHTTP_KEYS='open,operator'\nRABBITMQ_URL='amqp://login'\n")
+        self.assertEqual(self.read(file), "ENDPOINT_SECRET=own\nHTTP_KEYS='local,operator'\nRABBITMQ_URL='amqp://login'\n")
         self.assertEqual((self.root / file).stat().st_mode & 0o777, 0o600)
 
     def test_the_unit_inherits_all_shared_variables_but_those_of_the_endpoint(self):
@@ -195,6 +195,41 @@ class HTTPServices(Machine):
         self.script("postinst", "configure")
         steps = re.findall(r"(?m)^(stop|start) (.*)", self.read("calls"))
         self.assertEqual(steps, [("stop", running[0]), ("stop", " ".join(running)), ("start", " ".join(running))])
+
+
+class Listeners(Machine):
+    def set_up(self, enabled=""):
+        """Returns the listeners in the broker's new file, and the plugins whose listeners the running broker has got."""
+        commands = {
+            "id": "echo 0",
+            "rabbitmqctl": 'echo "$*" >>"${0%/*}/../calls"',
+            "rabbitmq-plugins": f'echo "$*" >>"${{0%/*}}/../calls"; [ "$1" != list ] || printf "%s\\n" {enabled}',
+            # This ends the script after the broker is prepared.
+            "orderctl": "exit 1",
+        }
+        for name, script in commands.items():
+            (self.root / "commands" / name).unlink(missing_ok=True)
+            self.append(f"commands/{name}", f"#!/bin/sh\n{script}\n").chmod(0o755)
+        (self.root / "calls").write_text("")
+        self.append("etc/rabbitmq/conf.d/50-order-events.conf", "")
+        self.shell("sed -i 's|>>calls|>/dev/null|' commands/systemctl")
+        self.script("order-events-setup", status=69)
+        before_enabling = self.read("calls").partition("enable rabbitmq_management")[0]
+        addresses = re.findall(r"(\w+)\.tcp\.ip = 127\.0\.0\.1", self.read("etc/rabbitmq/conf.d/50-order-events.conf"))
+        return addresses, re.findall(r"set_env\(rabbitmq_(\w+).*127\.0\.0\.1", before_enabling)
+
+    def test_plugins_that_the_setup_enables_listen_on_loopback_and_a_repeat_changes_nothing(self):
+        self.append("etc/rabbitmq/rabbitmq.conf", "# management.tcp.ip = 0.0.0.0\n")
+        self.assertEqual(self.set_up(), (["management", "prometheus"], ["management", "prometheus"]))
+        self.assertEqual(self.set_up(), (["management", "prometheus"], []))
+
+    def test_an_enabled_plugin_stays_as_it_is(self):
+        self.assertEqual(self.set_up(enabled="rabbitmq_management rabbitmq_web_dispatch"), (["prometheus"], ["prometheus"]))
+
+    def test_a_configured_listener_stays_as_it_is(self):
+        self.append("etc/rabbitmq/rabbitmq.conf", "prometheus.tcp.port = 9419\n")
+        self.append("etc/rabbitmq/advanced.config", "[{rabbitmq_management, [{tcp_config, [{port, 80}]}]}].\n")
+        self.assertEqual(self.set_up(), ([], []))
 
 
 class Targets(Machine):

@@ -383,21 +383,14 @@ package struct UpPlan: Sendable {
     }
 
     /// The value of `http.keys` for a program: its own setting and the operator's key.
-    ///
-    /// If no keys are set, the programs require a key only for administration. The exception is an order service that
-    /// other machines can reach: it gets no key, so that it refuses to start and reports how to fix this.
     private static func keys(
         of program: String,
         _ environment: [String: String],
         adding entry: String
-    ) -> String? {
+    ) -> String {
         var reader = SettingsReader(of: program, environment: environment)
-        let host = reader.text("http.host", default: "127.0.0.1", "")
         let keys = reader.text("http.keys", default: "none", isSecret: true, "")
-        if keys == "none" || keys == "open" {
-            let isRefused = keys == "none" && program == OrderEvents.orderService && !Loopback.contains(host)
-            return isRefused ? nil : "open,\(entry)"
-        }
+        if keys == "none" { return "local,\(entry)" }
         // The names of keys must differ.
         return keys.contains("\(BrokerLogins.operatorName)/") ? "\(keys),up-\(entry)" : "\(keys),\(entry)"
     }

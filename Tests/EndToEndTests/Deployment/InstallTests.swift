@@ -161,7 +161,7 @@ struct InstallTests {
 
     @Test("order-events-setup enables the broker, and the plugins that the other brokers have")
     func setup() async throws {
-        let record = #"echo "${0##*/} $*" >>"$MACHINE/calls""#
+        let record = #"case $1 in list | eval) ;; *) echo "${0##*/} $*" >>"$MACHINE/calls" ;; esac"#
         // The failure of orderctl ends the script after the broker is prepared.
         let machine = try Machine([
             "systemctl": record, "rabbitmqctl": record, "rabbitmq-plugins": record, "orderctl": "exit 1",

@@ -74,9 +74,9 @@ package struct AdminServer: Service {
 extension APIKeys {
     /// Logs a warning if clients on other machines need no key.
     package func warnIfOpen(host: String, _ logger: Logger) {
-        guard isOpen, !Loopback.contains(host) else { return }
+        guard let admission, !Loopback.contains(host) else { return }
         logger.warning(
-            "Authentication is disabled (http.keys=open): every client that reaches this address can use it",
+            "Authentication is disabled (http.keys=\(admission.rawValue)): every client that reaches this address can use it",
             metadata: ["host": "\(host)"]
         )
     }

@@ -34,17 +34,24 @@ package struct APIKeys: Sendable {
         }
     }
 
-    /// Whether requests need no key, except those whose ``RouteAccess`` is strict.
-    package private(set) var isOpen = false
-    /// Whether `http.keys` is set, even to `open`.
+    /// The entries of `http.keys` that admit requests without a key, unless their ``RouteAccess`` is strict.
+    package enum Admission: String, Sendable {
+        case open
+        /// Only requests that no proxy has forwarded. A proxy on this machine would otherwise open a loopback port to everyone.
+        case local
+    }
+
+    /// Nil if every request needs a key.
+    package private(set) var admission: Admission?
+    /// Whether `http.keys` differs from its default.
     private(set) var isConfigured: Bool = false
     private var keys: [Key] = []
 
     /// Accepts requests without a key.
-    package static let open = APIKeys(isOpen: true)
+    package static let open = APIKeys(admitting: .open)
 
-    private init(isOpen: Bool) {
-        self.isOpen = isOpen
+    private init(admitting admission: Admission) {
+        self.admission = admission
     }
 
     // MARK: - Settings
@@ -61,29 +68,35 @@ package struct APIKeys: Sendable {
                 because: "HTTPS is not supported. Remove this setting and run a reverse proxy that provides HTTPS"
             )
         }
-        let keys = settings.optional(
+        let standard = APIKeys(admitting: .local)
+        self = settings.value(
             "http.keys",
+            default: standard,
+            shownAs: "local",
             isSecret: true,
-            "API keys: name/scopes/sha256, comma-separated, from `orderctl key`; open disables authentication"
-        ) { text throws(InvalidValue) in try APIKeys(text) }
-        if keys == nil, let host, !Loopback.contains(host) {
+            "API keys: name/scopes/sha256, comma-separated, from `orderctl key`; local needs a key only behind a proxy, open never"
+        ) { text throws(InvalidValue) in
+            if ["local", "none"].contains(text) { return standard }
+            var keys = try APIKeys(text)
+            keys.isConfigured = true
+            return keys
+        }
+        if admission == .local, let host, !Loopback.contains(host) {
             settings.refuse(
                 "http.keys",
                 because:
-                    "must contain a key, because http.host is not a loopback address; `orderctl key` creates one. "
-                    + "With open, every client that reaches the port can place and read orders"
+                    "must contain a key, and not the entry local, because http.host is not a loopback address; `orderctl key` "
+                    + "creates one. With open, every client that reaches the port can place and read orders"
             )
         }
-        self = keys ?? .open
-        isConfigured = keys != nil
     }
 
     /// Parses `open,shop/orders:write+orders:read/<64 hexadecimal digits>`. Errors contain no part of the text.
     package init(_ text: String) throws(InvalidValue) {
         for (index, entry) in text.split(separator: ",", omittingEmptySubsequences: false).enumerated() {
             let entry = entry.drop { $0 == " " }
-            guard entry != "open" else {
-                isOpen = true
+            if let named = Admission(rawValue: String(entry)) {
+                if admission != .open { admission = named }
                 continue
             }
             let key = try Self.key(entry, "entry \(index + 1)")
@@ -107,7 +120,7 @@ package struct APIKeys: Sendable {
     private static func key(_ entry: Substring, _ place: String) throws(InvalidValue) -> Key {
         let parts = entry.split(separator: "/", omittingEmptySubsequences: false)
         guard parts.count == 3 else {
-            throw InvalidValue("\(place) must be name/scopes/sha256, or open")
+            throw InvalidValue("\(place) must be name/scopes/sha256, local or open")
         }
         guard Key.isValidName(parts[0]) else { throw InvalidValue("\(place): the name \(Key.nameRule)") }
         guard let scopes = Scope.parseList(parts[1]) else {
@@ -121,10 +134,17 @@ package struct APIKeys: Sendable {
 
     // MARK: - Requests
 
+    /// Whether the request needs no key for an ordinary route.
+    package func admits(_ request: Request) -> Bool {
+        admission == .open || (admission == .local && !request.isForwarded)
+    }
+
     /// The key in the header `Authorization: Bearer <key>`, if it is one of these.
     func key(of request: Request) -> Key? {
         request.bearerToken.flatMap { key($0) }
     }
+
+    private static let proxyAdvice: String = " Clients behind a proxy need one from `orderctl key`."
 
     /// The response to a request whose key is missing, is unknown, or lacks the scope.
     ///
@@ -133,7 +153,7 @@ package struct APIKeys: Sendable {
         guard let key else {
             let detail: String =
                 request.bearerToken == nil
-                ? "This call requires an API key: Authorization: Bearer <key>."
+                ? "This call requires an API key: Authorization: Bearer <key>.\(request.isForwarded ? Self.proxyAdvice : "")"
                 : "This API key is unknown. Its entry must be in the setting http.keys when the program starts."
             return HTTPProblem(.unauthorized, detail, headers: [.wwwAuthenticate: "Bearer"])
         }
@@ -146,5 +166,14 @@ package struct APIKeys: Sendable {
         let digest = Digest.sha256(Array(secret.utf8))
         // Compares all digests to their end, so that the time reveals nothing about them.
         return keys.reduce(nil) { found, key in Digest.isEqual(key.digest, digest) ? key : found }
+    }
+}
+
+extension Request {
+    fileprivate var isForwarded: Bool {
+        headers.contains { field in
+            let name: String = field.name.canonicalName
+            return name == "forwarded" || name == "x-real-ip" || name.hasPrefix("x-forwarded-")
+        }
     }
 }

@@ -155,7 +155,7 @@ private struct RequestMiddleware: RouterMiddleware {
         // A client without a key must not find out which paths exist.
         switch route.map({ access(request.method, $0) }) ?? .scope(.admin) {
         case .everyone: return
-        case .scope(let required): (scope, needsKey) = (required, !keys.isOpen)
+        case .scope(let required): (scope, needsKey) = (required, !keys.admits(request))
         case .key(let required): (scope, needsKey) = (required, true)
         }
         if !needsKey, Self.isAfterRebinding(request, context), keys.key(of: request) == nil {

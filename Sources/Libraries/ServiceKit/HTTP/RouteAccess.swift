@@ -6,7 +6,7 @@ package enum RouteAccess: Equatable, Sendable {
     package typealias Rule = @Sendable (HTTPRequest.Method, String) -> RouteAccess
 
     case everyone
-    /// A key with this scope, unless ``APIKeys/isOpen``.
+    /// A key with this scope, unless ``APIKeys/admits(_:)`` is true.
     case scope(APIKeys.Scope)
     /// A key with this scope, even if access is open.
     case key(APIKeys.Scope)

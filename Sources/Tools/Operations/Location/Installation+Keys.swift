@@ -46,7 +46,7 @@ extension Installation {
         case .debianPackage:
             """
             1. Add its entry to HTTP_KEYS in \(Self.variablesFile(of: "order-service")). Separate entries with commas.
-               Keep the entry of operator, and remove the entry open. Every client then needs a key.
+               Keep the entry of operator, and remove the entry local or open. Every client then needs a key.
             2. If you use fulfillment, add a key with the scope orders:write, too, and set ORDER_SERVICE_KEY in
                \(Self.variablesFile(of: "fulfillment")) to that key.
             3. If you use Prometheus, add a key with the scope admin, too. Follow the comment in
@@ -58,7 +58,7 @@ extension Installation {
         case .other:
             """
             1. Add its entry to the variable HTTP_KEYS or, if that is not set, to http.keys in Config/order-service.yaml.
-               Separate entries with commas. Every client then needs a key, unless the list also has the entry open.
+               Separate entries with commas. Every client then needs a key, unless the list also has the entry local or open.
             2. If you start fulfillment yourself, add a key with the scope orders:write, too, and give it to that worker as
                ORDER_SERVICE_KEY. Prometheus needs a key with the scope admin.
             3. Restart Config/run (`orderctl up`), or else the order service.
