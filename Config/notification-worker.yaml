@@ -23,8 +23,8 @@ admin:                  # /health/live, /health/ready, /metrics, /receipts
   # port: 0             # 0: a free port, which the log shows; off: no admin server
 
 http:
-  # API keys of the admin server, in the format of order-service.yaml. With none, GET requests need no key.
-  # keys: none
+  # API keys of the admin server, in the format of order-service.yaml. With local, direct GET requests need no key.
+  # keys: local
 
 worker:
   # With a mail server, a webhook or a rate, both default to a few more events than can be sent at the same time.
@@ -44,6 +44,7 @@ retry:
   # delays: 1s,5s,30s,2m,10m
 
 notification:
+  # Unless you set them, the transports are smtp if smtp.url is set, and for text messages webhook if webhook.url is set.
   # transport: log                    # log: only log emails; file: write a maildir; smtp: send them to a mail server;
                                       # webhook or sms: send every message as a text message
   # directory: .run/mail              # maildir for the file transport
@@ -67,7 +68,7 @@ customers:
   # file: Config/customers.csv        # user_id,name,email,phone,channel,language; an order's own address has priority
   # columns: none                     # headers that are not recognized: customer_id=Kundennummer
 
-smtp:                                 # for the transport smtp
+smtp:                                 # the mail server
   # If the URL contains a login, set SMTP_URL instead. smtps:// uses TLS from the start.
   # A path, such as /out.example.com, is the name in EHLO; the default is the domain of notification.from.
   # url: none                         # smtp://mail.example.com:587
@@ -84,7 +85,7 @@ smtp:                                 # for the transport smtp
   connect:
     # timeout: 10s                    # for a connection, including TLS and login
 
-webhook:                              # for the transport webhook
+webhook:                              # your adapter for text messages
   # If the URL contains a token, set WEBHOOK_URL instead.
   # url: none                         # https://sms.example.com/send
   # Set WEBHOOK_SECRET instead.

@@ -13,7 +13,8 @@ endpoint:               # the service runs only if it has a URL
   # headers: none       # name=value,name=value, such as Authorization=Bearer abc
   # ca: system          # PEM file of trusted CA certificates for https; system: those of the operating system
   # errors: false       # true quotes the endpoint's explanation of a failure, which may contain personal data
-  # events: all         # the types to send, such as order.reserved,order.canceled
+  # The types to send. With all, the endpoint also gets the jobs of your HTTP services.
+  # events: inventory.rejected,order.canceled,order.created,order.reserved,order.shipped,payment.completed,payment.refunded
   # personal: false     # true also sends names, addresses, metadata and reasons
   # keep: none          # members that are not personal, such as warehouse.city
   # timeout: 15s        # for one request, at most 1m
@@ -40,8 +41,8 @@ admin:                  # /health/live, /health/ready, /metrics, /receipts
   # port: 0             # 0: a free port, which the log shows; off: no admin server
 
 http:
-  # API keys of the admin server, in the format of order-service.yaml. With none, GET requests need no key.
-  # keys: none
+  # API keys of the admin server, in the format of order-service.yaml. With local, direct GET requests need no key.
+  # keys: local
 
 worker:
   # If not set, both are 12: the 8 concurrent requests, and 4 events that wait for them.

@@ -141,5 +141,6 @@ extension Totals {
                 """
         ),
         .comparingBytes("analytics-retention-1", in: ["counted_orders"]),
+        .databaseID,
     ]
 }

@@ -42,10 +42,6 @@ struct CustomerDirectory: Sendable {
     /// Problems that do not prevent the start, without personal data.
     var warnings: [String] { customers.warnings }
 
-    func contains(_ channel: Message.Channel) -> Bool {
-        customers.values.contains { $0.channel == channel }
-    }
-
     /// Reads a file; the error names the invalid lines, without personal data.
     init(file: String, columns: ColumnNames = ColumnNames(), languages: Set<String>) throws(SettingsError) {
         if file == Self.defaultFile, !FileManager.default.fileExists(atPath: file) {
@@ -63,7 +59,18 @@ struct CustomerDirectory: Sendable {
             }
             return customer
         }
-        customers = try Table(path: file, setting: "customers.file", layout: Self.layout.with(columns), parse: parse)
+        // Exports of payment providers include guests.
+        func hasID(_ row: inout Table<Customer>.Row) -> Bool {
+            if row.key.isEmpty { row.warn("the row has no id, and is skipped") }
+            return !row.key.isEmpty
+        }
+        customers = try Table(
+            path: file,
+            setting: "customers.file",
+            layout: Self.layout.with(columns),
+            parse: parse,
+            include: hasID
+        )
     }
 
     private static func customer(_ row: inout Table<Customer>.Row) throws(InvalidValue) -> Customer {

@@ -15,6 +15,8 @@ struct MessageComposer: Sendable {
     let onlySMS: Bool
     /// Whether customers without a channel receive a text message if they have only a telephone number.
     let usesSMS: Bool
+    /// Whether every customer receives emails, because those are sent, while text messages would only be logged.
+    var onlyEmail: Bool = false
     var shop: Shop = Shop()
 
     /// What an operator has chosen, instead of what the order and the customer directory contain.
@@ -33,7 +35,8 @@ struct MessageComposer: Sendable {
         let phone = given(order.phone) ?? customer?.phone
         let language = choices.language ?? given(order.language) ?? customer?.language ?? defaultLanguage
         let prefersSMS = email == nil && phone != nil && (usesSMS || order.customerID == nil)
-        let channel = choices.channel ?? (onlySMS ? .sms : customer?.channel ?? (prefersSMS ? .sms : .email))
+        let preferred: Message.Channel = customer?.channel ?? (prefersSMS ? .sms : .email)
+        let channel = choices.channel ?? (onlySMS ? .sms : onlyEmail ? .email : preferred)
 
         let template = templates.template(event.kind, channel, languages: [language, defaultLanguage])
         let values: @Sendable (TemplateValues.Destination) -> TemplateValues = { [shop] destination in
@@ -106,15 +109,13 @@ extension MessageComposer {
             languages: templates.languages
         )
         customers.warnings.forEach(logger.configurationWarning)
-        if settings.transport == .smtp, !settings.usesWebhook, customers.contains(.sms) {
-            logger.warning("Text messages are only logged, because notification.sms.transport is log")
-        }
         self.init(
             templates: templates,
             customers: customers,
             defaultLanguage: settings.language,
             onlySMS: settings.onlySMS,
             usesSMS: settings.usesWebhook,
+            onlyEmail: settings.transport == .smtp && !settings.usesWebhook,
             shop: settings.shop
         )
     }

@@ -90,5 +90,6 @@ extension NotificationClaims {
                 """
         ),
         .comparingBytes("notification-retention-3", in: ["notification_orders"]),
+        .databaseID,
     ]
 }

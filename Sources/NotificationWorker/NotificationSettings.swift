@@ -43,8 +43,16 @@ struct NotificationSettings: Sendable {
     var usesWebhook: Bool { onlySMS || smsTransport == .webhook }
 
     init(reading reader: inout SettingsReader) {
-        transport = reader.choice("notification.transport", default: .log, "transport for emails")
-        smsTransport = reader.choice("notification.sms.transport", default: .log, "transport for text messages")
+        transport = reader.choice(
+            "notification.transport",
+            default: .log,
+            "transport for emails, smtp if smtp.url is set"
+        )
+        smsTransport = reader.choice(
+            "notification.sms.transport",
+            default: .log,
+            "transport for text messages, webhook if webhook.url is set"
+        )
         hasDefaultTransport = !reader.isSet("notification.transport")
         hasDefaultSMSTransport = !reader.isSet("notification.sms.transport")
         directory = reader.text("notification.directory", default: ".run/mail", "maildir for the file transport")
@@ -72,6 +80,7 @@ struct NotificationSettings: Sendable {
         breaker = Self.readBreaker(&reader)
 
         smtp = SMTPSettings(reading: &reader)
+        if hasDefaultTransport, smtp.server != nil { transport = .smtp }
         webhookTimeout = reader.duration(
             "webhook.timeout",
             in: .milliseconds(100) ... .seconds(45),
@@ -84,6 +93,7 @@ struct NotificationSettings: Sendable {
         }
 
         webhookURL = reader.url("webhook.url", "URL that receives the text messages")
+        if hasDefaultSMSTransport, webhookURL != nil { smsTransport = .webhook }
         webhookSecret = reader.optional("webhook.secret", isSecret: true, "HMAC key for the header X-Signature") { $0 }
         for (key, value) in [("webhook.url", webhookURL), ("webhook.secret", webhookSecret)]
         where usesWebhook && value == nil {

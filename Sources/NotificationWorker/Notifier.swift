@@ -277,11 +277,12 @@ final class Notifier: Sendable {
         _ claim: NotificationClaims.Claim
     ) async throws -> HandlerResult {
         let address = message.channel == .email ? "email address" : "telephone number"
+        let note: String = composer.onlyEmail ? ", and text messages are not set up" : ""
         guard message.customerID == nil else {
             try await claims.release(claim, mayHaveBeenSent: false)
             count(.failed)
-            return .deadLetter("no \(address): neither the order nor the customer directory has one")
+            return .deadLetter("no \(address): neither the order nor the customer directory has one\(note)")
         }
-        return try await skip(claim, because: "the guest gave no \(address)")
+        return try await skip(claim, because: "the guest gave no \(address)\(note)")
     }
 }

@@ -26,6 +26,7 @@ struct EndpointSettings: Sendable {
     let keys: [[UInt8]]
     /// Nil for all types.
     let events: [String]?
+    let hasDefaultEvents: Bool
     let schedule: EndpointSchedule
     let sendsPersonalData: Bool
     let personalData: PersonalData
@@ -66,8 +67,14 @@ struct EndpointSettings: Sendable {
             default: false,
             "whether a 2xx response with an unexpected body fails the job, in the mode jobs"
         )
-        events = reader.optional("endpoint.events", shownAs: "all", "types to send, separated by commas") {
-            [mode] text throws(InvalidValue) in
+        hasDefaultEvents = !reader.isSet("endpoint.events")
+        events = reader.value(
+            "endpoint.events",
+            default: mode == .jobs ? nil : EndpointMode.webhookTypes,
+            shownAs: EndpointMode.webhookTypes.joined(separator: ","),
+            "types to send, separated by commas, or all"
+        ) { [mode] text throws(InvalidValue) in
+            if text == "all" { return nil }
             let types: [String] = Set(Self.words(text)).sorted()
             guard !types.isEmpty, !text.contains("*") else {
                 let rule = "must be types without wildcards, separated by commas, such as order.created,order.canceled"
@@ -88,7 +95,7 @@ struct EndpointSettings: Sendable {
                 because: "has \(type), which is also in endpoint.events; a type can be in only one of them"
             )
         }
-        if mode == .jobs, events == nil, schedule.types.isEmpty || reader.isSet("endpoint.events") {
+        if mode == .jobs, events == nil, schedule.types.isEmpty || !hasDefaultEvents {
             reader.refuseMissing("endpoint.events", because: "must list the types of the jobs, such as order.created")
         }
         // Only `orderctl` can compare other names with `event.types`.

@@ -17,8 +17,10 @@ enum WebhooksWorker {
         var program = WorkerProgram<EndpointSettings>(
             service: service,
             summary: "posts events to an HTTP endpoint",
+            migrations: [.databaseID],
             settings: EndpointSettings.init(reading:)
         ) { settings, worker in
+            try await worker.requireSharedDatabase()
             worker.permitRepeats()
             worker.compareWithOtherWorkers("endpoint.url", settings.url, isSecret: true)
             worker.compareWithOtherWorkers("endpoint.events", settings.events?.joined(separator: ","), isSecret: true)
@@ -38,6 +40,8 @@ enum WebhooksWorker {
         let breaker = worker.circuitBreaker("endpoint", policy: policy)
         let endpoint = Endpoint(settings)
         breaker.limitConnections(to: Endpoint.connections)
+        // Otherwise, a webhook would turn on payments in the order service.
+        if settings.hasDefaultEvents { EndpointMode.webhookTypes.forEach(worker.markOptional(type:)) }
         worker.onAnyExternal(types: settings.events, timeout: settings.timeout + .seconds(5), breaker: breaker) {
             context in
             guard context.envelope.timerKey == nil else { return .deadLetter("a timer needs endpoint.mode jobs") }

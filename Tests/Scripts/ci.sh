@@ -55,10 +55,10 @@ python_types() { .build/test-python/bin/python -m mypy --strict --cache-dir=/dev
 
 lint_javascript() { NODE_PATH=/usr/share/nodejs /usr/bin/eslint --format unix Config/dashboard; }
 
-# The release build contains the catalog, and the manual shows its products.
+# The release build contains the catalog, and the manual shows its products. A sample customer would get a real one's messages.
 sample_data() {
-  cmp {Config,Tests/Support/SampleData}/catalog.csv && cmp {Config,Tests/Support/SampleData}/customers.csv && return
-  echo 'The shipped samples are checked: the CSV files in Config must equal those in Tests/Support/SampleData.' >&2
+  cmp {Config,Tests/Support/SampleData}/catalog.csv && [ "$(grep -c '' Config/customers.csv)" -eq 1 ] && return
+  echo 'Config/catalog.csv must equal the file in Tests/Support/SampleData, and Config/customers.csv have only its header.' >&2
   return 1
 }
 

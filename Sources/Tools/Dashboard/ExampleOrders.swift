@@ -13,8 +13,11 @@ enum ExampleOrders {
     /// Whether workers with this environment use the sample catalog and send no messages to other servers.
     static func areHarmless(environment: [String: String]) -> Bool {
         var notification = SettingsReader(of: "\(StandardService.notification.name)-worker", environment: environment)
-        let transports = ["notification.transport", "notification.sms.transport"]
-            .map { notification.text($0, default: "log", "") }
+        let transports: [String] = [("notification.transport", "smtp"), ("notification.sms.transport", "webhook")]
+            .map { key, server in
+                let hasServer: Bool = notification.text("\(server).url", default: "none", isSecret: true, "") != "none"
+                return notification.text(key, default: hasServer ? server : "log", "")
+            }
         var reader = SettingsReader(of: "\(StandardService.inventory.name)-worker", environment: environment)
         let file: String = Catalog.file(reading: &reader)
         let catalog: [UInt8]? =

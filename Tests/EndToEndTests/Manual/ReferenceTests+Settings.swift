@@ -49,7 +49,7 @@ extension ReferenceTests {
     func mail() async throws {
         let block = try #require(
             DocumentationPage("\(DocumentationPage.folder)/Guides/Notifications.md").blocks
-                .first { $0.text.hasPrefix("NOTIFICATION_TRANSPORT=") }
+                .first { $0.text.hasPrefix("SMTP_URL=") }
         )
         var settings: [String: String] = [:]
         for setting in block.text.matches(of: /([A-Z_]+)=(?:'([^']*)'|([^ ]+))/) {

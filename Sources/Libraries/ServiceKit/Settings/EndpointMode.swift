@@ -1,9 +1,16 @@
+import OrderEvents
+
 /// The setting `endpoint.mode` of `webhooks-worker`. It changes the defaults of ``WorkerSettings``, which `orderctl` reads, too.
 package enum EndpointMode: String, CaseIterable, Sendable {
     /// The endpoint is someone else's server.
     case webhooks
     /// The endpoint is the service's handler.
     case jobs
+
+    /// The default of `endpoint.events` in the mode `webhooks`. Other types include the jobs of HTTP services, whose data can
+    /// be secret.
+    package static let webhookTypes: [String] =
+        (OrderEvents.builtInTypes + [Order.Reserved.eventType] + PaymentEvent.types).sorted()
 
     package init(reading reader: inout SettingsReader) {
         self = reader.choice("endpoint.mode", default: Self.webhooks, "rules for calls and retries")

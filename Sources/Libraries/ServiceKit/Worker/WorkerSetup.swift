@@ -308,7 +308,7 @@ public final class WorkerSetup {
         markOptional(type: type.eventType)
     }
 
-    func markOptional(type: String) {
+    package func markOptional(type: String) {
         optionalTypes.insert(type)
     }
 

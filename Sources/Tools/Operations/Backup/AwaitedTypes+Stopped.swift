@@ -19,7 +19,8 @@ extension AwaitedTypes {
         // The stored types of an HTTP service also include those of its schedule.
         let events: [String] = (reader.optional("endpoint.events", "") { $0 } ?? "")
             .split { $0 == "," || $0.isWhitespace }.map(String.init)
-        let optional: Set<String> = isJobsMode ? Set(handled ?? []).subtracting(events) : []
+        let isDefaultWebhook: Bool = handled?.sorted() == EndpointMode.webhookTypes
+        let optional: Set<String> = isJobsMode || isDefaultWebhook ? Set(handled ?? []).subtracting(events) : []
         return Subscriptions(service: service, handled: handled ?? [], optional: optional, isJobsMode: isJobsMode)
             .awaited
             .filter(isListable)
