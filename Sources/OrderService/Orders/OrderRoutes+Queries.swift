@@ -57,7 +57,7 @@ extension OrderRoutes {
         // The journey is read first, so that the status is never older than it.
         let journey = try await journeys.entries(of: id(context).description)
         let stored: StoredOrder = try await order(context)
-        return show(stored, journey: journey) { if isPersonal { stored.order.writePersonalData(to: &$0) } }
+        return show(stored, journey: journey) { if isPersonal { $0.personalMembers(of: stored) } }
     }
 
     func show(
