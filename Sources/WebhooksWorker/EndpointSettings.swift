@@ -76,7 +76,7 @@ struct EndpointSettings: Sendable {
         ) { [mode] text throws(InvalidValue) in
             if text == "all" { return nil }
             let types: [String] = Set(Self.words(text)).sorted()
-            guard !types.isEmpty, !text.contains("*") else {
+            guard !types.isEmpty, !text.contains(where: "*#".contains) else {
                 let rule = "must be types without wildcards, separated by commas, such as order.created,order.canceled"
                 throw InvalidValue(mode == .jobs ? rule : "\(rule), or all")
             }
