@@ -18,7 +18,7 @@ class Events(ShopTest):
         url, cls.posts = cls.enterClassContext(receiver())
         settings = {"ENDPOINT_URL": url, "ENDPOINT_SECRET": "whsec_" + base64.b64encode(bytes(32)).decode()}
         settings |= {"ENDPOINT_EVENTS": SCANNED, "ENDPOINT_KEEP": "warehouse.city,metadata.channel"}
-        cls.start("--workers", "fulfillment=1", "--workers", "webhooks=1", PAYMENT_REQUIRE="full", **settings)
+        cls.start("--workers", "fulfillment=1", "--workers", "webhooks=1", SHIPPING_MANUAL="false", **settings)
 
     def sent(self, data):
         subject = str(uuid.uuid4())
@@ -101,7 +101,7 @@ class Events(ShopTest):
     def test_amount_with_one_reading(self):
         cases = [("12,50", 12.5), ("$5.00", 5), ("€5.00", 0), ("1,034.45", 1034.45), ("1.034,45 USD", 1034.45)]
         cases += [({"value": "5.00", "currency": "SEK"}, 0), ({"value": "5.00", "currency_code": "usd"}, 5)]
-        cases += [({"value": 4900}, 49), ({"value": 49}, 49), ("49,000", 49), ("1.234", 1.23), ("", 49), (None, 49)]
+        cases += [({"value": 4900}, 49), ({"value": 49}, 49), ("49,000", 49), ("1.234", 1.23), ("", 0), (None, 0)]
         cases += [({"centAmount": 49}, 0.49), ({"value": "49.00", "currency": "USDC"}, 0)]
         orders = [self.place() for _ in cases]
         for order, (amount, _) in zip(orders, cases):
@@ -118,11 +118,12 @@ class Events(ShopTest):
         self.await_status(order, "shipped")
 
     def waiting_order(self, *events):
-        """An order that inventory gets only after these payments and refunds."""
+        """An order that inventory gets only after these payments and refunds. With None, an event has no amount."""
         self.system.orderctl("scale", "inventory=0")
         try:
             order = self.place()
-            return order, [self.post(kind, {"amount": amount}, order) for kind, amount in events]
+            ids = [self.post(kind, {} if amount is None else {"amount": amount}, order) for kind, amount in events]
+            return order, ids
         finally:
             self.system.orderctl("scale", "inventory=1")
 

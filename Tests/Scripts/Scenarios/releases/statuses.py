@@ -107,7 +107,7 @@ def assert_continued(system, state):
         assert_kept(state, observe(system))
         assert "CLEAN" in system.orderctl("audit")
         shipped = state["orders"]["shipped-paid"]["id"]
-        assert_kept([{"data": TRACKING}], system.get(f"/events?type=order.shipped&subject={shipped}&personal=true")["events"])
+        assert_kept(TRACKING, system.get(f"/orders/{shipped}?personal=true"))
 
         # The audit does compare the sums of these orders.
         system.execute("order-service", "UPDATE orders SET paid_minor = 1 WHERE reference = 'other-member';")
