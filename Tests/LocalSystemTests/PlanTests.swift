@@ -137,7 +137,7 @@ struct PlanTests {
         let key = try #require(shared["ORDER_SERVICE_KEY"])
         #expect(try plan.worker(of: "client", named: "client-worker-1").environment["ORDER_SERVICE_KEY"] == key)
         let keys = try APIKeys(try #require(environment(of: "order-service", in: plan)["HTTP_KEYS"]))
-        #expect(!keys.isOpen && keys.key(key)?.scopes == [.writeOrders] && keys.key("k") != nil)
+        #expect(keys.admission == nil && keys.key(key)?.scopes == [.writeOrders] && keys.key("k") != nil)
         for service in ["own", "other", "inventory"] {
             let variables = try plan.worker(of: service, named: "a").environment
             #expect(variables["ORDER_SERVICE_URL"] == nil && variables["ORDER_SERVICE_KEY"] == nil)

@@ -20,11 +20,11 @@ struct APIKeysTests {
         return (keys, [])
     }
 
-    @Test("without it, access is open, and a program that requires keys starts only on a loopback address")
+    @Test("without it, access is local, and a program that requires keys starts only on a loopback address")
     func missing() {
         for (host, isValid) in [("127.0.0.1", true), ("0.0.0.0", false), (nil, true)] as [(String?, Bool)] {
             let (keys, problems) = read([:], host: host)
-            #expect(keys.isOpen)
+            #expect(keys.admission == .local)
             #expect(problems.isEmpty == isValid)
         }
         #expect(read(["HTTP_KEYS": "open"], host: "0.0.0.0").problems.isEmpty)
@@ -33,8 +33,8 @@ struct APIKeysTests {
     @Test("may contain keys beside open")
     func openAndKeys() {
         let (keys, problems) = read(["HTTP_KEYS": "open,operator/admin/\(Self.digest)"], host: "0.0.0.0")
-        #expect(keys.isOpen && problems.isEmpty)
-        #expect(!read(["HTTP_KEYS": "operator/admin/\(Self.digest)"], host: "0.0.0.0").keys.isOpen)
+        #expect(keys.admission == .open && problems.isEmpty)
+        #expect(read(["HTTP_KEYS": "operator/admin/\(Self.digest)"], host: "0.0.0.0").keys.admission == nil)
     }
 
     @Test("a program with a certificate for HTTPS does not start, because only a proxy provides HTTPS")
