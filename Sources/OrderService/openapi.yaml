@@ -299,7 +299,8 @@ paths:
           in: header
           description: >-
             Required, except for a CloudEvent, whose `source` and `id` are the key. A repeated request gets the
-            first response again; with another type, subject or data, it gets 422. A delayed event keeps its first due time,
+            first response again; with another type, subject or data, it gets 422. So does another `at` while the first due
+            time is in the future; any `after` is a repeat. A delayed event keeps its first due time,
             and stays canceled; the response has its current `time` and `state`.
           schema: { type: string, minLength: 1, maxLength: 255, pattern: '^[!-~]+$' }
         - name: traceparent

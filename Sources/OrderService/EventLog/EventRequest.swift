@@ -21,6 +21,8 @@ struct EventRequest: Sendable {
     private(set) var version: Int = 1
     /// Nil unless the event is delayed. It is not in the past.
     private(set) var due: Timestamp?
+    /// Whether the client has sent `at`. A time that follows from `after` differs in each retry.
+    private var hasFixedTime: Bool = false
     /// A digest, because a key can be long, and can contain an email address that an erasure would have to delete.
     let key: String
     /// Where the client has put the key.
@@ -60,7 +62,9 @@ struct EventRequest: Sendable {
             try reader.finish()
         } else {
             if subject != nil { _ = reader.text("reference", "cannot be combined with subject") { _ in false } }
-            due = Self.due(of: type, &reader)
+            let delay = Self.delay(of: type, &reader)
+            due = delay?.due
+            hasFixedTime = delay?.isFixed == true
             reader.rejectUnknownMembers()
             keyName = "Idempotency-Key"
             keyParts = [try reader.finish(requiringIdempotencyKeyOf: request)]
@@ -71,9 +75,9 @@ struct EventRequest: Sendable {
         key = Hex.text(Digest.sha256(JSONValue.array(keyParts.map { .string($0) }).bytes))
     }
 
-    private static func due(of type: String?, _ reader: inout FieldReader) -> Timestamp? {
+    private static func delay(of type: String?, _ reader: inout FieldReader) -> (due: Timestamp, isFixed: Bool)? {
         let now = Timestamp.now
-        var due: Timestamp?
+        var delay: (due: Timestamp, isFixed: Bool)?
         for name in ["after", "at"] {
             // An empty string must not count as missing, because the event would then be published at once.
             guard let value = reader.value(name, isRequired: reader.isEmptyString(name), "", { $0 }) else { continue }
@@ -81,13 +85,14 @@ struct EventRequest: Sendable {
                 guard !PaymentEvent.types.contains(type ?? "") else {
                     throw InvalidValue("cannot delay a payment or refund")
                 }
-                guard due == nil else { throw InvalidValue("cannot be combined with after") }
-                due = try name == "after" ? DueTime.after(value, from: now) : DueTime.at(value, from: now)
+                guard delay == nil else { throw InvalidValue("cannot be combined with after") }
+                let due = try name == "after" ? DueTime.after(value, from: now) : DueTime.at(value, from: now)
+                delay = (max(due, now), name == "at")
             } catch {
                 reader.reject(name, error.rule)
             }
         }
-        return due.map { max($0, now) }
+        return delay
     }
 
     /// An event in binary mode as the members of the structured mode.
@@ -107,6 +112,11 @@ struct EventRequest: Sendable {
     }
 
     static func isValidData(_ data: JSONValue) -> Bool { data.object != nil && data.depth <= maxDepth }
+
+    /// Whether the request names another time than the one for which the earlier event with its key is still waiting.
+    func changesTime(of earlier: EventLog.Entry) -> Bool {
+        hasFixedTime && earlier.state == .scheduled && earlier.event.at > .now && earlier.event.at != due
+    }
 
     /// Whether an earlier request with this content has created the event. After an erasure, only the type can be compared.
     func isRepeat(of event: StoredEvent, isErased: Bool, in tx: Transaction) throws -> Bool {

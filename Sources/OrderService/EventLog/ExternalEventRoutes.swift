@@ -63,6 +63,12 @@ struct ExternalEventRoutes: Sendable {
             response.headers[.idempotentReplay] = "true"
             return response
         case .keyTaken: throw HTTPProblem.invalid(posted.keyName, "was already used for a different event")
+        case .otherTime(let due):
+            throw HTTPProblem.invalid(
+                "at",
+                "differs from \(due.text), the time of the waiting event with this key. To move that event, cancel it, "
+                    + "and post it with a new key"
+            )
         case .unresolved(let reason): throw HTTPProblem.invalid("reference", reason)
         case .refusedType(let reason): throw HTTPProblem.invalid("type", reason)
         case .cannotDelay:

@@ -12,6 +12,8 @@ struct ExternalEvents: Sendable {
         case replayed(EventLog.Entry)
         /// The key belongs to an event with other content. Nothing was stored.
         case keyTaken
+        /// The key belongs to an event that waits for this time, and the request names another. Nothing was changed.
+        case otherTime(Timestamp)
         /// The reference does not identify one order, for this reason. Nothing was stored.
         case unresolved(String)
         /// The type is not accepted, for this reason. Nothing was stored.
@@ -63,8 +65,8 @@ struct ExternalEvents: Sendable {
         var published: [StoredEvent] = []
         let results: [Result] = try posts.map { request, bytes, hasPlace in
             if let (earlier, isErased) = keyed[request.key] {
-                return try request.isRepeat(of: earlier.event, isErased: isErased, in: tx)
-                    ? .replayed(earlier) : .keyTaken
+                guard try request.isRepeat(of: earlier.event, isErased: isErased, in: tx) else { return .keyTaken }
+                return request.changesTime(of: earlier) ? .otherTime(earlier.event.at) : .replayed(earlier)
             }
             if let reason = types.refusal(of: request.type, records) { return .refusedType(reason) }
             var subject: String = request.subject
