@@ -43,7 +43,9 @@ struct PersonalDataTests {
     @Test("no value reaches a webhook or a page, or survives an erasure; amounts and products stay")
     func everywhere() async throws {
         try await PythonServer.runEndpoint { endpoint in
-            let settings = endpoint.endpointSettings.merging(["PERSONAL_NAMES": "petName"]) { $1 }
+            let settings = endpoint.endpointSettings.merging(["PERSONAL_NAMES": "petName", "SHIPPING_MANUAL": "true"]) {
+                $1
+            }
             try await OrderSystem.run(["--workers", "fulfillment=1"], environment: settings) { system in
                 let (order, bodies) = (try await system.order(), bodies())
                 for (index, body) in bodies.enumerated() {

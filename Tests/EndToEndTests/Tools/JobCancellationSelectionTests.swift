@@ -67,7 +67,7 @@ struct JobCancellationSelectionTests {
 
     @Test("the first line of a preview says that a type alone selects all waiting timers")
     func timers() async throws {
-        try await OrderSystem.run(["--workers", "fulfillment=1"]) { system in
+        try await OrderSystem.run(["--workers", "fulfillment=1"], environment: ["SHIPPING_MANUAL": "true"]) { system in
             for _ in 1...3 { try await system.order() }
             try await eventually("each has a deadline") {
                 try await system.count("event_timers", of: "fulfillment") == 3
