@@ -17,7 +17,7 @@ from concurrent.futures import ThreadPoolExecutor
 from http.client import HTTPConnection
 from pathlib import Path
 
-from usage import processor_seconds
+from usage import processor_seconds, with_descendants
 
 UP: dict = json.loads(Path(sys.argv[1]).read_text())
 ORDER: bytes = b'{"user_id":%d,"product_id":%d,"quantity":1,"price":999.99}'
@@ -58,11 +58,6 @@ def settle(allowed: int = 0) -> int:
             raise TimeoutError(f"{state[1]} outcomes are still missing")
         time.sleep(0.2)
     return state[0]
-
-
-def with_descendants(pid: int) -> list[int]:
-    children = subprocess.run(["pgrep", "-P", str(pid)], capture_output=True, check=False, timeout=10).stdout.split()
-    return [pid] + [each for child in children for each in with_descendants(int(child))]
 
 
 def cost(up: str, *command: str) -> dict:

@@ -15,7 +15,7 @@ class Row:
 
 
 NONE = "-"
-FASTAPI = "FastAPI + Redis, 2 processes"
+FASTAPI = "FastAPI + Redis"
 FASTSTREAM = "FastStream, 2 workers"
 PGBENCH = "pgbench, 32 clients"
 SHORT = "our short orders"
@@ -58,17 +58,18 @@ ROWS = [
         for workers in (1, 3)
         for share, goal in ((10, 0.8), (30, 0.6))
     ),
+    *(Row(f"jobs.{count}", f"Python jobs, gunicorn -w {count}", "/s", f"Celery -c {count}", 1) for count in (1, 2, 4)),
     *(
-        Row(f"jobs.{count}.{name}", f"Python jobs, gunicorn -w {count}, {name}", "/s", f"Celery -c {count}", target)
-        for count in (1, 4)
-        for name, target in [("default", None), ("tuned", 0.75)]
+        Row(f"jobs.{count}.cpu", f"the worker's processor time per job, -w {count}", "us", "the handler", 1, False)
+        for count in (1, 2, 4)
     ),
-    Row("jobs.burst.ms", "a job behind 20,000 other events, prefetch 32", "ms", "the default prefetch", 0.1, False),
+    Row("jobs.burst", "a job behind 20,000 other events", "ms", NONE, 1000, more_is_better=False),
+    *(Row(f"jobs.{milliseconds}ms", "jobs that sleep, gunicorn -w 4", "/s", NONE, None) for milliseconds in (5, 100, 2000)),
     Row("reserved", "orders until all effects, with order.reserved", "/s", "without it", 0.75),
     Row("http", "POST /orders, durable, 32 connections", "/s", FASTAPI, None),
-    Row("http.tuned", "the same", "/s", FASTAPI + ", tuned", None),
+    Row("http.tuned", "the same", "/s", FASTAPI + ", 2 processes, tuned", None),
     Row("http.p99", "our p99, their p50", "ms", FASTAPI, None, more_is_better=False),
-    Row("http.tuned.p99", "our p99, their p50", "ms", FASTAPI + ", tuned", None, more_is_better=False),
+    Row("http.tuned.p99", "our p99, their p50", "ms", FASTAPI + ", 2 processes, tuned", None, more_is_better=False),
     Row("http.baskets", "POST /orders, baskets of 10 lines", "/s", SHORT, None),
     Row("ceiling", "publish with confirms, to nowhere", "/s", C, None),
     Row("ceiling.cpu", "processor time of the client per message", "us", C, None, more_is_better=False),
@@ -141,6 +142,10 @@ ROWS = [
     Row("timers.due", "drain 100,000 due timers", "/s", NONE, None),
     Row("timers.limit", "calls of four instances with a limit of 20", "/s", NONE, 19),
     Row("timers.limit.second", "calls in the busiest second", "", NONE, None),
+    Row("batch.rate", "events accepted in batches", "/s", "single requests", 20),
+    Row("batch.published", "events published from batches", "/s", "single requests", None),
+    Row("batch.cpu", "batches: the order service's time per event", "µs", "single requests", None),
+    Row("batch.order.p99", "POST /orders during batches, p99", "ms", "during single requests", None),
     Row("export.day.time", "1,000,000 orders: export of one day", "ms", "100,000 orders", 1.25, more_is_better=False),
     Row("export.all.rate", "1,000,000 orders: full export", "/s", "100,000 orders", None),
     *(

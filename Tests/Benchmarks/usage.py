@@ -1,7 +1,18 @@
 """The resources that a running process has used."""
 
 import os
+import subprocess
 from pathlib import Path
+
+
+def with_descendants(pid: int) -> list[int]:
+    table = subprocess.run(["ps", "-eo", "pid=,ppid="], capture_output=True, check=True, timeout=10).stdout
+    parents = dict(map(int, line.split()) for line in table.splitlines())
+
+    def tree(root: int) -> list[int]:
+        return [root] + [each for child, parent in parents.items() if parent == root for each in tree(child)]
+
+    return tree(pid)
 
 
 def peak_megabytes(pid: int) -> float:

@@ -1,6 +1,6 @@
 """A common first design: FastAPI and Redis publish/subscribe. Events are neither stored nor confirmed.
 
-Runs with `uvicorn --workers 2`, without a subscriber. POST /orders is a synchronous function with the synchronous
+Runs under uvicorn, without a subscriber. POST /orders is a synchronous function with the synchronous
 client, as most are written. POST /async/orders does the same with the asynchronous client.
 """
 

@@ -1,6 +1,6 @@
 """The closest Python equivalent: FastAPI and FastStream with persistent events, confirms and two quorum queues.
 
-`uvicorn --workers 2 faststream_flow:app` responds to POST /orders with 201 when the broker has confirmed the event.
+`uvicorn faststream_flow:app` responds to POST /orders with 201 when the broker has confirmed the event.
 Without an outbox, an order is lost if the process ends before that. `python faststream_flow.py notification` (or
 `inventory`) runs a worker. One prints a line, the other updates a dictionary, and neither stores anything.
 """

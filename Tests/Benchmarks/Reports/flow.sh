@@ -41,13 +41,13 @@ round_flow() {
   begin_faststream
   warm_up "$peer/orders"
   settle_faststream
-  load_to_end "$work/theirs" "$peer/orders" settle_faststream
-  note flow.faststream yardstick rate "$work/theirs"
+  watch_peer load_to_end "$work/theirs" "$peer/orders" settle_faststream
+  ! accepts_peer faststream "$work/busy" || note flow.faststream yardstick rate "$work/theirs"
   begin_faststream_tuned
   warm_up "$peer/orders"
   settle_faststream
-  load_to_end "$work/theirs" "$peer/orders" settle_faststream
-  note flow.faststream.tuned yardstick rate "$work/theirs"
+  watch_peer load_to_end "$work/theirs" "$peer/orders" settle_faststream
+  ! accepts_peer faststream_tuned "$work/busy" || note flow.faststream.tuned yardstick rate "$work/theirs"
 }
 
 # At a constant rate, from the moment when an order was due; then at 80% of the maximum rate. 20 s each.

@@ -2,7 +2,8 @@
 # request.
 # Ours: the order and its event are on disk before the 201, two quorum queues confirm the event, and two workers with
 # databases of their own handle it, all on the same cores, with the shipped settings and a log line per order.
-# Theirs: the event is published to Redis without a subscriber, and nothing is stored. Measured as installed, and tuned.
+# Theirs: the event is published to Redis without a subscriber, and nothing is stored. Measured as installed, with one
+# process, and tuned, with two.
 # Baskets of 10 lines are compared with our short orders.
 
 connections=32
@@ -52,12 +53,16 @@ round_http() {
   end_workers
   begin_plain
   warm_up "$peer/orders"
-  load "$work/theirs" "$peer/orders"
-  note http yardstick rate "$work/theirs"
-  note http.p99 yardstick p50_ms "$work/theirs"
+  watch_peer load "$work/theirs" "$peer/orders"
+  if accepts_peer fastapi_plain "$work/busy"; then
+    note http yardstick rate "$work/theirs"
+    note http.p99 yardstick p50_ms "$work/theirs"
+  fi
   begin_tuned
   warm_up "$peer/async/orders"
-  load "$work/theirs" "$peer/async/orders"
-  note http.tuned yardstick rate "$work/theirs"
-  note http.tuned.p99 yardstick p50_ms "$work/theirs"
+  watch_peer load "$work/theirs" "$peer/async/orders"
+  if accepts_peer fastapi_tuned "$work/busy"; then
+    note http.tuned yardstick rate "$work/theirs"
+    note http.tuned.p99 yardstick p50_ms "$work/theirs"
+  fi
 }

@@ -90,14 +90,13 @@ begin_redis() {
   await 10 redis redis-cli -p "$port" ping
 }
 
-# begin_uvicorn NAME PROGRAM OPTION…: starts a program in Peers, with two processes by default, and sets $peer.
+# begin_uvicorn NAME PROGRAM OPTION…: starts a program in Peers, and sets $peer.
 begin_uvicorn() {
   local name=$1 program=$2 port
   shift 2
   if [ -z "${begun[$name]:-}" ]; then
     port=$(free_port)
-    begin "$name" "$work/$name.log" "$python/uvicorn" --app-dir Tests/Benchmarks/Peers --workers 2 --port "$port" \
-      "$@" "$program:app"
+    begin "$name" "$work/$name.log" "$python/uvicorn" --app-dir Tests/Benchmarks/Peers --port "$port" "$@" "$program:app"
     peers[$name]=http://127.0.0.1:$port
     await 60 "$name" answers "${peers[$name]}/health"
   fi
@@ -105,16 +104,19 @@ begin_uvicorn() {
 }
 
 # As after `pip install fastapi uvicorn redis`, with the access log in a file, like ours.
-begin_plain() { begin_uvicorn fastapi_plain fastapi_redis --loop asyncio --http h11; }
+# It has one process. For more, uvicorn creates its socket with the protocol 0, on which asyncio does not set TCP_NODELAY.
+# The body of each response then waits 40 ms for the client's delayed ACK of the header. uvloop always sets the option.
+plain=(--workers 1 --loop asyncio --http h11)
+begin_plain() { begin_uvicorn fastapi_plain fastapi_redis "${plain[@]}"; }
 
-# With uvloop, httptools and hiredis, and without an access log.
-tuned=(--loop uvloop --http httptools --no-access-log --log-level warning)
+# Two processes with uvloop, httptools and hiredis, and without an access log.
+tuned=(--workers 2 --loop uvloop --http httptools --no-access-log --log-level warning)
 begin_tuned() { begin_uvicorn fastapi_tuned fastapi_redis "${tuned[@]}"; }
 
 # As installed, with one HTTP process and two workers. Sets $peer.
 begin_faststream() {
   begin_faststream_workers
-  begin_uvicorn faststream faststream_flow --loop asyncio --http h11 --workers 1
+  begin_uvicorn faststream faststream_flow "${plain[@]}"
 }
 
 # Two processes, tuned. Sets $peer.
