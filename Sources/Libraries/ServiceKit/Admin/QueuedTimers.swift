@@ -10,10 +10,12 @@ package enum QueuedTimers {
 
     static func addRoutes(to routes: Router<ServiceRequestContext>, database: Database) {
         routes.get("/queued-timers") { _, _ in
-            let rows: [(String, String, String)] = try await database.read(timeout: .seconds(10)) {
+            let rows: [(String, String, String, String)] = try await database.read(timeout: .seconds(10)) {
                 try $0.query(
-                    sql: "SELECT id, type, subject FROM event_timers WHERE send_ms IS NULL ORDER BY id LIMIT \(limit)",
-                    as: (String, String, String).self
+                    sql: """
+                        SELECT id, type, subject, key FROM event_timers WHERE send_ms IS NULL ORDER BY id LIMIT \(limit)
+                        """,
+                    as: (String, String, String, String).self
                 )
             }
             return Response.json { json in
@@ -22,6 +24,7 @@ package enum QueuedTimers {
                     json.member("type", row.1)
                     // Another subject may be personal data.
                     json.member("order_id", UUIDv7(row.2)?.description)
+                    if row.3.hasPrefix(RepeatingTimer.keyPrefix) { json.member("is_repeating", true) }
                 }
             }
         }

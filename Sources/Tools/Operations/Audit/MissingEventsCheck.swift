@@ -8,6 +8,13 @@ import ServiceKit
 /// queue. ``MissingEventsSearch`` looks for it in one service. Timers are not in the event log, so ``TimerReport`` covers them.
 /// The check changes nothing, because a purge can be intended.
 package struct MissingEventsCheck: Sendable {
+    /// The part of the log that is checked.
+    struct Window: Sendable {
+        /// In the order of their ids.
+        let events: [EventSummary]
+        let hasOlderEvents: Bool
+    }
+
     private static let maxEvents: Int = 10_000
     private static let maxAge: Duration = .seconds(7 * 86_400)
     /// Newer events are usually still being handled.
@@ -28,7 +35,7 @@ package struct MissingEventsCheck: Sendable {
 
     @concurrent func run(
         _ known: KnownServices,
-        on newest: Result<[EventSummary], CommandError>
+        on newest: Result<Window, CommandError>
     ) async -> MissingEventsReport {
         async let timers = TimerReport.read(known, client, deadLetters)
         var report: MissingEventsReport = await search(known, for: newest)
@@ -38,19 +45,19 @@ package struct MissingEventsCheck: Sendable {
 
     private func search(
         _ known: KnownServices,
-        for newest: Result<[EventSummary], CommandError>
+        for newest: Result<Window, CommandError>
     ) async -> MissingEventsReport {
-        let events: [EventSummary]
+        let window: Window
         do {
-            events = try newest.get()
+            window = try newest.get()
         } catch {
             return MissingEventsReport(failure: error.message)
         }
-        var report = MissingEventsReport(events, limit: Self.maxEvents)
+        var report = MissingEventsReport(window.events, limit: Self.maxEvents)
         await withTaskGroup(of: (String, MissingEventsSearch.Result?).self) { group in
             for service in known.names {
                 let search = MissingEventsSearch(service: service, client: client, deadLetters: deadLetters)
-                group.addTask { (service, await withTimeout(Self.timeoutPerService) { await search.run(events) }) }
+                group.addTask { (service, await withTimeout(Self.timeoutPerService) { await search.run(window) }) }
             }
             for await (service, result) in group {
                 report.results[service] =
@@ -61,19 +68,20 @@ package struct MissingEventsCheck: Sendable {
     }
 
     /// This is the slowest step, and does not use the broker, so it can run beside other checks.
-    @concurrent func newestEvents(_ known: KnownServices) async -> Result<[EventSummary], CommandError> {
+    @concurrent func newestEvents(_ known: KnownServices) async -> Result<Window, CommandError> {
         if let error = known.errors.records { return .failure(error) }
         do { return .success(try await readNewestEvents()) } catch { return .failure(error) }
     }
 
-    /// In the order of their ids. It selects them by id, because the time has no index.
-    private func readNewestEvents() async throws(CommandError) -> [EventSummary] {
+    /// It selects them by id, because the time has no index.
+    private func readNewestEvents() async throws(CommandError) -> Window {
         let start: Timestamp = .now + (.zero - Self.maxAge)
         let end: Timestamp = .now + (.zero - Self.minAge)
         let firstID: String = UUIDv7(firstAt: start).description
         // The id of a delayed event contains its due time, which is still ahead if the event was run early.
         let endID: String = UUIDv7(firstAt: .now + Timers.maxDelay).description
         var events: [EventSummary] = []
+        var hasOlderEvents: Bool = false
         let pages = Pages<EventSummary.Page> { id throws(CommandError) in
             let limit: Int = min(LoggedEvent.pageSize, Self.maxEvents - events.count)
             return try await client.eventSummaries(before: id ?? endID, until: end, limit: limit)
@@ -81,8 +89,9 @@ package struct MissingEventsCheck: Sendable {
         for try await page in pages {
             // An event that a handler has published has the time of its cause in its id.
             events += page.events.filter { [first = start.text] in $0.id > firstID && $0.time >= first }
+            hasOlderEvents = page.next != nil || page.events.contains { $0.id <= firstID }
             guard let next = page.next, next > firstID, events.count < Self.maxEvents else { break }
         }
-        return events.reversed()
+        return Window(events: events.reversed(), hasOlderEvents: hasOlderEvents)
     }
 }

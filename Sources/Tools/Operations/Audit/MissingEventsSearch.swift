@@ -28,8 +28,8 @@ struct MissingEventsSearch: Sendable {
     let client: ServiceClient
     let deadLetters: DeadLetterCache
 
-    /// - Parameter events: In the order of their ids.
-    func run(_ events: [EventSummary]) async -> Result {
+    func run(_ window: MissingEventsCheck.Window) async -> Result {
+        let events: [EventSummary] = window.events
         do {
             let workers = try await JobPlaceReader.workers(of: service, client)
             for (_, report) in workers {
@@ -44,7 +44,9 @@ struct MissingEventsSearch: Sendable {
             guard unknown.isEmpty || !types.since.keys.allSatisfy(unknown.contains) else { return .notChecked(gap) }
             let expected: [EventSummary] = Self.needingReceipt(events, types, except: unknown)
             var reader = JobPlaceReader(expected, of: service, at: workers[0].address, client)
-            var result: Result = try await search(expected, &reader)
+            let edge: String = events.first?.time ?? ""
+            let isCut: Bool = window.hasOlderEvents && types.since.values.contains { $0.text <= edge }
+            var result: Result = try await search(expected, isCut: isCut, &reader)
             if !unknown.isEmpty { result.gap = "\(gap); its other types were checked" }
             guard service == StandardService.inventory.name else { return result }
             do {
@@ -76,7 +78,8 @@ struct MissingEventsSearch: Sendable {
         }
     }
 
-    private func search(_ events: [EventSummary], _ reader: inout JobPlaceReader) async throws -> Result {
+    /// - Parameter isCut: Whether the log may have older events that the service had to handle.
+    private func search(_ events: [EventSummary], isCut: Bool, _ reader: inout JobPlaceReader) async throws -> Result {
         let start: Timestamp = .now
         try await reader.readReceipts()
         guard !reader.open.isEmpty else { return Result() }
@@ -114,7 +117,15 @@ struct MissingEventsSearch: Sendable {
         let cancelable: [EventSummary] = events.filter {
             ![.finished, .expired, .dead, .discarded, .edited].contains(facts.place(of: $0.id))
         }
-        let missing = MissingEvents(verdict.count - unexplained, among: suspects, cancelable: cancelable, of: service)
+        // The oldest events can be exceptions within a loss, such as canceled jobs, so the edge is their first tenth.
+        let reachesEdge: Bool = isCut && events.prefix(events.count / 10 + 1).contains { $0.id == suspects.first?.id }
+        let missing = MissingEvents(
+            verdict.count - unexplained,
+            among: suspects,
+            cancelable: cancelable,
+            reachesEdge: reachesEdge,
+            of: service
+        )
         return Result(missing: missing, unexplained: unexplained)
     }
 

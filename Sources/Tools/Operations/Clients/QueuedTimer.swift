@@ -6,6 +6,8 @@ struct QueuedTimer: Decodable, Sendable {
     var id: String
     var type: String
     var orderId: String?
+    /// True for a run of a periodic job.
+    var isRepeating: Bool?
 }
 
 extension ServiceClient {

@@ -23,8 +23,9 @@ package struct LostTimers: Sendable {
 
     /// Nil if no worker lists the timers.
     func check(_ deadLetters: DeadLetterCache) async -> Result? {
-        guard let timers = try? await queued() else { return nil }
+        guard let listed = try? await client.queuedTimers(of: service) else { return nil }
         do {
+            let timers: [QueuedTimer] = try await withoutSuperseded(listed)
             return try await search(for: timers, with: TimerWatch(service: service, client: client)) { ids in
                 let questions = Set(ids.map { DeadLetterCache.Question(event: $0, lastOutcome: nil) })
                 return try await deadLetters.check(.timers, of: service, answering: questions, at: location)
@@ -83,7 +84,19 @@ package struct LostTimers: Sendable {
         }
     }
 
-    private func queued() async throws(CommandError) -> [QueuedTimer] { try await client.queuedTimers(of: service) }
+    private func queued() async throws(CommandError) -> [QueuedTimer] {
+        try await withoutSuperseded(client.queuedTimers(of: service))
+    }
+
+    /// Leaves out each run of a periodic job that a later run has followed, because downtime can skip a run, too. The id of a run
+    /// begins with its time. Its row stays, because the worker needs it if the run is only waiting for a retry.
+    private func withoutSuperseded(_ timers: [QueuedTimer]) async throws(CommandError) -> [QueuedTimer] {
+        var lastRuns: [String: String] = [:]
+        for type in Set(timers.filter { $0.isRepeating == true }.map(\.type)) {
+            lastRuns[type] = try await client.lastOutcome(of: service, by: .type, type)?.eventId
+        }
+        return timers.filter { $0.isRepeating != true || $0.id >= lastRuns[$0.type] ?? "" }
+    }
 }
 
 extension Finding {
