@@ -61,6 +61,7 @@ extension RouteAccess {
         case _ where route.hasPrefix("/orders"): .scope(method == .get ? .readOrders : .writeOrders)
         case "/health/accepting", "/openapi.yaml", "/asyncapi.yaml": .everyone
         case "/events" where method == .post: .scope(.writeEvents)
+        case ExternalEventRoutes.batchPath: .scope(.writeEvents)
         case "/events/{id}" where method == .delete: .scope(.writeEvents)
         case EventStateRoute.path: .key(.writeEvents)
         // Events contain the addresses of customers.

@@ -327,15 +327,7 @@ paths:
                 type: object
                 required: [event]
                 properties:
-                  event:
-                    type: object
-                    required: [id, type, subject, time]
-                    properties:
-                      id: { $ref: '#/components/schemas/ID' }
-                      type: { type: string }
-                      subject: { type: string, description: Empty if the event has none. }
-                      time: { type: string, format: date-time, description: 'For a delayed event that is not published, when it is due.' }
-                      state: { type: string, enum: [scheduled, canceled], description: Only for such an event. }
+                  event: { $ref: '#/components/schemas/PostedEvent' }
         '400': { $ref: '#/components/responses/Problem' }
         '401': { $ref: '#/components/responses/Unauthorized' }
         '403': { $ref: '#/components/responses/Problem' }
@@ -385,6 +377,56 @@ paths:
                   next: { $ref: '#/components/schemas/Next' }
         '401': { $ref: '#/components/responses/Unauthorized' }
         '403': { $ref: '#/components/responses/Problem' }
+        '422': { $ref: '#/components/responses/Invalid' }
+        '429': { $ref: '#/components/responses/TryLater' }
+        '503': { $ref: '#/components/responses/TryLater' }
+  /events/batch:
+    post:
+      operationId: postEvents
+      summary: Posts up to 1,000 events, each as with `POST /events`. Needs the scope `events:write`.
+      description: >-
+        A batch is not one transaction, and a refused event does not affect the others. Undelayed events are published in
+        their order. Batches fill at most half of the outbox; further events get the status 503. Post those again after a
+        few seconds, with the same keys.
+      parameters:
+        - name: traceparent
+          in: header
+          description: W3C trace context, published with each event. Ignored if it is malformed.
+          schema: { type: string }
+      requestBody:
+        required: true
+        description: At most 1 MiB.
+        content:
+          application/json:
+            schema:
+              type: array
+              maxItems: 1000
+              items: { $ref: '#/components/schemas/KeyedEvent' }
+      responses:
+        '200':
+          description: One result for each event, in the same order. Only an event with the status 201 is known to be on disk.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [results]
+                properties:
+                  results:
+                    type: array
+                    items:
+                      type: object
+                      required: [status]
+                      properties:
+                        status: { type: integer, description: The status that `POST /events` would return. }
+                        event: { $ref: '#/components/schemas/PostedEvent' }
+                        replayed: { type: boolean, description: 'True for a repeat; otherwise missing.' }
+                        problem: { $ref: '#/components/schemas/Problem' }
+        '400': { $ref: '#/components/responses/Problem' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Problem' }
+        '408': { $ref: '#/components/responses/Problem' }
+        '413': { $ref: '#/components/responses/Problem' }
+        '415': { $ref: '#/components/responses/Problem' }
         '422': { $ref: '#/components/responses/Invalid' }
         '429': { $ref: '#/components/responses/TryLater' }
         '503': { $ref: '#/components/responses/TryLater' }
@@ -479,6 +521,10 @@ paths:
           in: query
           description: Only those that this service handles. With `order-service`, those that no service handles.
           schema: { type: string }
+        - name: held
+          in: query
+          description: Whether the type was removed, so that the event is not published when it is due.
+          schema: { type: boolean }
         - { name: id, in: query, schema: { type: string } }
         - { name: type, in: query, schema: { type: string } }
         - { name: subject, in: query, schema: { type: string } }
@@ -1222,6 +1268,22 @@ components:
             Delays the event by up to 3,650 days: a string such as `10m`, `1h30m` or `P3D`. Not for payments and refunds,
             and not together with `at`. A CloudEvent ignores both.
         at: { description: 'Delays the event until a time with an offset, such as `2030-01-31T09:00:00Z`. A past time means now.' }
+    KeyedEvent:
+      allOf:
+        - $ref: '#/components/schemas/NewEvent'
+        - type: object
+          required: [key]
+          properties:
+            key: { type: string, minLength: 1, maxLength: 255, pattern: '^[!-~]+$', description: The idempotency key. }
+    PostedEvent:
+      type: object
+      required: [id, type, subject, time]
+      properties:
+        id: { $ref: '#/components/schemas/ID' }
+        type: { type: string }
+        subject: { type: string, description: Empty if the event has none. }
+        time: { type: string, format: date-time, description: 'For a delayed event that is not published, when it is due.' }
+        state: { type: string, enum: [scheduled, canceled], description: Only for such an event. }
     CloudEvent:
       description: The event gets a new id, source and time. Other attributes are ignored.
       allOf:

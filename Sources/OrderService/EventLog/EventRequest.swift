@@ -5,7 +5,17 @@ import ServiceKit
 
 /// A valid `POST /events`, in the plain form or as a CloudEvent in structured or binary mode
 /// (https://github.com/cloudevents/spec/blob/main/cloudevents/bindings/http-protocol-binding.md).
+///
+/// An element of `POST /events/batch` has the plain form.
 struct EventRequest: Sendable {
+    private enum Form {
+        /// The key is a header of this request.
+        case plain(Request)
+        /// The key is the member `key`.
+        case element
+        case cloudEvent
+    }
+
     /// `GET /events` embeds a body at the fourth level, and ``JSONValue`` reads 32 levels.
     static let maxDepth: Int = 28
     static let dataRule: String = "must be a JSON object, nested at most \(maxDepth) levels deep"
@@ -32,7 +42,17 @@ struct EventRequest: Sendable {
     /// - Parameter refusal: Returns why a type is not accepted.
     init(_ request: Request, body: [UInt8], refusal: (_ type: String) -> String?) throws(HTTPProblem) {
         let isBinary: Bool = request.isBinaryCloudEvent
-        var reader = try isBinary ? FieldReader(Self.members(of: request, body: body)) : FieldReader(requestBody: body)
+        let reader = try isBinary ? FieldReader(Self.members(of: request, body: body)) : FieldReader(requestBody: body)
+        try self.init(reader, as: isBinary || request.isStructuredCloudEvent ? .cloudEvent : .plain(request), refusal)
+    }
+
+    init(element: JSONValue, refusal: (_ type: String) -> String?) throws(HTTPProblem) {
+        guard let object = element.object else { throw .invalid("event", "must be a JSON object") }
+        try self.init(FieldReader(object), as: .element, refusal)
+    }
+
+    private init(_ members: FieldReader, as form: Form, _ refusal: (_ type: String) -> String?) throws(HTTPProblem) {
+        var reader: FieldReader = members
         let type: String? = reader.value("type", isRequired: true, EventTypes.rule) { $0.string }
         if let reason = type.flatMap(refusal) { reader.reject("type", reason) }
         let subject: String? = reader.value("subject", "must be a string") { $0.string }
@@ -40,7 +60,7 @@ struct EventRequest: Sendable {
             reader.reject("subject", "must be one line of at most 255 bytes")
         }
         let data = reader.value("data", Self.dataRule) { Self.isValidData($0) ? $0 : nil }
-        let isCloudEvent: Bool = isBinary || request.isStructuredCloudEvent
+        let isCloudEvent: Bool = if case .cloudEvent = form { true } else { false }
         requiresOrder = !isCloudEvent || PaymentEvent.types.contains(type ?? "")
         // The copy discards the error about an invalid reference that is not required.
         var checked: FieldReader = reader
@@ -65,9 +85,20 @@ struct EventRequest: Sendable {
             let delay = Self.delay(of: type, &reader)
             due = delay?.due
             hasFixedTime = delay?.isFixed == true
-            reader.rejectUnknownMembers()
-            keyName = "Idempotency-Key"
-            keyParts = [try reader.finish(requiringIdempotencyKeyOf: request)]
+            if case .plain(let request) = form {
+                reader.rejectUnknownMembers()
+                keyName = "Idempotency-Key"
+                keyParts = [try reader.finish(requiringIdempotencyKeyOf: request)]
+            } else {
+                keyName = "key"
+                let key = reader.value("key", isRequired: true, "must be a string of 1 to 255 visible ASCII characters")
+                {
+                    $0.string.flatMap { IdempotencyKey($0) }
+                }
+                reader.rejectUnknownMembers()
+                try reader.finish()
+                keyParts = [key?.text ?? ""]
+            }
         }
         self.type = type ?? ""
         self.subject = StoredEvent.normalized(subject: subject ?? "")

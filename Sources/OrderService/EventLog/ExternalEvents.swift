@@ -22,20 +22,47 @@ struct ExternalEvents: Sendable {
         case outboxFull
         /// The database login lacks the privileges for delayed events. Nothing was stored.
         case cannotDelay
+        /// Only in a batch: the error that posting this event alone would have thrown.
+        case failed(any Error)
+        /// Only in a batch: the database became unavailable at an earlier event. Nothing was stored.
+        case notTried
     }
 
-    private typealias Post = (request: EventRequest, bytes: [UInt8], hasPlace: Bool)
+    private typealias Post = (request: EventRequest, bytes: [UInt8])
+    private typealias Writer = BatchedWrite<Part, [Result]>
 
+    /// Events of one request that are written in the same transaction.
+    private struct Part {
+        let posts: [Post]
+        /// The reserved places in the outbox. The first new events take them, because a repeat needs none.
+        let places: Int
+
+        var bytes: Int { posts.reduce(0) { $0 + $1.bytes.count } }
+    }
+
+    /// An order can wait for one transaction of batches, which ends after this many events; see `Config/bench batch`.
+    private static let partSize: Int = 256
     /// Enough for an event that contains the largest order.
     private static let maxBodySize: Int = 2 << 20
 
     private let outbox: Outbox
-    private let posts: BatchedWrite<Post, Result>
+    private let posts: Writer
+    private let batches: Writer
     private let deliveries: BatchedWrite<StoredEvent, HandlerResult>
 
     init(_ database: Database, outbox: Outbox, journeys: JourneyStore, types: EventTypes) {
         self.outbox = outbox
-        posts = BatchedWrite(database, size: { $0.bytes.count }) { try Self.post($0, types, outbox, journeys, in: $1) }
+        let store: @Sendable ([Part], Transaction) throws -> [[Result]] = {
+            try Self.post($0, types, outbox, journeys, in: $1)
+        }
+        posts = BatchedWrite(database, size: { $0.bytes }, store)
+        // 4 KiB of data count as one more event.
+        batches = BatchedWrite(
+            inBackgroundOf: database,
+            size: { $0.posts.count + $0.bytes / 4_096 },
+            sizeLimit: { Self.partSize },
+            store
+        )
         deliveries = BatchedWrite(database, size: { $0.body.count }) { try Self.keep($0, journeys, in: $1) }
     }
 
@@ -43,27 +70,59 @@ struct ExternalEvents: Sendable {
     ///
     /// - Throws: `DatabaseError`. Nothing was stored, unless the error is `outcomeUnknown`. Repeating the call is safe.
     func post(_ request: EventRequest) async throws -> Result {
-        let hasPlace = request.due == nil && outbox.reserve()
-        var isStored = false
-        defer { if hasPlace { outbox.endReservation(isStored: isStored) } }
-        let result = try await posts.write((request, request.data.bytes, hasPlace), timeout: .seconds(10))
-        if case .accepted = result { isStored = true }
-        return result
+        try await write([request], places: request.due == nil && outbox.reserve() ? 1 : 0, with: posts)[0]
+    }
+
+    /// Posts the events in their order, and returns one result for each.
+    ///
+    /// Once the outbox or the database has refused an event, no later one is published, so that a repeat keeps the order.
+    func post(batch requests: [EventRequest]) async -> [Result] {
+        var results: [Result] = []
+        var partSize: Int = Self.partSize
+        var hasRoom: Bool = true
+        while results.count < requests.count {
+            let part: [EventRequest] = Array(requests[results.count...].prefix(partSize))
+            let places: Int = hasRoom ? outbox.reserveInLowerHalf(part.count { $0.due == nil }) : 0
+            do {
+                let written: [Result] = try await write(part, places: places, with: batches)
+                if written.contains(where: { if case .outboxFull = $0 { true } else { false } }) { hasRoom = false }
+                results += written
+                partSize = min(partSize * 2, Self.partSize)
+            } catch let error as DatabaseError where error.isOutage || error.kind == .closed {
+                results += part.map { _ in .failed(error) }
+                results += requests[results.count...].map { _ in .notTried }
+            } catch {
+                // One event may have caused the error.
+                if part.count == 1 { results.append(.failed(error)) } else { partSize = part.count / 2 }
+            }
+        }
+        return results
+    }
+
+    /// Also ends the reservations of the places.
+    private func write(_ requests: [EventRequest], places: Int, with writer: Writer) async throws -> [Result] {
+        var stored: Int = 0
+        defer { outbox.endReservations(places, stored: stored) }
+        let part = Part(posts: requests.map { ($0, $0.data.bytes) }, places: places)
+        let results: [Result] = try await writer.write(part, timeout: .seconds(10))
+        stored = results.count { if case .accepted(let entry) = $0 { entry.state == .pending } else { false } }
+        return results
     }
 
     private static func post(
-        _ posts: [Post],
+        _ parts: [Part],
         _ types: EventTypes,
         _ outbox: Outbox,
         _ journeys: JourneyStore,
         in tx: Transaction
-    ) throws -> [Result] {
+    ) throws -> [[Result]] {
+        let posts: [Post] = parts.flatMap(\.posts)
         var keyed = try earlierEvents(withKeys: posts.map(\.request.key), in: tx)
         let needsRecords = posts.contains { types.needsRecords(for: $0.request.type) }
         let records: [String: ServiceRecord] = try needsRecords ? ServiceRecords.current(in: tx) : [:]
         let mayDelay = try posts.contains { $0.request.due != nil } && DelayedEvents.isPermitted(in: tx)
         var published: [StoredEvent] = []
-        let results: [Result] = try posts.map { request, bytes, hasPlace in
+        func result(of request: EventRequest, bytes: [UInt8], places: inout Int) throws -> Result {
             if let (earlier, isErased) = keyed[request.key] {
                 guard try request.isRepeat(of: earlier.event, isErased: isErased, in: tx) else { return .keyTaken }
                 return request.changesTime(of: earlier) ? .otherTime(earlier.event.at) : .replayed(earlier)
@@ -90,7 +149,8 @@ struct ExternalEvents: Sendable {
                 try DelayedEvents.add(event, in: tx)
                 entry = EventLog.Entry(event: event, state: .scheduled)
             } else {
-                guard hasPlace else { return .outboxFull }
+                guard places > 0 else { return .outboxFull }
+                places -= 1
                 let event = event(of: request, id: .next(), subject: subject, at: .now, body: bytes)
                 try outbox.append(event, in: tx)
                 published.append(event)
@@ -99,6 +159,10 @@ struct ExternalEvents: Sendable {
             try tx.enqueueInsert(sql: "INSERT INTO event_keys (key, event_id) \(rows: [[request.key, entry.event.id]])")
             keyed[request.key] = (entry, false)
             return .accepted(entry)
+        }
+        let results: [[Result]] = try parts.map { part in
+            var places: Int = part.places
+            return try part.posts.map { try result(of: $0.request, bytes: $0.bytes, places: &places) }
         }
         try journeys.recordArrival(of: published, uncounted: Payments.count(published, in: tx), in: tx)
         return results

@@ -51,7 +51,7 @@ final class FailedRequests: Sendable {
             refused.increment()
             recent.withLock { $0.add(status: problem.status.code, at: .now) }
             orderLog.log(problem, keyName: request.bearerToken.flatMap(keys.key)?.name, to: context.logger, at: .now)
-        case ("/events", let status):
+        case ("/events", let status), (ExternalEventRoutes.batchPath, let status):
             guard let token = request.bearerToken, let (counter, log) = refusedEvents[status] else { return }
             counter.increment()
             if status == 403 { lastForbiddenEvent.withLock { $0 = .now } }

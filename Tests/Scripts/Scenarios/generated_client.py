@@ -101,6 +101,9 @@ def use_events(order: str) -> None:
         assert call("show_event_state", event.id).type_ == "payment.completed"
     state = call("show_order_state", order, event=event.id)
     assert state.has_event and state.payment.status == "refund_due", state
+    batch = [models.KeyedEvent(**payment, key="NewEvent"), models.KeyedEvent(type_="unknown.type", key="new")]
+    repeat, refused = call("post_events", body=batch).results
+    assert repeat.replayed and repeat.event.subject == order and refused.problem.status == 422
     assert "payment.completed" in call("list_event_types").listed
     call("save_replay", "loyalty", body=models.SaveReplayBody.from_dict({"sent": 4}), expecting=204)
     assert call("show_replay", "loyalty")["sent"] == 4

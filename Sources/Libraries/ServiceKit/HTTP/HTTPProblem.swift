@@ -72,7 +72,7 @@ public struct HTTPProblem: Error, HTTPResponseError {
 
 extension HTTPProblem {
     /// The response to any error that a route throws.
-    init(_ error: any Error) {
+    package init(_ error: any Error) {
         switch error {
         case let error as HTTPProblem: self = error
         case let error as DatabaseError where error.kind == .outcomeUnknown:

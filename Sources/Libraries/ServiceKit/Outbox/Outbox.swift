@@ -142,20 +142,28 @@ package final class Outbox: Service {
     }
 
     /// Reserves a place for one event, unless the limit is reached. If it returns true, call `endReservation`.
-    package func reserve() -> Bool {
+    package func reserve() -> Bool { reserve(1, below: limit) == 1 }
+
+    /// Reserves up to `count` places, as long as the outbox is less than half full. Call `endReservations` with the result.
+    package func reserveInLowerHalf(_ count: Int) -> Int { reserve(count, below: max(1, limit / 2)) }
+
+    private func reserve(_ count: Int, below limit: Int) -> Int {
         state.withLock { state in
-            guard state.used < limit else { return false }
-            state.used += 1
-            state.reservations.begun += 1
-            return true
+            let places: Int = min(count, max(0, limit - state.used))
+            state.used += places
+            state.reservations.begun += places
+            return places
         }
     }
 
     /// Frees the reserved place, unless the event has been stored in it.
-    package func endReservation(isStored: Bool) {
+    package func endReservation(isStored: Bool) { endReservations(1, stored: isStored ? 1 : 0) }
+
+    /// Frees those of the reserved places in which no event has been stored.
+    package func endReservations(_ count: Int, stored: Int) {
         state.withLock { state in
-            if !isStored { state.used = max(0, state.used - 1) }
-            state.reservations.ended += 1
+            state.used = max(0, state.used - (count - stored))
+            state.reservations.ended += count
         }
     }
 
