@@ -21,7 +21,6 @@ extension OrderDraft {
     /// The largest difference in a total that counts as rounding, in the currency's smallest unit.
     private static let maxRounding: Int = 100
     private static let zero: Money = Money(minorUnits: 0)
-    private static let amounts: [String] = ["discount", "shipping", "tax", "total"]
     private static let orderSynonyms: [String: String] = [
         "lines": "items", "line_items": "items", "customer": "customer_id", "locale": "language",
     ]
@@ -57,7 +56,8 @@ extension OrderDraft {
     }
 
     private func conflicts(in object: JSONObject) -> [HTTPProblem.InvalidField] {
-        let missing: [String] = (["currency", "email", "phone"] + Self.amounts).filter { object[$0] == nil }
+        let missing: [String] = ["currency", "email", "phone", "discount", "shipping", "tax", "total"]
+            .filter { object[$0] == nil }
         return Array(object.members.compactMap { conflict(of: $0.name, $0.value, missing: missing) }.prefix(100))
     }
 
@@ -67,17 +67,26 @@ extension OrderDraft {
         let amount: Money? = Money(requested: value.string.flatMap(JSONValue.init(decimal:)) ?? value)
         let remedy = "; send a basket, which has items instead of product_id, quantity and price"
         switch name {
-        case "items": return .init(name, "cannot be combined with product_id\(remedy)")
+        case "items", "lines", "line_items": return .init(name, "cannot be combined with product_id\(remedy)")
         case "discount", "shipping", "tax":
-            return amount == Self.zero ? nil : .init(name, "must be 0 in an order with product_id\(remedy)")
+            guard amount != Self.zero, value.mayBeAmount else { return nil }
+            return .init(name, "must be 0 in an order with product_id\(remedy)")
         case "total":
             let sum: String = order.total.decimalText(in: order.currency)
             return amount == order.total ? nil : .init(name, "must be quantity times price, which is \(sum)\(remedy)")
         default:
-            // Many ordinary names resemble ours: `user_ip`, `shipping_id`, `tag`. So the intended member must be missing, about as
+            // Many ordinary names resemble ours: `detail`, `shipping_id`, `max`. So the intended member must be missing, about as
             // long, and fit the value.
-            let candidates: [String] = missing.filter {
-                abs($0.count - name.count) <= 1 && (amount != nil || !Self.amounts.contains($0))
+            let text: String = value.string?.withoutOuterSpaces ?? ""
+            let candidates: [String] = missing.filter { member in
+                guard abs(member.count - name.count) <= 1 else { return false }
+                return switch member {
+                case "currency": Currency.code(text) != nil
+                case "email": Contact.isEmail(text)
+                case "phone": Contact.isPhone(text)
+                case "tax": amount != nil && name.lowercased().hasPrefix(member)
+                default: amount != nil
+                }
             }
             return nearestName(to: name, among: candidates)
                 .map { .init(name.singleLine(limit: 100), "is not a known member; did you mean \($0)?") }
@@ -288,6 +297,16 @@ extension JSONValue {
     fileprivate init?(decimal text: String) {
         guard (try? JSONValue(Array(text.utf8))) == .number(text) else { return nil }
         self = .number(text)
+    }
+
+    /// False for a name or an address, such as the `shipping` of some shops.
+    fileprivate var mayBeAmount: Bool {
+        switch self {
+        case .string(let text): text.contains(where: \.isNumber)
+        case .object(let object):
+            object.members.contains { ["amount", "cost", "price", "total", "value"].contains($0.name) }
+        default: true
+        }
     }
 
     var depth: Int {

@@ -235,7 +235,7 @@ extension Table.Row {
                 if hasExponent, id.isMultiple(of: 10) {
                     throw InvalidValue("\(name) \(key) may have been rounded by a spreadsheet; \(advice)")
                 }
-                if layout.refusesLeadingZeros, key.hasPrefix("0") {
+                if layout.refusesLeadingZeros, key.trimmingPrefix("+").hasPrefix("0") {
                     let column = "\(layout.columns[0][0])=\(layout.chosen.headers[0]?.header ?? name)"
                     throw InvalidValue(
                         "\(name) \(key) is ambiguous, because it can also mean \(id); to keep the zeros, use "

@@ -79,13 +79,15 @@ class Money(ShopTest):
         refused = [
             {"discount": 20, "total": 80}, {"discount": "20"}, {"shipping": 3.9}, {"tax": 19}, {"total": 80},
             {"items": [{"sku": "1", "quantity": 1, "price": 5}]}, {"curency": "EUR"}, {"Email": "a@b.example"}, {"dicount": 5},
+            {"shipping": {"cost": 5}}, {"discount": "20%"}, {"line_items": [{}]},
         ]
         for members in refused:
             with self.subTest(members):
                 response = self.system.request("POST", "/orders", SHORT | members)
                 self.assertEqual(response.status, 422)
                 self.assertEqual([error["field"] for error in response.body["errors"]], list(members))
-        harmless = {"discount": 0, "tax": "0.00", "shipping": None, "total": 100.0, "tag": "x", "user_ip": "::1", "shipping_id": 3}
+        harmless = {"discount": 0, "tax": "0.00", "shipping": "express", "total": 100.0, "items": None}
+        harmless |= {"tag": 5, "user_ip": "::1", "shipping_id": 3, "detail": "x", "urgency": "high"}
         response = self.system.request("POST", "/orders", SHORT | harmless)
         self.assertEqual((response.status, response.body["ignored"]), (201, list(harmless)))
 
@@ -113,6 +115,12 @@ class ByHand(ShopTest):
                 self.assertIn("--force", result.stderr)
                 self.system.orderctl("ship", order, "--force")
                 self.assertIn("is shipped", self.system.orderctl("ship", order))
+
+    def test_a_partly_paid_order_is_shipped_with_a_warning(self):
+        order = self.place()
+        self.post("payment.completed", {"amount": 0.01}, order)
+        self.await_status(order, "reserved")
+        self.assertIn("is not fully paid", self.command("ship", order).stderr)
 
     def test_only_a_missed_order_gets_a_deadline_from_its_replay(self):
         self.system.orderctl("scale", "fulfillment=0")
@@ -261,6 +269,7 @@ class StockAndAccess(ShopTest):
         result = self.stock_import(catalog)
         self.assertEqual(result.returncode, 1)
         self.assertIn("--columns sku=product_id", result.stderr)
+        self.assertEqual(self.stock_import(catalog.replace("01", "+01")).returncode, 1)
         self.assertEqual(self.stock_import(catalog, "--columns", "sku=product_id").returncode, 0)
         self.assertEqual(self.command("submit", "--user=1", "--product=01234", "--quantity=1", "--price=1").returncode, 64)
         self.assertEqual([self.product("1234"), self.product("01234")], [("Lamp", 5), ("Bulb", 9)])

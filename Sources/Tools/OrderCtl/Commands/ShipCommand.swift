@@ -42,8 +42,9 @@ struct ShipCommand: AsyncParsableCommand {
                 let ignored: String? = shipped.ignored?.joined(separator: ", ")
                 let text: String = ignored.map { "was already shipped; ignored: \($0)" } ?? "is shipped"
                 // Cash on delivery is shipped before its payment.
-                if (try? shipped.decoded())?.payment?.status == .unpaid {
-                    Console.error("Warning: order \(id) is unpaid.")
+                if let listed = try? shipped.decoded(), let payment = listed.payment, payment.paid < listed.order.total
+                {
+                    Console.error("Warning: order \(id) is \(payment.status == .unpaid ? "unpaid" : "not fully paid").")
                 }
                 Console.line(location.json ? LogText.escapedJSON(shipped.json.bytes) : "Order \(id) \(text).")
             } catch let error as CommandError {
