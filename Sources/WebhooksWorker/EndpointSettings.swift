@@ -35,6 +35,8 @@ struct EndpointSettings: Sendable {
     let timeout: Duration
     /// Calls per second; nil if they are not limited.
     let rate: Double?
+    /// Nil if it follows the duration of the jobs.
+    let prefetch: Int?
 
     init(reading reader: inout SettingsReader) {
         mode = EndpointMode(reading: &reader)
@@ -64,7 +66,7 @@ struct EndpointSettings: Sendable {
         )
         isStrict = reader.flag(
             "endpoint.strict",
-            default: false,
+            default: true,
             "whether a 2xx response with an unexpected body fails the job, in the mode jobs"
         )
         hasDefaultEvents = !reader.isSet("endpoint.events")
@@ -117,10 +119,12 @@ struct EndpointSettings: Sendable {
         keptMembers = Self.words(kept ?? "")
         timeout = mode.timeout(reading: &reader)
         rate = reader.rate("endpoint.rate", upTo: 10_000, "calls per second of all workers together, in the mode jobs")
+        prefetch = EndpointMode.prefetch(reading: &reader)
         guard mode != .jobs else { return }
         let jobSettings: KeyValuePairs = [
-            "endpoint.rate": rate != nil, "endpoint.strict": isStrict, "endpoint.schedule": !schedule.types.isEmpty,
-            "endpoint.prefetch": EndpointMode.prefetch(reading: &reader) != nil,
+            "endpoint.rate": rate != nil, "endpoint.schedule": !schedule.types.isEmpty,
+            "endpoint.prefetch": prefetch != nil,
+            "endpoint.strict": isStrict && reader.isSet("endpoint.strict"),
         ]
         for (key, isSet) in jobSettings where isSet {
             reader.warn(key, because: "is ignored: endpoint.mode is not jobs")

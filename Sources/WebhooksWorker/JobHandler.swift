@@ -12,9 +12,7 @@ struct JobHandler: Sendable {
     private let retry: RetrySchedule
     private let breaker: CircuitBreaker
     private let client: HTTPClient
-    private let warnings: ResponseWarnings
-    private let recentCalls: RecentCalls?
-    private let supersession: Supersession
+    private let jobs: HTTPJobs
 
     static func register(_ settings: EndpointSettings, of service: String, in worker: WorkerSetup) {
         // The circuit breaker opens after one failed connection, because a bad job cannot cause that failure.
@@ -26,16 +24,20 @@ struct JobHandler: Sendable {
             retry: worker.workerSettings.retry,
             breaker: breaker,
             client: HTTPClient(connections: worker.workerSettings.concurrency, authorities: settings.authorities),
-            warnings: ResponseWarnings(logger: worker.logger),
-            recentCalls: worker.recentCalls,
-            supersession: worker.schedule(settings.schedule, breaker: breaker)
+            jobs: HTTPJobs(
+                timeout: settings.timeout,
+                hasFixedPrefetch: settings.prefetch != nil,
+                schedule: settings.schedule,
+                breaker: breaker,
+                in: worker
+            )
         )
         worker.onAnyExternal(
             types: (settings.events ?? []) + settings.schedule.types + [handler.timerType],
             timeout: settings.timeout + .seconds(5),
             breaker: handler.breaker,
             limit: settings.rate.map { worker.rateLimit("endpoint.rate", perSecond: $0) },
-            supersession: handler.supersession
+            jobs: handler.jobs
         ) { try await handler.run($0) }
     }
 
@@ -47,19 +49,19 @@ struct JobHandler: Sendable {
             return .deadLetter("the body is not JSON")
         }
         let request = request(for: job, attempt: context.attempt)
-        supersession.noteCall(for: context.eventType)
-        defer { supersession.noteCall(for: context.eventType) }
+        jobs.supersession.noteCall(for: context.eventType)
+        defer { jobs.supersession.noteCall(for: context.eventType) }
         let response: HTTPClient.Response
         do {
-            response = try await client.send(request)
+            response = try await client.sendBlocking(request)
         } catch {
             let result = try result(withoutResponse: error)
-            recentCalls?.record(error.expiredTimeout == nil ? .failure : .timeout, of: context.eventID)
+            jobs.recentCalls.record(error.expiredTimeout == nil ? .failure : .timeout, of: context.eventID)
             return result
         }
         context.reportResponse()
         let result = result(of: context, with: response, to: request)
-        recentCalls?.record(result.keepsEffect ? .success : .failure, of: context.eventID)
+        jobs.recentCalls.record(result.keepsEffect ? .success : .failure, of: context.eventID)
         return result
     }
 
@@ -80,6 +82,7 @@ struct JobHandler: Sendable {
     private func request(for job: Webhook, attempt: Int) -> HTTPClient.Request {
         var request = job.signedRequest(settings)
         request.headers.append(("webhook-attempt", "\(attempt)"))
+        if retry.delay(afterAttempts: attempt) == nil { request.headers.append(("webhook-last-attempt", "true")) }
         if !settings.headers.keys.contains(where: { $0.lowercased() == "accept" }) {
             // Without this header, the PHP framework Laravel responds to invalid input with a redirect, not with an error.
             request.headers.append(("Accept", "application/json"))
@@ -89,7 +92,7 @@ struct JobHandler: Sendable {
         // The breaker closes as soon as a connection succeeds. If it closed only after the response, all jobs would wait for the
         // first job after an outage, which can take minutes.
         request.jobRules = HTTPClient.Request.JobRules {
-            supersession.noteOutageIfAny()
+            jobs.supersession.noteOutageIfAny()
             breaker.close()
         }
         return request
@@ -125,8 +128,8 @@ struct JobHandler: Sendable {
 
     /// Reads the body of a `2xx` response, and stores the timers that it sets.
     ///
-    /// A body that claims to be JSON, but is invalid, always fails the job. Any other unexpected body, such as HTML, fails it only
-    /// with `endpoint.strict`, so that handlers that were written before that setting keep working.
+    /// A body that claims to be JSON, but is invalid, always fails the job. Any other unexpected body, such as HTML, fails it
+    /// unless `endpoint.strict` is off.
     private func finish(
         _ context: ExternalContext,
         with response: HTTPClient.Response,
@@ -136,14 +139,11 @@ struct JobHandler: Sendable {
         do {
             result = try JobResult(response, at: .now)
         } catch {
-            if settings.isStrict || response.isLabeledAsJSON { return invalidResponse(error.rule) }
-            warnings.log(.invalid, for: context)
-            return .done
+            return settings.isStrict || response.isLabeledAsJSON ? invalidResponse(error.rule) : .done
         }
-        if let content = result.otherContent {
+        if settings.isStrict, let content = result.otherContent {
             let summary = "the endpoint returned \(response.status) with \(content) instead of a JSON object"
-            if settings.isStrict { return .retry(quoting(response, to: request, after: summary)) }
-            warnings.log(.otherContent, for: context)
+            return .retry(quoting(response, to: request, after: summary))
         }
         if settings.isStrict, let name = result.unknownMembers.first {
             let member =
@@ -151,9 +151,6 @@ struct JobHandler: Sendable {
             return invalidResponse(
                 "\(member.shortenedLine(limit: 40)) is unknown; a response has detail, timers and cancel_timers"
             )
-        }
-        if result.unknownMembers.contains(where: { $0.lowercased().contains("timer") }) {
-            warnings.log(.misspelledTimers, for: context)
         }
         return store(result, of: context, to: request)
     }

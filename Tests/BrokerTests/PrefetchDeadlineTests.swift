@@ -1,3 +1,4 @@
+import Logging
 import RabbitMQ
 import TestSupport
 import Testing
@@ -16,14 +17,34 @@ struct PrefetchDeadlineTests {
         try await rig.run {
             // Four run, the fifth waits in the worker, and the others in the queue.
             for number in 1...12 { #expect(await rig.publish(id: "\(number)") == .confirmed) }
-            try await running(rig.worker(prefetch: 5, maxPrefetchWait: .seconds(2))) {
+            try await running(rig.worker(prefetch: 5, jobs: jobs(of: rig))) {
                 try await eventually("four run") { rig.handler.contexts.count == 4 }
                 try await letPass(.milliseconds(2_100), because: "the fifth must wait for too long")
                 gate.fulfill(())
                 try await eventually("all have run") { rig.handler.contexts.count == 12 }
             }
         }
-        let jobs = rig.handler.contexts
-        #expect(jobs.suffix(4).map(\.eventID).contains("5") && Set(jobs.map(\.attempt)) == [1])
+        let calls = rig.handler.contexts
+        #expect(calls.suffix(4).map(\.eventID).contains("5") && Set(calls.map(\.attempt)) == [1])
+    }
+
+    /// With this timeout, a job may wait for 2 s.
+    private func jobs(of rig: WorkerRig) throws -> HTTPJobs {
+        let context = ProgramContext(name: "test", logger: .silent)
+        let setup = WorkerSetup(
+            service: rig.service,
+            database: rig.database,
+            outbox: Outbox(rig.database, broker: try .suite(), metrics: context.metrics, logger: .silent),
+            keys: .open,
+            settings: WorkerSettings(),
+            context: context
+        )
+        return HTTPJobs(
+            timeout: .seconds(1_198),
+            hasFixedPrefetch: true,
+            schedule: EndpointSchedule(),
+            breaker: setup.circuitBreaker("endpoint"),
+            in: setup
+        )
     }
 }

@@ -77,12 +77,13 @@ struct WorkerRig: Sendable {
         filter: String? = nil,
         handlers: [EventHandler]? = nil,
         barrier: DeliveryBarrier? = nil,
-        maxPrefetchWait: Duration? = nil,
+        jobs: HTTPJobs? = nil,
         logger: Logger = quiet
     ) throws -> Worker {
         var definition = WorkerDefinition(service: service, handlers: handlers ?? [handler.handler])
         definition.barrier = barrier
-        var settings = WorkerSettings(
+        definition.jobs = jobs
+        let settings = WorkerSettings(
             prefetch: prefetch,
             concurrency: 4,
             drain: drain,
@@ -91,7 +92,6 @@ struct WorkerRig: Sendable {
             outcomesExchange: outcomes,
             filter: try filter.map { try EventFilter($0) }
         )
-        settings.maxPrefetchWait = maxPrefetchWait
         return Worker(
             definition,
             settings: settings,

@@ -4,7 +4,7 @@ import Synchronization
 
 /// A libcurl handle: the options of one transfer, and the connection that stays open for the next one.
 ///
-/// Not thread-safe. An actor with a ``ThreadExecutor`` owns it.
+/// Not thread-safe. An actor with a ``ThreadExecutor`` or a mutex owns it.
 @safe
 package final class CurlHandle {
     /// The functions that libcurl calls during a transfer.

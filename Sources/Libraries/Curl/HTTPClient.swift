@@ -35,6 +35,14 @@ public final class HTTPClient: Sendable {
             try await connection.send(request, trusting: authorities, by: deadline)
         }
     }
+
+    /// Like ``send(_:)``, but blocks the calling thread, which saves two context switches. The caller must not send more
+    /// requests at a time than the client has connections.
+    package func sendBlocking(_ request: Request) async throws(HTTPClientError) -> Response {
+        try await pool.withConnection { [authorities] connection throws(HTTPClientError) in
+            try connection.sendBlocking(request, trusting: authorities, by: .now + request.timeout)
+        }
+    }
 }
 
 /// The reason why a request has no response.
@@ -118,9 +126,7 @@ private final class Cancellation: Sendable {
 /// One connection, with the thread that blocks on it.
 private actor HTTPConnection {
     private let executor: ThreadExecutor
-    private var handle = CurlHandle()
-    /// Until when a job may use the open connection.
-    private var reusableUntil: ContinuousClock.Instant = .now
+    private let transfers: Mutex<HTTPTransfers> = Mutex(HTTPTransfers())
 
     nonisolated var unownedExecutor: UnownedSerialExecutor { unsafe executor.asUnownedSerialExecutor() }
 
@@ -129,6 +135,65 @@ private actor HTTPConnection {
     }
 
     func send(
+        _ request: HTTPRequest,
+        trusting authorities: String?,
+        by deadline: ContinuousClock.Instant
+    ) throws(HTTPClientError) -> HTTPResponse {
+        try sendBlocking(request, trusting: authorities, by: deadline)
+    }
+
+    nonisolated func sendBlocking(
+        _ request: HTTPRequest,
+        trusting authorities: String?,
+        by deadline: ContinuousClock.Instant
+    ) throws(HTTPClientError) -> HTTPResponse {
+        try transfers.withLock { transfers throws(HTTPClientError) in
+            try transfers.send(request, trusting: authorities, by: deadline)
+        }
+    }
+
+    func read(
+        _ request: HTTPRequest,
+        idleTimeout: Duration,
+        _ cancellation: Cancellation,
+        _ receive: @escaping @Sendable (HTTPStream.Part) -> Bool
+    ) -> Result<Void, HTTPClientError> {
+        do throws(HTTPClientError) {
+            let handle = CurlHandle()
+            handle.reset()
+            handle.set(CURLOPT_CONNECTTIMEOUT_MS, request.timeout)
+            let exchange = try HTTPExchange(request)
+            var hasHead = false
+            var wantsMore = true
+            let isCancelled = { cancellation.isCancelled.load(ordering: .relaxed) }
+            // libcurl's own limit is an average of one byte per second, which rare heartbeats do not reach.
+            var idleDeadline = ContinuousClock.now + idleTimeout
+            let isIdle = { ContinuousClock.now > idleDeadline }
+            let code = exchange.perform(on: handle, isCancelled: { isCancelled() || isIdle() }) { bytes in
+                defer { idleDeadline = .now + idleTimeout }
+                if !hasHead { wantsMore = receive(.head(exchange.response)) }
+                hasHead = true
+                if wantsMore { wantsMore = receive(.bytes(bytes)) }
+                return wantsMore
+            }
+            if code == CURLE_OK, !hasHead { wantsMore = receive(.head(exchange.response)) }
+            guard code == CURLE_OK || !wantsMore || isCancelled() else {
+                throw exchange.error(isIdle() ? CURLE_OPERATION_TIMEDOUT : code)
+            }
+            return .success(())
+        } catch {
+            return .failure(error)
+        }
+    }
+}
+
+/// Sends one request after the other, and keeps the connection open between them.
+private struct HTTPTransfers {
+    private var handle = CurlHandle()
+    /// Until when a job may use the open connection.
+    private var reusableUntil: ContinuousClock.Instant = .now
+
+    mutating func send(
         _ request: HTTPRequest,
         trusting authorities: String?,
         by deadline: ContinuousClock.Instant
@@ -170,39 +235,6 @@ private actor HTTPConnection {
         exchange.response.retryAfter = handle.retryAfter
         return exchange.response
     }
-
-    func read(
-        _ request: HTTPRequest,
-        idleTimeout: Duration,
-        _ cancellation: Cancellation,
-        _ receive: @escaping @Sendable (HTTPStream.Part) -> Bool
-    ) -> Result<Void, HTTPClientError> {
-        do throws(HTTPClientError) {
-            handle.reset()
-            handle.set(CURLOPT_CONNECTTIMEOUT_MS, request.timeout)
-            let exchange = try HTTPExchange(request)
-            var hasHead = false
-            var wantsMore = true
-            let isCancelled = { cancellation.isCancelled.load(ordering: .relaxed) }
-            // libcurl's own limit is an average of one byte per second, which rare heartbeats do not reach.
-            var idleDeadline = ContinuousClock.now + idleTimeout
-            let isIdle = { ContinuousClock.now > idleDeadline }
-            let code = exchange.perform(on: handle, isCancelled: { isCancelled() || isIdle() }) { bytes in
-                defer { idleDeadline = .now + idleTimeout }
-                if !hasHead { wantsMore = receive(.head(exchange.response)) }
-                hasHead = true
-                if wantsMore { wantsMore = receive(.bytes(bytes)) }
-                return wantsMore
-            }
-            if code == CURLE_OK, !hasHead { wantsMore = receive(.head(exchange.response)) }
-            guard code == CURLE_OK || !wantsMore || isCancelled() else {
-                throw exchange.error(isIdle() ? CURLE_OPERATION_TIMEDOUT : code)
-            }
-            return .success(())
-        } catch {
-            return .failure(error)
-        }
-    }
 }
 
 /// One request, and the part of its response that has arrived.
@@ -221,8 +253,8 @@ private final class HTTPExchange {
 
     init(_ request: HTTPRequest) throws(HTTPClientError) {
         self.request = request
-        for (name, value) in request.headers
-        where (name + value).utf8.contains(where: { $0 < 0x20 && $0 != 9 }) {
+        func hasControl(_ text: String) -> Bool { text.utf8.contains { $0 < 0x20 && $0 != 9 } }
+        for (name, value) in request.headers where hasControl(name) || hasControl(value) {
             throw HTTPClientError(.badRequest, request, "the header \(name) contains a control character")
         }
     }
@@ -272,18 +304,18 @@ private final class HTTPExchange {
             isTooLarge = true
             return false
         }
-        if line.hasPrefix("HTTP/") {
+        let bytes: String.UTF8View = line.utf8
+        if bytes.starts(with: "HTTP/".utf8) {
             // After an interim response, a second status line begins the final response.
             response.headers = []
             hasWholeHead = false
-            response.status = line.split(separator: " ").dropFirst().first.flatMap { Int($0.prefix(3)) } ?? 0
-        } else if line.allSatisfy(\.isNewline) {
+            response.status = Int(Substring(bytes.drop { $0 > 0x20 }.drop { $0 == 0x20 }.prefix(3))) ?? 0
+        } else if let colon = bytes.firstIndex(of: UInt8(ascii: ":")) {
+            var value = bytes[colon...].dropFirst().drop { $0 <= 0x20 }
+            while let last = value.last, last <= 0x20 { value = value.dropLast() }
+            response.headers.append((String(Substring(bytes[..<colon])), String(Substring(value))))
+        } else if bytes.allSatisfy("\r\n".utf8.contains) {
             hasWholeHead = true
-        } else if let colon = line.firstIndex(of: ":") {
-            var value = line[line.index(after: colon)...]
-            while value.first?.isWhitespace == true { value.removeFirst() }
-            while value.last?.isWhitespace == true { value.removeLast() }
-            response.headers.append((String(line[..<colon]), String(value)))
         }
         return true
     }

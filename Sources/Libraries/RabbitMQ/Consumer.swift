@@ -64,6 +64,31 @@ public final class Consumer: Service {
     /// The deliveries that ``next()`` has not returned yet.
     package var prefetched: [Delivery] { configuration.buffer.deliveries }
 
+    package var hasPrefetched: Bool { !configuration.buffer.isEmpty }
+
+    /// The deliveries that ``next()`` returns next.
+    package func firstPrefetched(_ count: Int) -> [Delivery] { configuration.buffer.first(count) }
+
+    /// Returns all prefetched deliveries at once. The caller must settle them.
+    package func takePrefetched() -> [Delivery] { configuration.buffer.takeAll() }
+
+    /// The maximum number of unsettled deliveries. A new connection begins with the initial value.
+    package var prefetch: Int { configuration.statistics.prefetch.load(ordering: .relaxed) }
+
+    /// Changes the number of unsettled deliveries that the broker may send, for the current connection.
+    ///
+    /// - Parameter limits: From 1 to 2,000. Each change pauses the deliveries briefly, and a wider range needs fewer changes.
+    package func setPrefetch(_ limits: ClosedRange<Int>) {
+        _ = connection.commands.offer(.channel(.setPrefetch(limits)), isUrgent: true)
+    }
+
+    /// Whether the queue is empty and has another consumer; false if that is unknown. Only cancellation limits the wait.
+    package func isOtherConsumerWaiting() async -> Bool {
+        let reply = Promise<Bool>()
+        _ = connection.commands.offer(.channel(.findWaitingConsumer(reply)), isUrgent: true)
+        return await reply.wait() ?? false
+    }
+
     /// Connects, and reconnects after a loss, until ``stop()`` or cancellation.
     ///
     /// Graceful shutdown only calls ``cancel()``, so that handlers can finish and settle. Call ``stop()`` afterwards. A

@@ -8,6 +8,8 @@ struct ConsumerChannel: BrokerChannel {
     enum Command: Sendable {
         case settle(DeliveryTag, Settlement)
         case cancel
+        case setPrefetch(ClosedRange<Int>)
+        case findWaitingConsumer(Promise<Bool>)
     }
 
     struct Configuration: Sendable {
@@ -28,6 +30,7 @@ struct ConsumerChannel: BrokerChannel {
     final class Statistics: Sendable {
         let resubscriptions = Atomic(0)
         let completedChecks = Atomic(0)
+        let prefetch = Atomic(0)
     }
 
     static let operation = RabbitMQError.Operation.consume
@@ -44,8 +47,7 @@ struct ConsumerChannel: BrokerChannel {
     private static let checkTimeout: Duration = .seconds(10)
 
     private let configuration: Configuration
-    /// The number of acknowledgements that are sent together, while the broker still delivers the rest of the prefetch.
-    private let batchSize: Int
+    private var subscription: Subscription
     private var unsettled: UnsettledDeliveries
     /// Arrived in this turn.
     private var arrived: Deque<Delivery> = []
@@ -67,11 +69,16 @@ struct ConsumerChannel: BrokerChannel {
     private var checksForeignExchanges = true
     /// Successive checks that found messages in the queue although nothing was delivered.
     private var suspiciousChecks = 0
+    /// A request of ``Command/findWaitingConsumer(_:)``.
+    private var search: (reply: Promise<Bool>, isSent: Bool)?
+
+    /// The number of acknowledgements that are sent together, while the broker still delivers the rest of the prefetch.
+    private var batchSize: Int { max(1, subscription.prefetch / 4) }
 
     init(_ configuration: Configuration) {
         self.configuration = configuration
         unsettled = UnsettledDeliveries(configuration.epoch)
-        batchSize = max(1, Int(configuration.prefetch) / 4)
+        subscription = Subscription(configuration)
     }
 
     var setup: [OutboundMethod] {
@@ -84,6 +91,7 @@ struct ConsumerChannel: BrokerChannel {
 
     mutating func opened() {
         isOpen = true
+        configuration.statistics.prefetch.store(subscription.prefetch, ordering: .relaxed)
         mustSendCancel = isCancelled
     }
 
@@ -96,6 +104,8 @@ struct ConsumerChannel: BrokerChannel {
         nextCheck = nil
         checkDeadline = nil
         suspiciousChecks = 0
+        subscription = Subscription(configuration)
+        search.take()?.reply.fulfill(false)
         if error.kind == .refused(.accessRefused) { checksForeignExchanges = false }
         unsettled.startNewChannel()
         configuration.buffer.discard()
@@ -110,6 +120,12 @@ struct ConsumerChannel: BrokerChannel {
             isCancelled = true
             mustSendCancel = isOpen
             if !isOpen { configuration.buffer.finish() }
+        case .setPrefetch(let limits):
+            guard isOpen else { return }
+            subscription.request(limits)
+            configuration.statistics.prefetch.store(limits.upperBound, ordering: .relaxed)
+        case .findWaitingConsumer(let reply):
+            if isOpen, search == nil { search = (reply, false) } else { reply.fulfill(false) }
         }
     }
 
@@ -141,16 +157,18 @@ struct ConsumerChannel: BrokerChannel {
 
     mutating func received(_ method: InboundMethod) throws(RabbitMQError) {
         switch method {
-        case .basicCancelOk: endReceiving()
-        case .basicCancel where isCancelled: endReceiving()
+        case .basicCancelOk where isCancelled, .basicCancel where isCancelled: endReceiving()
         case .basicCancel:
             // The method contains no reason. Since RabbitMQ 4.3, it is also the response to the consumer timeout.
             let timeout = "a message was not acknowledged within the broker's consumer_timeout, or "
             let reason =
                 (unsettled.isEmpty ? "" : timeout) + "the queue \(configuration.queue) was deleted or is not available"
             throw RabbitMQError(.refused(.notFound), during: .consume, reason)
-        case .queueDeclareOk(configuration.queue, let ready, _): try checked(readyMessages: ready)
-        default: break
+        case .queueDeclareOk(configuration.queue, let ready, let consumers):
+            let own: Int = subscription.consumerCount(unsettled) ?? .max
+            search.take()?.reply.fulfill(ready == 0 && consumers > own)
+            try checked(readyMessages: ready)
+        default: subscription.received(method)
         }
     }
 
@@ -169,17 +187,22 @@ struct ConsumerChannel: BrokerChannel {
         // Before the settlements, so that a requeued message goes to another consumer.
         if mustSendCancel {
             mustSendCancel = false
-            try sink.write(.basicCancel(consumerTag: configuration.consumerTag))
+            try sink.write(.basicCancel(consumerTag: subscription.tag))
             cancelDeadline = now.advanced(by: Self.cancelTimeout)
         }
+        if !isCancelled, let method = subscription.next(unsettled, at: now) { try sink.write(method) }
         // If nothing else is in progress, the next message may depend on this acknowledgement.
-        if let flushDeadline,
+        if let flushDeadline, isCancelled || subscription.quietUntil == nil,
             flushDeadline.isPast(at: now) || isCancelled || unsettled.inProgress == 0
                 || unsettled.settledCount >= batchSize
         {
             for frame in unsettled.takeSettlements() { try sink.write(frame) }
             self.flushDeadline = nil
             hasWrittenSettlements = true
+        }
+        if search?.isSent == false {
+            search?.isSent = true
+            try sink.write(.queueDeclare(QueueDeclaration(configuration.queue), isPassive: true))
         }
         if idleAt?.isPast(at: now) == true { idleAt = nil }
         if cancelDeadline?.isPast(at: now) == true { endReceiving() }
@@ -192,7 +215,8 @@ struct ConsumerChannel: BrokerChannel {
     }
 
     var nextDeadline: Deadline? {
-        [flushDeadline, idleAt, cancelDeadline, isCancelled ? nil : nextCheck].compactMap(\.self).min()
+        let flush: Deadline? = isCancelled ? flushDeadline : subscription.quietUntil ?? flushDeadline
+        return [flush, idleAt, cancelDeadline, isCancelled ? nil : nextCheck].compactMap(\.self).min()
     }
 
     var isIdle: Bool { idleAt == nil }
@@ -249,6 +273,12 @@ extension ConsumerChannel {
     private func resubscribe(_ reason: String) -> RabbitMQError {
         configuration.statistics.resubscriptions.add(1, ordering: .relaxed)
         return RabbitMQError(.silent, during: .consume, reason)
+    }
+}
+
+extension Subscription {
+    fileprivate init(_ configuration: ConsumerChannel.Configuration) {
+        self.init(queue: configuration.queue, tag: configuration.consumerTag, prefetch: Int(configuration.prefetch))
     }
 }
 

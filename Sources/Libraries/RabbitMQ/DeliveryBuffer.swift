@@ -15,6 +15,12 @@ final class DeliveryBuffer: Sendable {
     /// Those that no task has taken yet.
     var deliveries: [Delivery] { contents.withLock { Array($0.deliveries) } }
 
+    var isEmpty: Bool { contents.withLock { $0.deliveries.isEmpty } }
+
+    func first(_ count: Int) -> [Delivery] { contents.withLock { Array($0.deliveries.prefix(count)) } }
+
+    func takeAll() -> [Delivery] { contents.withLock { Array(exchange(&$0.deliveries, with: [])) } }
+
     /// Adds the deliveries and wakes one waiting task; `new` is empty afterwards.
     func append(_ new: inout Deque<Delivery>) {
         contents.withLock { contents in

@@ -4,7 +4,7 @@ import DequeModule
 struct UnsettledDeliveries {
     private let epoch: ChannelEpoch
     /// The broker numbers the deliveries of a channel from 1 without gaps.
-    private var nextNumber: UInt64 = 1
+    private(set) var nextNumber: UInt64 = 1
     private var pending: Set<UInt64> = []
     /// All deliveries with a lower number are settled.
     private var oldestPending: UInt64 = 1
@@ -18,6 +18,9 @@ struct UnsettledDeliveries {
     init(_ epoch: ChannelEpoch) {
         self.epoch = epoch
     }
+
+    /// The deliveries with these numbers that the callers have not settled yet.
+    func count(in numbers: Range<UInt64>) -> Int { pending.count(where: numbers.contains) }
 
     mutating func startNewChannel() {
         epoch.advance()

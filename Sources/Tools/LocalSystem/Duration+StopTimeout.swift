@@ -6,7 +6,6 @@ extension Duration {
     /// connections.
     static func stopTimeout(of service: String, environment: [String: String]) -> Duration {
         var reader: SettingsReader = SettingsReader(of: "\(service)-worker", environment: environment)
-        let jobTimeout = EndpointMode.jobTimeout(in: reader)
-        return max(WorkerSettings.drain(reading: &reader, jobTimeout: jobTimeout), .seconds(25)) + .seconds(10)
+        return max(WorkerSettings(readingForEndpoint: &reader).drain, .seconds(25)) + .seconds(10)
     }
 }

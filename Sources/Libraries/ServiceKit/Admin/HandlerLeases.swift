@@ -32,19 +32,35 @@ final class HandlerLeases: Service {
 
     /// Longer than a restart after a crash, for which `orderctl up` waits up to 30 s.
     private static let lifetime: Duration = .seconds(60)
-    private static let renewalInterval: Duration = .seconds(10)
+    static let renewalInterval: Duration = .seconds(10)
     /// How long a worker uses the types that it has read.
     private static let cacheTime: Duration = .milliseconds(200)
 
+    /// How a service keeps track of the types whose leases have ended.
+    struct Removals {
+        /// Runs before each renewal, in its transaction.
+        let update: @Sendable (Transaction) throws -> Void
+        /// Runs together with each read of the leases. Returns whether an event is a job of a removed type.
+        let read: @Sendable (Transaction) throws -> @Sendable (EventEnvelope) -> Bool
+    }
+
+    /// The result of one read.
+    private struct Snapshot {
+        let leased: Set<String>
+        let isRemoved: @Sendable (EventEnvelope) -> Bool
+    }
+
     private let subscriptions: Subscriptions
+    private let removals: Removals?
     private let database: Database
     private let logger: Logger
-    private let lastRead: Mutex<(start: ContinuousClock.Instant, types: Task<Set<String>?, Never>)?> = Mutex(nil)
+    private let lastRead: Mutex<(start: ContinuousClock.Instant, task: Task<Snapshot?, Never>)?> = Mutex(nil)
 
     private var service: String { subscriptions.service }
 
-    init(_ subscriptions: Subscriptions, database: Database, logger: Logger) {
+    init(_ subscriptions: Subscriptions, removals: Removals?, database: Database, logger: Logger) {
         self.subscriptions = subscriptions
+        self.removals = removals
         self.database = database
         self.logger = logger
     }
@@ -59,7 +75,9 @@ final class HandlerLeases: Service {
             WHERE service = \(service)
             """
         let stored: [String] = try await database.read(timeout: .seconds(10)) {
-            try $0.query(sql: select, as: String.self)
+            // A login that lacks the privileges for a table fails now, when the error can name the remedy.
+            _ = try self.snapshot(in: $0)
+            return try $0.query(sql: select, as: String.self)
         }
         guard !Set(stored).isSuperset(of: subscriptions.handled) else { return nil }
         let start: Timestamp = .now
@@ -75,17 +93,30 @@ final class HandlerLeases: Service {
 
     /// Whether a worker handles the type; nil if the database does not respond.
     func isHandled(_ type: String) async -> Bool? {
-        let read: Task<Set<String>?, Never> = lastRead.withLock { last in
-            if let last, .now < last.start + Self.cacheTime { return last.types }
+        await recentSnapshot().map { $0.leased.contains(type) || $0.leased.contains(EventEnvelope.anyType) }
+    }
+
+    /// Whether an event that no worker handles is a job of a removed type; nil if the database does not respond.
+    func isJobOfRemovedType(_ event: EventEnvelope) async -> Bool? { await recentSnapshot()?.isRemoved(event) }
+
+    private func recentSnapshot() async -> Snapshot? {
+        let read: Task<Snapshot?, Never> = lastRead.withLock { last in
+            if let last, .now < last.start + Self.cacheTime { return last.task }
             let start: ContinuousClock.Instant = .now
             // Unstructured because all events that arrive in the meantime share this read.
-            let read: Task<Set<String>?, Never> = Task {
-                try? await database.read(timeout: .seconds(5)) { Set(try self.types(in: $0)) }
+            let read: Task<Snapshot?, Never> = Task {
+                try? await database.read(timeout: .seconds(5)) { try self.snapshot(in: $0) }
             }
             last = (start, read)
             return read
         }
-        return await read.value.map { $0.contains(type) || $0.contains(EventEnvelope.anyType) }
+        return await read.value
+    }
+
+    private func snapshot(in tx: Transaction) throws -> Snapshot {
+        let leased: Set<String> = Set(try types(in: tx))
+        guard let removals else { return Snapshot(leased: leased) { _ in false } }
+        return Snapshot(leased: leased, isRemoved: try removals.read(tx))
     }
 
     /// Renews the leases. A failed step is repeated in the next round, and the health check reports an unavailable database.
@@ -131,6 +162,7 @@ final class HandlerLeases: Service {
     }
 
     private func renew(in tx: Transaction) throws {
+        try removals?.update(tx)
         for type in subscriptions.handled {
             try tx.enqueue(
                 sql: """
@@ -160,7 +192,8 @@ final class HandlerLeases: Service {
             return types
         }
         for type in expired ?? [] {
-            logger.info("No worker handles this type any longer; its events are skipped", metadata: ["type": "\(type)"])
+            let effect = removals == nil ? "its events are skipped" : "its remaining jobs become dead letters"
+            logger.info("No worker handles this type any longer; \(effect)", metadata: ["type": "\(type)"])
         }
     }
 

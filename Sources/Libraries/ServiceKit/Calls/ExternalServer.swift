@@ -25,19 +25,25 @@ final class ExternalServer: Sendable {
         isDeclared = hasOwnBreaker || hasLimit
     }
 
+    /// - Parameter enforcesTimeout: If false, the handler must return by itself after the timeout or a cancellation.
     func run(
         for event: EventContext,
         within timeout: Duration,
+        enforcesTimeout: Bool = true,
         _ handle: @escaping @Sendable () async throws -> HandlerResult
     ) async -> CallOutcome<HandlerResult> {
         let calls = HandlerCalls(eventID: event.eventID, deadline: .now + timeout)
-        let ending: Result<HandlerResult, any Error>? = await withTimeout(timeout) {
+        @Sendable func work() async -> Result<HandlerResult, any Error> {
             do {
                 return .success(try await HandlerCalls.$current.withValue(calls) { try await handle() })
             } catch {
                 return .failure(error)
             }
         }
+        var ending: Result<HandlerResult, any Error>? =
+            enforcesTimeout ? await withTimeout(timeout, work) : await work()
+        // A call that the cancellation has interrupted is not a failure of its job.
+        if !enforcesTimeout, Task.isCancelled, (try? ending?.get())?.keepsEffect != true { ending = nil }
         switch ending {
         case .success(let result): return outcome(of: result, after: calls.latest)
         case .failure(let failure as CallFailure):

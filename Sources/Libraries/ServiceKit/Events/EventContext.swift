@@ -18,6 +18,9 @@ public struct EventContext: Hashable, Sendable {
     /// Whether the event was replayed with `--missing`, because the service should have received it, but never did.
     public var wasMissing: Bool { envelope.properties.headers[EventHeaders.missing] == .bool(true) }
 
+    /// Whether the handler's report may have a `pendingCommit`.
+    var mayDeferReceipt: Bool = false
+
     package init(envelope: EventEnvelope) {
         self.envelope = envelope
     }

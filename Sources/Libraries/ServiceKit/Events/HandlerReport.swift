@@ -1,7 +1,12 @@
 /// What a handler returns to the worker: its result, and a note if that result comes from a circuit breaker.
 package struct HandlerReport: Sendable {
+    /// Returns at once, and later passes the result of the commit to the completion.
+    typealias Commit = @Sendable (_ completion: @escaping @Sendable (HandlerResult) async -> Void) -> Void
+
     package let result: HandlerResult
     let note: CallNote?
+    /// Set if the receipt is not stored yet. The worker must call it, and settle the message only in the completion.
+    var pendingCommit: Commit?
 
     package init(_ result: HandlerResult) {
         self.init(result, note: nil)

@@ -4,12 +4,12 @@ import Tracing
 extension EventHandler {
     /// Calls the handler in a span that continues the trace of the event.
     func call(
-        _ event: EventEnvelope,
+        _ context: EventContext,
         from queue: String,
         isTraced: Bool
     ) async throws(UndecodableEvent) -> HandlerReport {
-        let context = EventContext(envelope: event)
         guard OTLPTracer.isEnabled, isTraced else { return try await handle(context) }
+        let event: EventEnvelope = context.envelope
         let result = await OTLPTracer.withSpan(
             "process \(queue)",
             ofKind: .consumer,

@@ -9,7 +9,7 @@ internal import Synchronization
 struct ExternalHandlers: Sendable {
     let transactional: TransactionalHandlers
     let attempts: RunningAttempts
-    var supersession: Supersession?
+    var shortcuts: (any CallShortcuts)?
 
     func handler<Event: EventPayload>(
         _ type: Event.Type,
@@ -25,14 +25,17 @@ struct ExternalHandlers: Sendable {
                 return HandlerReport(.postpone("an earlier attempt is still running", after: .seconds(5)))
             }
             defer { withExtendedLifetime(attempt) {} }
-            if let result = await resultWithoutRunning(event, context) {
+            if await shortcuts?.isKnownAsNew(context.eventID) != true,
+                let result = await resultWithoutRunning(event, context)
+            {
                 if result.keepsEffect { await Timers.remove(context.envelope, from: transactional.database) }
                 return HandlerReport(result)
             }
-            if let result = await supersession?.result(of: context.envelope) {
+            if let result = await shortcuts?.supersedingResult(of: context.envelope) {
                 return HandlerReport(await store(result, of: event, ExternalContext(context)))
             }
-            let call: GuardedResult<(HandlerResult, ExternalContext)>? = await attempt.unlessStopped {
+            let executor: (any TaskExecutor)? = shortcuts?.executor
+            let call: GuardedResult<(HandlerResult, ExternalContext)>? = await attempt.unlessStopped(on: executor) {
                 await server.breaker.call(for: context, limits: rates) { hasWaited in
                     // Each call gets a new context, because an earlier call that exceeded its timeout may still add writes.
                     let external: ExternalContext = ExternalContext(context)
@@ -41,12 +44,17 @@ struct ExternalHandlers: Sendable {
                     if hasWaited || context.envelope.isTimer, let result = await resultWithoutRunning(event, context) {
                         return .inconclusive((result, external))
                     }
-                    if hasWaited, let result = await supersession?.result(of: context.envelope) {
+                    if hasWaited, let result = await shortcuts?.supersedingResult(of: context.envelope) {
                         return .inconclusive((result, external))
                     }
-                    let outcome: CallOutcome<HandlerResult> = await server.run(for: context, within: timeout) {
+                    let outcome: CallOutcome<HandlerResult> = await server.run(
+                        for: context,
+                        within: timeout,
+                        enforcesTimeout: executor == nil
+                    ) {
                         attempt.enterHandler()
                         defer { withExtendedLifetime(attempt) {} }
+                        if executor != nil { return try await handle(event, external) }
                         return try await BlockingExecutor.run { try await handle(event, external) }
                     }
                     return outcome.map { ($0, external) }
@@ -59,7 +67,15 @@ struct ExternalHandlers: Sendable {
                 if let earlier, earlier.keepsEffect { return HandlerReport(earlier) }
                 return HandlerReport(.deadLetter("stopped by an operator; its effect may still have happened"))
             case .returned(let (result, external)):
-                return HandlerReport(result.keepsEffect ? await store(result, of: event, external) : result)
+                var report = HandlerReport(result)
+                guard result.keepsEffect else { return report }
+                // The next job must see changed timers, so a call that changes any keeps its handler until the commit.
+                if context.mayDeferReceipt, !context.envelope.isTimer, !transactional.isRepeat(context),
+                    external.state.withLock({ $0.writes.isEmpty })
+                {
+                    report.pendingCommit = shortcuts?.deferReceipt(result, of: attempt)
+                }
+                return report.pendingCommit == nil ? HandlerReport(await store(result, of: event, external)) : report
             case .gaveUp(let report): return await report.unlessCanceled(context, in: transactional.database)
             }
         }

@@ -5,7 +5,7 @@ import Synchronization
 final class RunningAttempts: Sendable {
     /// An attempt lasts until the last reference to it is released.
     final class Attempt: Sendable {
-        private let eventID: String
+        let eventID: String
         private let owner: RunningAttempts
 
         fileprivate init(_ eventID: String, in owner: RunningAttempts) {
@@ -18,9 +18,12 @@ final class RunningAttempts: Sendable {
         }
 
         /// Runs the part of the attempt that an operator can stop; nil if that has happened.
-        func unlessStopped<Value: Sendable>(_ work: @escaping @Sendable () async -> Value) async -> Value? {
+        func unlessStopped<Value: Sendable>(
+            on executor: (any TaskExecutor)? = nil,
+            _ work: @escaping @Sendable () async -> Value
+        ) async -> Value? {
             // Unstructured because a request to the admin server cancels it.
-            let task: Task<Value, Never> = Task { await work() }
+            let task: Task<Value, Never> = Task(executorPreference: executor) { await work() }
             let key = Key(eventID: eventID, attempt: ObjectIdentifier(self))
             owner.stoppable.withLock { $0[key] = { task.cancel() } }
             let value: Value = await withTaskCancellationHandler(
@@ -49,6 +52,8 @@ final class RunningAttempts: Sendable {
     init(deadline: Duration?) {
         self.deadline = deadline
     }
+
+    func running(of ids: [String]) -> [String] { entries.withLock { entries in ids.filter { entries[$0] != nil } } }
 
     var stoppableEvents: Set<String> { stoppable.withLock { Set($0.keys.map(\.eventID)) } }
 

@@ -131,7 +131,7 @@ struct TransactionalHandlers: Sendable {
         isRepeat(context) ? nil : try settledResults(of: [DecodedEvent(event, context)], in: transaction).values.first
     }
 
-    private func isRepeat(_ context: EventContext) -> Bool {
+    func isRepeat(_ context: EventContext) -> Bool {
         permitsRepeats && context.envelope.properties.headers[EventHeaders.again] == .bool(true)
     }
 

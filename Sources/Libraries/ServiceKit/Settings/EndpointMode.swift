@@ -29,7 +29,7 @@ package enum EndpointMode: String, CaseIterable, Sendable {
     package static func prefetch(reading reader: inout SettingsReader) -> Int? {
         reader.optional(
             "endpoint.prefetch",
-            shownAs: "worker.concurrency",
+            shownAs: "auto",
             "jobs that a worker holds, including the running ones, in the mode jobs"
         ) { text throws(InvalidValue) in
             guard let count = Int(text), (1...2_000).contains(count) else {
@@ -37,12 +37,6 @@ package enum EndpointMode: String, CaseIterable, Sendable {
             }
             return count
         }
-    }
-
-    /// `endpoint.timeout`; nil unless the mode is `jobs`. It uses a copy of the reader, so both keys can still be read.
-    package static func jobTimeout(in reader: SettingsReader) -> Duration? {
-        var copy = reader
-        return EndpointMode(reading: &copy) == .jobs ? jobs.timeout(reading: &copy) : nil
     }
 
     /// The type of all timers of a service in the mode `jobs`.

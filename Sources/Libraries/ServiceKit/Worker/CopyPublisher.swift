@@ -1,6 +1,7 @@
 import CrashPoints
 import Logging
 import RabbitMQ
+import ServiceLifecycle
 import Synchronization
 
 /// Replaces a worker's messages with copies in its retry queues, its dead letters, or its own queue.
@@ -105,7 +106,7 @@ final class CopyPublisher: Sendable {
         keptEvents.withLock { $0.removeValue(forKey: tag) }
     }
 
-    /// Replaces messages with copies while the worker stops, because RabbitMQ before 4.3 counts a requeued message like
+    /// Replaces messages that this worker will not handle with copies, because RabbitMQ before 4.3 counts a requeued message like
     /// one whose worker has crashed. If the broker does not confirm a copy, the original is requeued after all.
     func returnToQueue(_ deliveries: [Delivery]) async {
         let deliveries: [Delivery] = deliveries.filter { !consumer.isStale($0.tag) }
@@ -114,7 +115,9 @@ final class CopyPublisher: Sendable {
             let copies: [OutgoingMessage] = deliveries.map(freshCopy)
             // Unstructured because the drain timeout has canceled this task.
             outcomes = await Task { await publisher.publish(contentsOf: copies, within: .seconds(3)) }.value
-            if !outcomes.allSatisfy(\.isConfirmed) { returnsCopies.store(false, ordering: .relaxed) }
+            if !outcomes.allSatisfy(\.isConfirmed), Task.isShuttingDownGracefully || Task.isCancelled {
+                returnsCopies.store(false, ordering: .relaxed)
+            }
         }
         for (index, delivery) in deliveries.enumerated() {
             consumer.settle(

@@ -35,8 +35,14 @@ enum Disposition: Equatable {
 
     /// - Parameters:
     ///   - attempt: The number of this attempt, starting at 1.
-    ///   - isJobsMode: If true, a postponed job takes the shortest retry delay, because the next longer delay can be hours.
-    init(after run: HandlerRun, attempt: Int, schedule: RetrySchedule, shutdown: Shutdown, isJobsMode: Bool = false) {
+    ///   - postponesBriefly: Whether a postponed event takes the shortest retry delay, whatever it has requested.
+    init(
+        after run: HandlerRun,
+        attempt: Int,
+        schedule: RetrySchedule,
+        shutdown: Shutdown,
+        postponesBriefly: Bool = false
+    ) {
         switch run {
         case .returned(.done(let detail), _): self = .acknowledge(.done, detail: detail)
         case .returned(.rejected(let detail), _): self = .acknowledge(.rejected, detail: detail)
@@ -48,7 +54,7 @@ enum Disposition: Equatable {
             let delay: Duration? = schedule.delay(afterAttempts: attempt, requested: requested)
             self = delay.map { .retry(error: error, delay: $0) } ?? .deadLetter(.exhausted, error: error)
         case .returned(.postpone(let reason, let requested), let note):
-            let delay: Duration? = schedule.delay(roundingUp: isJobsMode ? .zero : requested)
+            let delay: Duration? = schedule.delay(roundingUp: postponesBriefly ? .zero : requested)
             let detail: String = note == nil ? reason : Outcome.detail(waitingForServer: reason)
             let pause: Duration = Self.pause(requested: requested, delay: delay, note)
             self = .postpone(reason: reason, detail: detail, pause: pause, delay: delay)
@@ -63,7 +69,7 @@ enum Disposition: Equatable {
         case .otherWorker:
             let delay: Duration? = schedule.delay(roundingUp: .zero)
             self = .passOn(pause: delay == nil ? .milliseconds(100) : .zero, delay: delay)
-        case .stale: self = .leaveUnsettled
+        case .stale, .pending: self = .leaveUnsettled
         }
     }
 

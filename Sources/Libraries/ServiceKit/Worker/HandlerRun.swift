@@ -1,6 +1,8 @@
 /// The result of an event's handler, or the reason why none was called.
 enum HandlerRun {
     case returned(HandlerResult, CallNote? = nil)
+    /// The handler has succeeded, but its receipt is not stored yet.
+    case pending(HandlerReport.Commit)
     case undecodable(String)
     /// `worker.filter` does not select the event.
     case filtered

@@ -15,7 +15,6 @@ struct LiveJobRoutes: Sendable {
     let worker: Worker
     let attempts: RunningAttempts
     let breakers: [CircuitBreaker]
-    let recentCalls: RecentCalls?
     let durableOutcomes: DurableOutcomes?
     let database: Database
 
@@ -59,8 +58,11 @@ struct LiveJobRoutes: Sendable {
         let withPrefetched: Bool = query.text("prefetched") == "true"
         try query.finish()
         // Reads the prefetched events before the running jobs, so that an event that moves to a handler in between is not missed.
-        let prefetched: [String]? =
-            withPrefetched ? worker.consumer.prefetched.compactMap { try? EventEnvelope($0).id } : nil
+        let waiting: [EventEnvelope] = worker.consumer.prefetched.compactMap { try? EventEnvelope($0) }
+        let prefetched: [String]? = withPrefetched ? waiting.map(\.id) : nil
+        let prefetchedJobs: Int = waiting.count { event in
+            worker.definition.handler(for: event.type) != nil && (subject == nil || event.subject == subject)
+        }
         let jobs = worker.inProgress.jobs.filter { subject == nil || $0.event.subject == subject }
         let refused: Set<DeliveryTag> = worker.copies.refusedDeadLetters
         let stoppable: Set<String> = attempts.stoppableEvents
@@ -74,10 +76,10 @@ struct LiveJobRoutes: Sendable {
             json.member("stalled_jobs", stalls.map(\.events).reduce(0, +))
             json.member("since_last_failure_ms", stalls.compactMap(\.sinceLastFailure).min()?.milliseconds)
             json.member("refused_dead_letters", refused.count)
-            json.member("job_timeout_ms", worker.settings.jobTimeout?.milliseconds)
-            recentCalls?.writeMembers(to: &json)
+            worker.definition.jobs?.writeMembers(to: &json)
             json.member("is_connected", worker.consumer.status.isOpen)
             json.member("prefetched", prefetched.map { JSONValue.array($0.map { .string($0) }) })
+            json.member("prefetched_jobs", prefetchedJobs)
             json.member("subject", subject)
             json.member("jobs", objects: jobs) { json, job in
                 json.member("service", service)

@@ -66,7 +66,6 @@ extension Router where Context == ServiceRequestContext {
             worker: worker,
             attempts: setup.attempts,
             breakers: setup.breakers,
-            recentCalls: setup.recentCalls,
             durableOutcomes: setup.durableOutcomes,
             database: setup.database
         )

@@ -8,9 +8,13 @@ extension Worker {
         }
         // The event is passed on if another worker of this service has the handler, or if that is unknown.
         guard await definition.isHandledElsewhere(event.type) == false else { return .otherWorker }
-        guard event.needsHandler else { return .unknownType }
-        // This job is a retry or a replay, so an operator is waiting for its result. It becomes a dead letter, unless a receipt
-        // shows that it has finished or was canceled.
+        if !event.needsHandler {
+            guard !event.isTimer else { return .unknownType }
+            guard let isJob = await definition.isJobOfRemovedType(event) else { return .otherWorker }
+            guard isJob else { return .unknownType }
+        }
+        // This job is a retry, a replay, or left over from a removed type, so a client or an operator is waiting for its result.
+        // It becomes a dead letter, unless a receipt shows that it has finished or was canceled.
         do {
             let receipt: HandlerResult? = try await definition.receipt(event.id)
             return .returned(receipt ?? .deadLetter("no worker of this service handles \(event.type)"))
@@ -21,7 +25,7 @@ extension Worker {
     }
 
     private func isPeriodicJob(_ event: EventEnvelope) async -> Bool {
-        guard settings.isJobsMode else { return false }
+        guard definition.jobs != nil else { return false }
         let isRun = try? await database.read(timeout: .seconds(5)) { try RepeatingTimer.isOccurrence(event.id, in: $0) }
         return isRun == true
     }

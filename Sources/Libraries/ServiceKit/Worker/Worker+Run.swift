@@ -60,22 +60,11 @@ extension Worker {
     }
 
     private func handleDeliveries() async {
-        enum Event { case handlerStopped, drainTimeout }
+        enum Event { case handlersStopped, drainTimeout }
         await withTaskGroup(of: Event.self) { group in
-            for _ in 0..<settings.concurrency {
-                group.addTask { [self] in
-                    // After the drain timeout, the consumer still has events that were prefetched.
-                    while !Task.isCancelled, let delivery = await consumer.next() {
-                        metrics.countResubscriptions(consumer.resubscriptions)
-                        await process(delivery.restartingRetries())
-                        while let kept = copies.takeKeptEvent(delivery.tag),
-                            !Task.isShuttingDownGracefully, !Task.isCancelled
-                        {
-                            await process(kept)
-                        }
-                    }
-                    return .handlerStopped
-                }
+            group.addTask {
+                if let jobs = definition.jobs { await jobs.run(in: self) } else { await runHandlers() }
+                return .handlersStopped
             }
             group.addTask { [settings, logger] in
                 guard (try? await gracefulShutdown()) != nil else { return .drainTimeout }
@@ -83,15 +72,7 @@ extension Worker {
                 try? await Task.sleep(for: settings.drain)
                 return .drainTimeout
             }
-            var running = settings.concurrency
-            while running > 0, let event = await group.next() {
-                if event == .handlerStopped {
-                    running -= 1
-                    continue
-                }
-                if !Task.isCancelled { logDrainTimeout() }
-                break
-            }
+            if await group.next() == .drainTimeout, !Task.isCancelled { logDrainTimeout() }
             group.cancelAll()
         }
         var prefetched: [Delivery] = []
@@ -104,6 +85,31 @@ extension Worker {
             return definition.originCheck(for: event, from: delivery.exchange) == nil
         }
         await copies.returnToQueue(copyable)
+    }
+
+    private func runHandlers() async {
+        await withTaskGroup { group in
+            for _ in 0..<settings.concurrency {
+                group.addTask { await takeDeliveries(handle) }
+            }
+        }
+    }
+
+    /// The loop of one of the `worker.concurrency` handlers.
+    func takeDeliveries(_ handle: (Delivery) async -> Void) async {
+        // After the drain timeout, the consumer still has events that were prefetched.
+        while !Task.isCancelled, let delivery = await consumer.next() {
+            metrics.countResubscriptions(consumer.resubscriptions)
+            await handle(delivery.restartingRetries())
+        }
+    }
+
+    /// Processes a delivery, and again for as long as a full queue refuses its copy.
+    func handle(_ delivery: Delivery) async {
+        await process(delivery)
+        while let kept = copies.takeKeptEvent(delivery.tag), !Task.isShuttingDownGracefully, !Task.isCancelled {
+            await process(kept)
+        }
     }
 
     private func logDrainTimeout() {

@@ -21,16 +21,15 @@ extension Worker {
         let topology = service.topology(exchange: settings.exchange, retry: settings.retry) + definition.topology
         var consuming = broker
         consuming.sharedValue = definition.databaseID
-        prefetchDeadlines = settings.maxPrefetchWait.map(PrefetchDeadlines.init)
         consumer = Consumer(
             settings: consuming,
             queue: service.queue,
             prefetch: max(settings.prefetch, settings.concurrency),
             topology: topology,
             logger: logger,
-            onArrival: { [barrier = definition.barrier, prefetchDeadlines] delivery in
+            onArrival: { [barrier = definition.barrier, jobs = definition.jobs] delivery in
                 barrier?.note(delivery)
-                prefetchDeadlines?.note(delivery.tag)
+                jobs?.arrivals.note(delivery.tag)
             }
         )
         publisher = Publisher(settings: broker, topology: topology, logger: logger)
@@ -49,8 +48,8 @@ extension Worker {
             service: definition.service,
             repeating: definition.repeatingTimers,
             // In the mode `jobs`, a backlog occupies all handlers, so timers that wait for room would never be sent.
-            servers: settings.isJobsMode ? [:] : servers,
-            isHandled: settings.isJobsMode ? definition.isHandledElsewhere : nil,
+            servers: definition.jobs == nil ? servers : [:],
+            isHandled: definition.jobs == nil ? nil : definition.isHandledElsewhere,
             database: database,
             publisher: publisher,
             metrics: registry,

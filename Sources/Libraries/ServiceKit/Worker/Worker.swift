@@ -27,19 +27,17 @@ package struct Worker: Service {
     let reporter: OutcomeReporter?
     let poisonMessages: PoisonMessages
     let inProgress: DeliveriesInProgress
-    let prefetchDeadlines: PrefetchDeadlines?
     let timers: TimerRelay?
     let database: Database
     let metrics: WorkerMetrics
     let logger: Logger
 
     func process(_ delivery: Delivery) async {
-        // `take` deletes the entry of this delivery. It comes before the decoding, so that a decoding error leaves no entry behind.
-        let isOverdue = prefetchDeadlines?.take(delivery.tag) == true
         inProgress.begin(delivery)
+        var isCommitPending = false
         defer {
             definition.barrier?.release(delivery.tag)
-            inProgress.end(delivery)
+            if !isCommitPending { inProgress.end(delivery) }
         }
         let event: EventEnvelope
         do throws(UndecodableEvent) {
@@ -47,11 +45,16 @@ package struct Worker: Service {
         } catch {
             return await deadLetter(delivery, nil, .undecodable, error.description)
         }
-        switch await admit(delivery, event, isOverdue: isOverdue) {
+        switch await admit(delivery, event) {
         case .run:
             await definition.barrier?.wait(delivery.tag, type: event.type)
             await poisonMessages.beginConcurrentRun()
-            await settle(delivery, event, after: runHandler(delivery, event))
+            let run: HandlerRun = await runHandler(delivery, event, mayDeferReceipt: true)
+            if case .pending(let commit) = run {
+                isCommitPending = true
+                return commit { await finish(delivery, event, afterCommit: $0) }
+            }
+            await settle(delivery, event, after: run)
             poisonMessages.endConcurrentRun()
         case .runAlone:
             await definition.barrier?.wait(delivery.tag, type: event.type)
@@ -60,8 +63,16 @@ package struct Worker: Service {
         case .skip: await settle(delivery, event, after: .filtered)
         case .refuse(let reason): await deadLetter(delivery, event, .permanent, reason)
         case .requeue: consumer.settle(delivery.tag, .requeue)
-        case .overdue: await moveOverdueJobToEndOfQueue(delivery, event)
         }
+    }
+
+    /// Completes `process` for a handler that has left its receipt to a later commit.
+    private func finish(_ delivery: Delivery, _ event: EventEnvelope, afterCommit result: HandlerResult) async {
+        await settle(delivery, event, after: .returned(result))
+        // The commit has failed, and a full queue has refused the copy. No task is left that could handle the event again.
+        if copies.takeKeptEvent(delivery.tag) != nil { consumer.settle(delivery.tag, .requeue) }
+        poisonMessages.endConcurrentRun()
+        inProgress.end(delivery)
     }
 
     // MARK: - Admit and run
@@ -69,12 +80,9 @@ package struct Worker: Service {
     private enum Admission {
         case run, runAlone, runAsPossiblePoisonMessage, skip, requeue
         case refuse(String)
-        /// The job was prefetched, and has waited so long that it might not finish within the broker's timeout for an ack.
-        case overdue
     }
 
-    private func admit(_ delivery: Delivery, _ event: EventEnvelope, isOverdue: Bool) async -> Admission {
-        if isOverdue, definition.handlers[event.type] != nil { return .overdue }
+    private func admit(_ delivery: Delivery, _ event: EventEnvelope) async -> Admission {
         if let origins = definition.originCheck(for: event, from: delivery.exchange) {
             do {
                 if let reason = try await origins.refusal(event.type, delivery.exchange) { return .refuse(reason) }
@@ -89,21 +97,21 @@ package struct Worker: Service {
         return PoisonMessages.isSuspect(delivery) ? .runAsPossiblePoisonMessage : .run
     }
 
-    func runHandler(_ delivery: Delivery, _ event: EventEnvelope) async -> HandlerRun {
+    func runHandler(_ delivery: Delivery, _ event: EventEnvelope, mayDeferReceipt: Bool = false) async -> HandlerRun {
         defer { definition.barrier?.release(delivery.tag) }
         guard !consumer.isStale(delivery.tag) else { return .stale }
         CrashPoint.reached(.deliveryReceived)
-        guard let handler = definition.handlers[event.type] ?? definition.handlers[EventEnvelope.anyType] else {
-            return await resultWithoutHandler(event)
-        }
+        guard let handler = definition.handler(for: event.type) else { return await resultWithoutHandler(event) }
+        var context = EventContext(envelope: event)
+        context.mayDeferReceipt = mayDeferReceipt
         let start = ContinuousClock.now
         do throws(UndecodableEvent) {
             // Tracing is off for the one `Worker` without a `reporter`: the one in the order service, which consumes the other
             // services' results.
-            let report: HandlerReport = try await handler.call(event, from: service.queue, isTraced: reporter != nil)
+            let report: HandlerReport = try await handler.call(context, from: service.queue, isTraced: reporter != nil)
             metrics.recordDuration(start.duration(to: .now))
             CrashPoint.reached(.outcomeDecided)
-            return .returned(report.result, report.note)
+            return report.pendingCommit.map { .pending($0) } ?? .returned(report.result, report.note)
         } catch {
             return .undecodable(error.description)
         }
@@ -120,7 +128,7 @@ package struct Worker: Service {
             attempt: event.attempts + 1,
             schedule: settings.retry,
             shutdown: .current,
-            isJobsMode: settings.isJobsMode
+            postponesBriefly: settings.postponesBriefly
         )
         switch disposition {
         case .acknowledge(let state, let detail):
@@ -217,16 +225,6 @@ package struct Worker: Service {
             var metadata = metadata(id ?? "none", attempts, error)
             metadata["reason"] = "\(reason.rawValue)"
             logger.error("Event dead-lettered", metadata: metadata)
-        }
-    }
-
-    private func moveOverdueJobToEndOfQueue(_ delivery: Delivery, _ event: EventEnvelope) async {
-        await replace(delivery, event, with: copies.freshCopy(of: delivery)) {
-            metrics.count(.requeued)
-            logger.warning(
-                "A job has waited too long in this worker, and moves to the end of the queue; if jobs are slow, lower endpoint.prefetch",
-                metadata: ["event": "\(event.id)"]
-            )
         }
     }
 

@@ -16,10 +16,14 @@ package struct WorkerDefinition: Sendable {
     var durableOutcomes: DurableOutcomes?
     var record: ServiceRecord?
     var barrier: DeliveryBarrier?
+    /// Nil unless `endpoint.mode` is `jobs`.
+    var jobs: HTTPJobs?
     /// If the running workers have another one, this worker never consumes.
     var databaseID: SharedValue?
     /// Whether another worker has a handler for a type; nil if that is unknown.
     var isHandledElsewhere: @Sendable (_ type: String) async -> Bool? = { _ in false }
+    /// Whether an event that no worker handles is a job of one of the ``RemovedTypes``; nil if that is unknown.
+    var isJobOfRemovedType: @Sendable (EventEnvelope) async -> Bool? = { _ in false }
     /// The stored result of an event.
     var receipt: @Sendable (_ eventID: String) async throws -> HandlerResult? = { _ in nil }
 
@@ -27,6 +31,8 @@ package struct WorkerDefinition: Sendable {
         self.service = service
         self.handlers = Dictionary(uniqueKeysWithValues: handlers.map { ($0.eventType, $0) })
     }
+
+    func handler(for type: String) -> EventHandler? { handlers[type] ?? handlers[EventEnvelope.anyType] }
 
     /// Nil if the event needs no check.
     func originCheck(for event: EventEnvelope, from exchange: String) -> OriginCheck? {
@@ -43,8 +49,10 @@ extension WorkerDefinition {
         durableOutcomes = setup.durableOutcomes
         record = setup.record
         barrier = setup.barrier
+        jobs = setup.jobs
         databaseID = setup.databaseID
         isHandledElsewhere = { await leases.isHandled($0) }
+        isJobOfRemovedType = { await leases.isJobOfRemovedType($0) }
         receipt = { [database = setup.database] id in
             try await database.read(timeout: .seconds(5)) { try EventReceipts.results(of: [id], in: $0)[id] }
         }

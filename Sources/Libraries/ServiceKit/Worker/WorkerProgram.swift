@@ -84,7 +84,7 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
         /// Adapts the defaults of prefetch and concurrency to the handlers.
         func worker(for setup: WorkerSetup) -> WorkerSettings {
             var worker: WorkerSettings = worker
-            if worker.isJobsMode { return worker }
+            if setup.jobs != nil { return worker }
             // Each round trip then serves more events, and no other server gets more requests at a time; see
             // `Config/bench scale`.
             if hasDefaultConcurrency, setup.handlers.count == setup.batchHandlerCount {
@@ -112,6 +112,7 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
     private var libraryMigrations: [Migration] {
         EventReceipts.migrations + [PoisonMessages.migration] + Outbox.migrations + Timers.migrations
             + [RateLimit.migration, Subscriptions.migration, ServerRecord.migration] + HandlerLeases.migrations
+            + (hasEndpointMode ? [RemovedTypes.migration] : [])
     }
 
     func runSetUp(
@@ -151,7 +152,6 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
 
     private func allSettings(reading reader: inout SettingsReader) -> AllSettings {
         let system = reader.useRunningSystem(as: service)
-        let jobTimeout = hasEndpointMode ? EndpointMode.jobTimeout(in: reader) : nil
         var broker = BrokerSettings(reading: &reader, connectionName: name).namedAfterInstance()
         if !reader.isSet("rabbitmq.url") {
             broker.remedyForRefusedLogin =
@@ -163,7 +163,7 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
             database: DatabaseLocation(reading: &reader, service: service),
             connections: reader.databaseConnections(),
             retention: reader.dataRetention(),
-            worker: WorkerSettings(reading: &reader, jobTimeout: jobTimeout),
+            worker: hasEndpointMode ? WorkerSettings(readingForEndpoint: &reader) : WorkerSettings(reading: &reader),
             hasDefaultConcurrency: !reader.isSet("worker.concurrency"),
             hasDefaultPrefetch: !reader.isSet("worker.prefetch"),
             admin: AdminSettings(reading: &reader),

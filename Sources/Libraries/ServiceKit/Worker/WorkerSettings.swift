@@ -16,13 +16,8 @@ package struct WorkerSettings: Hashable, Sendable {
     package var outcomesExchange: String?
     /// The events to handle; nil for all. The worker acks the others.
     package var filter: EventFilter?
-    /// The longest time of a job; nil unless `endpoint.mode` is `jobs`.
-    var jobTimeout: Duration?
-
-    /// How long a job may wait for a handler; nil for no limit.
-    var maxPrefetchWait: Duration?
-
-    var isJobsMode: Bool { jobTimeout != nil }
+    /// Whether a postponed event takes the shortest retry delay. The next longer one can be hours.
+    var postponesBriefly: Bool = false
 
     /// With the defaults, many events share one commit.
     /// Higher values gain little, and a crash returns everything that was prefetched.
@@ -48,8 +43,16 @@ package struct WorkerSettings: Hashable, Sendable {
 extension WorkerSettings {
     /// Reads `worker.prefetch`, `worker.concurrency`, `worker.drain`, `worker.deadline`, `worker.filter`
     /// and `retry.delays`.
-    package init(reading reader: inout SettingsReader, jobTimeout: Duration? = nil) {
-        let defaults = jobTimeout == nil ? WorkerSettings() : WorkerSettings(prefetch: 1, concurrency: 1)
+    package init(reading reader: inout SettingsReader) {
+        self.init(reading: &reader, defaults: WorkerSettings(), maxConcurrency: 1_000)
+        if prefetch < concurrency, reader.isSet("worker.prefetch") {
+            reader.refuse("worker.prefetch", because: "must be at least worker.concurrency, \(concurrency)")
+        }
+        prefetch = max(prefetch, concurrency)
+    }
+
+    /// Does not compare the prefetch with the concurrency.
+    init(reading reader: inout SettingsReader, defaults: WorkerSettings, maxConcurrency: Int) {
         let prefetch = reader.integer(
             "worker.prefetch",
             in: 1...2_000,
@@ -58,15 +61,14 @@ extension WorkerSettings {
         )
         let concurrency = reader.integer(
             "worker.concurrency",
-            // Each request blocks one of Dispatch's 255 threads, which the database needs, too.
-            in: 1...(jobTimeout == nil ? 1_000 : 200),
+            in: 1...maxConcurrency,
             default: defaults.concurrency,
             "events handled at the same time"
         )
         self.init(
-            prefetch: max(prefetch, concurrency),
+            prefetch: prefetch,
             concurrency: concurrency,
-            drain: Self.drain(reading: &reader, jobTimeout: jobTimeout),
+            drain: Self.drain(reading: &reader, default: defaults.drain),
             retry: RetrySchedule(reading: &reader),
             filter: EventFilter(reading: &reader)
         )
@@ -79,27 +81,13 @@ extension WorkerSettings {
             }
             return duration
         }
-        self.jobTimeout = jobTimeout
-        if isJobsMode {
-            self.prefetch = EndpointMode.prefetch(reading: &reader) ?? concurrency
-            if self.prefetch < concurrency {
-                reader.refuse("endpoint.prefetch", because: "must be at least worker.concurrency, \(concurrency)")
-            }
-            // With the wait for the handler's server and the longest timeout, the ack follows within 25 of the broker's 30 minutes.
-            if self.prefetch > concurrency { maxPrefetchWait = .seconds(300) }
-            if prefetch != self.prefetch, reader.isSet("worker.prefetch") {
-                reader.warn("worker.prefetch", because: "is ignored: the mode jobs uses endpoint.prefetch")
-            }
-        } else if prefetch < concurrency, reader.isSet("worker.prefetch") {
-            reader.refuse("worker.prefetch", because: "must be at least worker.concurrency, \(concurrency)")
-        }
     }
 
-    package static func drain(reading reader: inout SettingsReader, jobTimeout: Duration?) -> Duration {
+    private static func drain(reading reader: inout SettingsReader, default standard: Duration) -> Duration {
         reader.duration(
             "worker.drain",
             in: .zero ... .seconds(3_600),
-            default: max(WorkerSettings().drain, (jobTimeout ?? .zero) + .seconds(10)),
+            default: standard,
             "time to finish the events in progress when the worker stops"
         )
     }

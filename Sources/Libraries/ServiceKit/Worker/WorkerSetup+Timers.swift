@@ -31,7 +31,7 @@ extension WorkerSetup {
     }
 
     /// Adds the entries of `endpoint.schedule`. The order service need not accept a type that is only in the schedule.
-    package func schedule(_ schedule: EndpointSchedule, breaker: CircuitBreaker) -> Supersession {
+    func schedule(_ schedule: EndpointSchedule) {
         for (type, time) in schedule.entries {
             markOptional(type: type)
             switch time {
@@ -39,7 +39,6 @@ extension WorkerSetup {
             case .dailyAt(let time): self.schedule(EmptyEvent(), as: type, dailyAt: time)
             }
         }
-        return Supersession(timers: repeatingTimers, breaker: breaker, database: database)
     }
 
     private func schedule(_ event: some EventPayload, as type: String?, dailyAt time: String) {

@@ -7,7 +7,7 @@ internal import ServiceLifecycle
 
 /// Registers the handlers of a worker, and provides what they need.
 public final class WorkerSetup {
-    private var transactional: TransactionalHandlers
+    private(set) var transactional: TransactionalHandlers
     /// Before their defaults are adapted to the handlers.
     package let workerSettings: WorkerSettings
     let attempts: RunningAttempts
@@ -43,7 +43,7 @@ public final class WorkerSetup {
     package var checkLocalWorker: ((LocalWorker, _ isSupervised: Bool) throws -> Void)?
     package var barrier: DeliveryBarrier?
     /// Nil unless `endpoint.mode` is `jobs`.
-    package let recentCalls: RecentCalls?
+    private(set) var jobs: HTTPJobs?
     let conflictCheck = DatabaseConflictMiddleware()
 
     var service: String { transactional.service }
@@ -55,7 +55,7 @@ public final class WorkerSetup {
             service: transactional.service,
             handled: handlers.map(\.eventType),
             optional: optionalTypes,
-            isJobsMode: workerSettings.isJobsMode
+            isJobsMode: jobs != nil
         )
     }
 
@@ -66,7 +66,7 @@ public final class WorkerSetup {
             awaited: subscriptions.awaited,
             hasTimers: handlers.contains { $0.eventType.hasPrefix("\(transactional.service).") },
             hasErasure: !erasers.isEmpty || !customerErasers.isEmpty,
-            isJobsMode: workerSettings.isJobsMode
+            isJobsMode: jobs != nil
         )
     }
 
@@ -93,7 +93,6 @@ public final class WorkerSetup {
         context: ProgramContext
     ) {
         workerSettings = settings
-        recentCalls = settings.isJobsMode ? RecentCalls() : nil
         attempts = RunningAttempts(deadline: settings.deadline)
         routes = Router(keys: keys, metrics: context.metrics)
         routes.add(middleware: conflictCheck)
@@ -242,7 +241,7 @@ public final class WorkerSetup {
         limit: RateLimit? = nil,
         _ handle: @escaping @Sendable (ExternalContext) async throws -> HandlerResult
     ) {
-        onAnyExternal(types: types, timeout: timeout, breaker: breaker, limit: limit, supersession: nil, handle)
+        onAnyExternal(types: types, timeout: timeout, breaker: breaker, limit: limit, jobs: nil, handle)
     }
 
     package func onAnyExternal(
@@ -250,11 +249,12 @@ public final class WorkerSetup {
         timeout: Duration,
         breaker: CircuitBreaker?,
         limit: RateLimit?,
-        supersession: Supersession?,
+        jobs: HTTPJobs?,
         _ handle: @escaping @Sendable (ExternalContext) async throws -> HandlerResult
     ) {
+        if let jobs { self.jobs = jobs }
         let server: ExternalServer = server(types?.first ?? "all-events", breaker, limit)
-        handlers += ExternalHandlers(transactional: transactional, attempts: attempts, supersession: supersession)
+        handlers += ExternalHandlers(transactional: transactional, attempts: attempts, shortcuts: jobs)
             .handler(UntypedEvent.self, timeout: timeout, server: server, limit: limit) { try await handle($1) }
             .copies(for: types)
     }

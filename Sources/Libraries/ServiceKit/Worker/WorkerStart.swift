@@ -106,7 +106,8 @@ struct WorkerStart<Settings: Sendable> {
 
     /// Stores which types this worker handles. `firstStart` is nil unless it is the first worker of a new service.
     private func acquireLeases(_ setup: WorkerSetup) async throws -> (HandlerLeases, firstStart: SubscriptionStart?) {
-        let leases = HandlerLeases(setup.subscriptions, database: setup.database, logger: logger)
+        let removals: HandlerLeases.Removals? = setup.jobs == nil ? nil : RemovedTypes.removals(of: service)
+        let leases = HandlerLeases(setup.subscriptions, removals: removals, database: setup.database, logger: logger)
         let stored: ClosedRange<Timestamp>? = try await setup.database.runAtStart(storing: "a new handler") {
             try await leases.acquire()
         }

@@ -40,10 +40,12 @@ actor LoadRecorder {
         for queue in queues where services.contains(queue.name) || names.contains("\(queue.name).dead") {
             guard let messages = queue.messages, let consumers = queue.consumers else { continue }
             let retrying = queues.filter { $0.name.hasPrefix("\(queue.name).retry.") }.compactMap(\.messages)
+            // A worker that has changed its prefetch can count as several consumers.
+            let workers: Int = QueueReader.workers(of: queue.name, among: names)
             samples[queue.name] = LoadHistory.Sample(
                 backlog: retrying.reduce(messages, +),
                 rate: max(0, queue.messageStats?.ackDetails?.rate ?? 0),
-                workers: consumers
+                workers: workers > 0 ? min(workers, consumers) : consumers
             )
         }
         return samples

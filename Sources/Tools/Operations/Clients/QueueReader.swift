@@ -63,6 +63,7 @@ package struct QueueReader: Sendable {
     /// All queues when the reader was created; empty after an ``error``.
     private(set) var entries: [String: Entry] = [:]
     private var statistics: [String: Entry] = [:]
+    private var api: ManagementAPI?
     /// Why the management API was not read.
     package private(set) var error: CommandError?
 
@@ -78,6 +79,7 @@ package struct QueueReader: Sendable {
 
     package init(_ broker: BrokerAdmin, _ api: ManagementAPI, withStatistics: Bool = false) async {
         self.broker = broker
+        self.api = api
         func list(_ query: String) async throws(CommandError) -> [String: Entry] {
             let list: [Entry] = try await api.list("queues/\(api.virtualHost)?\(query)")
             return Dictionary(list.map { ($0.name, $0) }) { $1 }
@@ -118,10 +120,11 @@ package struct QueueReader: Sendable {
         do throws(RabbitMQError) {
             guard let status = try await broker.queue(queue, within: timeout) else { return nil }
             let reported: Entry? = statistics[queue]
+            let consumers: Int = await consumers(of: queue, counted: status.consumers)
             return Counts(
                 ready: status.messages,
-                consumers: status.consumers,
-                workers: min(status.consumers, entry?.offline.isEmpty == false ? reported?.consumers ?? .max : .max),
+                consumers: consumers,
+                workers: min(consumers, entry?.offline.isEmpty == false ? reported?.consumers ?? .max : .max),
                 unacknowledged: status.consumers == 0 ? 0 : reported?.messagesUnacknowledged,
                 total: reported?.messages,
                 held: reported?.messagesUnacknowledged ?? 0,
@@ -131,5 +134,25 @@ package struct QueueReader: Sendable {
             if case .refused = error.kind { throw error }
             throw Unavailable(queue: queue, reason: "\(error)")
         }
+    }
+
+    /// A worker that changes its prefetch subscribes again, and the queue also counts the old subscription until its jobs have
+    /// finished. The management API's list has only current subscriptions, but lags by seconds. The queues with which the
+    /// workers compare their databases are up to date, but other consumers have none.
+    private func consumers(of queue: String, counted: Int) async -> Int {
+        struct Consumer: Decodable {
+            struct Queue: Decodable { var name: String }
+            var queue: Queue
+        }
+        let workers: Int = Self.workers(of: queue, among: entries.keys)
+        guard (1..<max(1, counted)).contains(workers), let api,
+            let listed: [Consumer] = try? await api.list("consumers/\(api.virtualHost)")
+        else { return counted }
+        return min(counted, max(workers, listed.count { $0.queue.name == queue }))
+    }
+
+    /// The number of workers that compare their databases.
+    package static func workers(of service: String, among queues: some Sequence<String>) -> Int {
+        queues.count { $0.hasPrefix("\(service).database.worker-") }
     }
 }

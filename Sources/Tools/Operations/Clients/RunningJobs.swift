@@ -13,6 +13,8 @@ package struct RunningJobs: Sendable {
         /// The ids of the events that wait for a handler, if they were requested. A worker before 1.7.0 reports neither member.
         var prefetched: [String]?
         var isConnected: Bool?
+        /// The number of prefetched events that have a handler, and the requested subject.
+        var prefetchedJobs: Int?
         /// The age of the newest event among its jobs. A worker before 1.8.0 reports none of these three members.
         var youngestAgeMs: Int64?
         /// The jobs whose server is unavailable, and the time since a call to it failed.

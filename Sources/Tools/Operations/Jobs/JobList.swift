@@ -165,6 +165,10 @@ package struct JobList: Sendable {
         if let wait = running.waitForRoom(of: name) { notes.append("\(wait).") }
         jobs = workers.filter { $0.subject == subject }.flatMap(\.jobs).sorted { $0.id < $1.id }
         if workers.contains(where: { $0.subject != subject }) { noteNoSearch(in: name, by: "a worker") }
+        let prefetched: Int = workers.compactMap(\.prefetchedJobs).reduce(0, +)
+        if prefetched > 0 {
+            notes.append("\(name): \(counted(prefetched, "job")) prefetched, and waiting in a worker.")
+        }
         guard let consumers = service.workers else {
             lacksServer = true
             notes.append("\(name): \(counted(workers.count, "worker")) reached; the number of consumers is unknown.")

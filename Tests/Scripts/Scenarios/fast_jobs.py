@@ -1,0 +1,213 @@
+"""Short jobs are fetched in advance and share their commits, without a change to what a job can rely on."""
+
+import collections
+import contextlib
+import json
+import os
+import signal
+import sqlite3
+import subprocess
+import threading
+import time
+import unittest
+import uuid
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+
+from harness.basics import TIMEOUT, eventually
+from harness.jobs import TYPE, JobsTest
+
+
+class FastJobsTest(JobsTest):
+    """The handler runs in this process. A job with `"hold": true` lasts until `release` is set."""
+
+    def setUp(self):
+        super().setUp()
+        self.started, self.running, self.most_running = [], set(), 0
+        self.release = threading.Event()
+        self.addCleanup(self.release.set)
+        test = self
+
+        class Handler(BaseHTTPRequestHandler):
+            protocol_version = "HTTP/1.1"
+            wbufsize = -1
+
+            def do_POST(self):
+                job = json.loads(self.rfile.read(int(self.headers["Content-Length"])))["data"] | dict(self.headers)
+                test.started.append(job)
+                test.running.add(self)
+                test.most_running = max(test.most_running, len(test.running))
+                time.sleep(job.get("sleep", 0))
+                if job.get("hold"):
+                    test.release.wait(TIMEOUT)
+                test.running.remove(self)
+                body = job.get("body", "").encode()
+                self.send_response(job.get("status", 200))
+                self.send_header("Content-Length", str(len(body)))
+                self.end_headers()
+                self.wfile.write(body)
+
+            def log_message(self, *_):
+                pass
+
+        class Server(ThreadingHTTPServer):
+            def handle_error(self, *_):
+                """A killed worker resets its connections."""
+
+        server = self.enterContext(Server(("127.0.0.1", self.port), Handler))
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        self.addCleanup(server.shutdown)
+
+    def enqueue(self, jobs):
+        """Posts the jobs in their order, and returns their ids when they are queued."""
+        ids = []
+        for start in range(0, len(jobs), 1000):
+            batch = [{"type": TYPE, "key": str(uuid.uuid4()), "data": job} for job in jobs[start : start + 1000]]
+            ids += [result["event"]["id"] for result in self.system.request("POST", "/events/batch", batch).body["results"]]
+        eventually("all are queued", lambda: self.system.get(f"/events/{ids[-1]}")["state"], "published", pause=0.05)
+        return ids
+
+    def backlog(self, jobs, workers=1):
+        """Starts the workers when all jobs are queued."""
+        self.system.orderctl("scale", "invoice=0")
+        ids = self.enqueue(jobs)
+        self.system.orderctl("scale", f"invoice={workers}")
+        return ids
+
+    def service(self):
+        [service] = [each for each in self.system.report("services") if each["name"] == "invoice"]
+        return service
+
+    def called(self):
+        return [job["webhook-id"] for job in self.started]
+
+    def prefetched(self):
+        return self.system.get("/live-jobs/running?prefetched=true", "invoice")["prefetched"]
+
+    def await_held(self, count=1):
+        eventually("the slow jobs run", lambda: sum("hold" in job for job in self.started), count, pause=0.02)
+
+
+class Rules(FastJobsTest):
+    def test_one_slot_keeps_the_order_while_the_prefetch_changes(self):
+        with self.up():
+            ids = self.backlog([{}] * 300 + [{"hold": True}] + [{}] * 300 + [{"sleep": 0.7}] + [{}] * 300)
+            self.await_held()
+            eventually("jobs are prefetched", lambda: 0 < len(self.prefetched()) <= 64, timeout=10)
+            self.assertRegex(self.system.orderctl("jobs", "list", "invoice"), r"invoice: \d+ jobs prefetched")
+            self.assertEqual(self.service()["workers"], 1)
+            self.release.set()
+            self.await_receipts(len(ids))
+            self.assertEqual((self.called(), self.most_running), (ids, 1))
+            self.assertEqual(self.metric('worker_events_total(?={[^}]*"requeued")', "invoice"), 0)
+
+    def test_slow_jobs_are_not_fetched_in_advance(self):
+        with self.up(concurrency=2):
+            self.backlog([{"sleep": 0.06}] * 70 + [{"hold": True}] * 2 + [{}] * 10)
+            self.await_held(2)
+            self.assertEqual((self.prefetched(), self.service()["workers"]), ([], 1))
+            self.release.set()
+
+    def test_a_fixed_prefetch_stays_fixed(self):
+        with self.up(prefetch=5):
+            self.backlog([{}] * 200 + [{"hold": True}] + [{}] * 100)
+            self.await_held()
+            eventually("four wait", lambda: len(self.prefetched()), 4, timeout=10)
+            self.release.set()
+
+    def test_a_slow_job_strands_no_others_and_its_worker_counts_once(self):
+        with self.up(concurrency=2):
+            ids = self.backlog([{}] * 300 + [{"hold": True}] * 2 + [{}] * 40)
+            self.await_held(2)
+            eventually("jobs are prefetched", self.prefetched, timeout=10)
+            self.system.orderctl("scale", "invoice=2")
+            eventually("all others have run", lambda: self.count("event_receipts"), len(ids) - 2, timeout=20)
+            self.system.orderctl("jobs", "fail", "invoice", "--id", ids[300])
+            eventually("two workers are counted", lambda: self.service()["workers"], 2, timeout=20)
+            self.assertNotIn("not reached", self.system.orderctl("jobs", "list", "invoice"))
+            self.release.set()
+            self.await_receipts(len(ids) - 1)
+            self.assertEqual((sorted(self.called()), self.most_running <= 4), (sorted(ids), True))
+            self.assertIn(ids[300], self.dead_letters("invoice"))
+
+    def test_a_canceled_job_that_was_prefetched_makes_no_call(self):
+        with self.up():
+            ids = self.backlog([{}] * 200 + [{"hold": True}] + [{}] * 10)
+            self.await_held()
+            eventually("it is prefetched", lambda: ids[201] in self.prefetched(), timeout=10)
+            self.system.orderctl("jobs", "cancel", "invoice", "--id", ids[201], "--yes")
+            self.release.set()
+            self.await_receipts(len(ids))
+            self.assertEqual(self.called(), ids[:201] + ids[202:])
+
+    def test_a_second_delivery_makes_no_call(self):
+        with self.up(concurrency=4):
+            self.system.orderctl("scale", "invoice=0")
+            ids = self.enqueue([{}] * 100)
+            for message in self.system.take_messages("invoice"):
+                for _ in range(3):
+                    self.system.broker("POST", "exchanges/{}/amq.default/publish", message | {"routing_key": "invoice"})
+            self.system.orderctl("scale", "invoice=1")
+            eventually("all are acked", lambda: self.metric('worker_events_total(?={[^}]*"done")', "invoice"), 300)
+            self.assertEqual(sorted(self.called()), sorted(ids))
+
+    def test_a_stop_stores_the_receipts_of_all_calls(self):
+        with self.up():
+            ids = self.backlog([{"sleep": 0.002}] * 1000)
+            eventually("jobs run", lambda: len(self.started) > 100, pause=0.01)
+            self.system.orderctl("scale", "invoice=0")
+            self.assertEqual(self.count("event_receipts"), len(self.started))
+            self.system.orderctl("scale", "invoice=1")
+            self.await_receipts(len(ids))
+            self.assertEqual(sorted(self.called()), sorted(ids))
+
+    @contextlib.contextmanager
+    def no_commits(self):
+        """Reads still work."""
+        if self.system.engine == "sqlite":
+            with contextlib.closing(sqlite3.connect(self.system.directory / "invoice.db", timeout=TIMEOUT)) as database:
+                database.execute("BEGIN IMMEDIATE")
+                yield
+            return
+        command = ["psql", self.system.settings["DATABASE_URL"], "-XAtq"]
+        with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as session:
+            print("BEGIN; LOCK invoice.event_receipts IN EXCLUSIVE MODE; SELECT 1;", file=session.stdin, flush=True)
+            session.stdout.readline()
+            yield
+
+    def test_no_job_is_acked_before_its_receipt_and_a_crash_repeats_few(self):
+        with self.up(prefetch=500):
+            ids = self.backlog([{}] * 100 + [{"hold": True}] + [{}] * 300)
+            self.await_held()
+            self.await_receipts(100)
+            with self.no_commits():
+                self.release.set()
+                eventually("calls continue without receipts", lambda: len(self.started), 100 + 65, timeout=20)
+                self.assertEqual(self.metric('worker_events_total(?={[^}]*"done")', "invoice"), 100)
+                os.kill(self.worker_pid(), signal.SIGKILL)
+            self.await_receipts(len(ids))
+            repeats = collections.Counter(self.called()) - collections.Counter(ids)
+            self.assertEqual(list(repeats), ids[100:165])
+
+
+class Responses(FastJobsTest):
+    def test_an_error_with_the_status_200_fails_unless_strict_is_off(self):
+        bodies = ["<html>Fatal error</html>", '{"error": "no such invoice"}']
+        with self.up():
+            for job in [self.job(body=body) for body in bodies]:
+                eventually("it has failed", lambda job=job: self.state(job), "dead-lettered", timeout=20)
+        with self.up(strict="false"):
+            for job in [self.job(body=body) for body in bodies]:
+                eventually("it is done", lambda job=job: self.state(job), "done", timeout=20)
+            self.assertNotIn("endpoint.strict", self.log())
+        with self.up(mode="webhooks"):
+            self.assertNotIn("endpoint.strict", self.log())
+
+    def test_the_last_attempt_has_a_header(self):
+        with self.up(delays="10ms,10ms"):
+            job = self.job(status=500)
+            eventually("it has failed", lambda: self.state(job), "dead-lettered")
+            self.assertEqual([job.get("webhook-last-attempt") for job in self.started], [None, None, "true"])
+
+
+if __name__ == "__main__":
+    unittest.main()
