@@ -1,0 +1,110 @@
+"""20,000 short jobs with some slow ones, while the workers, the broker and the database are killed, and are down for a while."""
+
+import collections
+import contextlib
+import os
+import random
+import signal
+import subprocess
+import tempfile
+import time
+import unittest
+from pathlib import Path
+
+from harness.basics import ROOT, TIMEOUT, eventually, run
+from harness.fast_jobs import FastJobsTest
+from harness.nodes import Cluster
+from harness.ports import reserve
+from harness.system import PROGRAMS, System
+
+JOBS, WORKERS, CONCURRENCY = 20_000, 2, 2
+OUTAGE = 8
+
+
+class PostgreSQL:
+    """A server of its own, because the test kills it."""
+
+    def __init__(self, folder):
+        self.programs = max(Path("/usr/lib/postgresql").glob("*/bin"))
+        self.user = {"user": "postgres", "cwd": folder} if os.getuid() == 0 else {"cwd": folder}
+        self.port = reserve()
+        self.url = f"postgres://tests@127.0.0.1:{self.port}/postgres"
+        os.chmod(folder, 0o777)
+        run(self.programs / "initdb", "--username=tests", "--auth=trust", "--encoding=UTF8", "--locale=C", "data", **self.user)
+
+    def start(self):
+        command = [self.programs / "postgres", "-Ddata", f"-p{self.port}", "-h127.0.0.1", "-k", ""]
+        self.process = subprocess.Popen(command, stderr=subprocess.DEVNULL, **self.user)
+        eventually("PostgreSQL", lambda: run("psql", self.url, "-c", "SELECT 1"), ignoring=AssertionError)
+
+    def kill(self):
+        """This ends all its processes without a checkpoint, so the next start is a crash recovery."""
+        self.process.send_signal(signal.SIGQUIT)
+        self.process.wait(TIMEOUT)
+
+
+class Faults(FastJobsTest):
+    def new_system(self):
+        cluster = self.enterContext(Cluster())
+        self.node, self.database = cluster.add(1, "127.0.0.1"), None
+        if os.environ.get("TEST_POSTGRES_URL"):
+            self.database = PostgreSQL(self.enterContext(tempfile.TemporaryDirectory()))
+            self.database.start()
+            self.addCleanup(self.database.kill)
+        self.node.await_start()
+        broker = f"amqp://guest:guest@127.0.0.1:{cluster.amqp}/", f"http://127.0.0.1:{cluster.management}"
+        return System(ROOT, PROGRAMS, None, *broker, self.database and self.database.url)
+
+    def workers(self):
+        return [each["pid"] for each in self.system.state["processes"] if "invoice" in each["name"] and each.get("pid")]
+
+    def fail_workers(self, seconds):
+        """An outage freezes all of them first."""
+        victims = self.workers() if seconds else [random.choice(self.workers())]
+        for number, pause in [(signal.SIGSTOP, seconds), (signal.SIGKILL, 0)]:
+            for pid in victims:
+                with contextlib.suppress(ProcessLookupError):
+                    os.kill(pid, number)
+            time.sleep(pause)
+        return len(victims)
+
+    def fail_broker(self, seconds):
+        self.node.kill()
+        time.sleep(seconds)
+        self.node.start()
+        self.node.await_start()
+        return WORKERS
+
+    def fail_database(self, seconds):
+        if self.database:
+            self.database.kill()
+            time.sleep(seconds)
+            self.database.start()
+        else:
+            with self.no_commits():
+                time.sleep(seconds or 1)
+        return 0
+
+    def test_nothing_is_lost_and_few_jobs_are_repeated(self):
+        random.seed(int(os.environ.get("FAULT_SEED", "1")))
+        kinds = [self.fail_workers, self.fail_broker, self.fail_database]
+        faults = [(kind, seconds) for kind in kinds for seconds in [0, OUTAGE]] + [(self.fail_workers, 0)] * 4
+        random.shuffle(faults)
+        jobs = [{"sleep": 1.2 if random.random() < 0.001 else 0.002} for _ in range(JOBS)]
+        with self.up(concurrency=CONCURRENCY, delays="1s,1s,1s,1s,1s"):
+            ids = self.backlog(jobs, WORKERS)
+            interrupted = 0
+            for fault, seconds in faults:
+                target = len(self.started) + random.randrange(500, 1500)
+                eventually("jobs run", lambda target=target: len(self.started) >= target, pause=0.01, timeout=300)
+                interrupted += fault(seconds)
+            eventually("all have their receipts", lambda: self.count("event_receipts"), JOBS, timeout=300)
+            calls = collections.Counter(self.called())
+            self.assertEqual((set(calls), self.system.report("dead-letters", "list", "invoice")), (set(ids), []))
+            repeats = calls.total() - JOBS
+            print(f"{repeats} repeats after {len(faults)} faults, which have interrupted a worker {interrupted} times")
+            self.assertLessEqual(repeats, interrupted * (64 + CONCURRENCY))
+
+
+if __name__ == "__main__":
+    unittest.main()
