@@ -89,7 +89,6 @@ struct UpgradeTests {
 
     @Test(
         "Django's tasks keep their results, and the unfinished ones run",
-        .sqliteOnly,
         arguments: Release.withData(sinceFormat: 11)
     )
     func djangoTasks(release: Release) async throws {

@@ -116,7 +116,7 @@ use_release_programs() {
   export TEST_PROGRAMS=$PWD/.build/test-programs
   rm -rf "$TEST_PROGRAMS"
   cp -a "$release_programs" "$TEST_PROGRAMS"
-  ln -s "$PWD"/.build/debug/{Examples,JobWorker,Laboratory,ReadmeService???????} "$TEST_PROGRAMS"
+  ln -s "$PWD"/.build/debug/{Examples,JobWorker,Laboratory,ReadmeService} "$TEST_PROGRAMS"
 }
 
 check_release() { needs release && each no_crash_points debian_package; }
