@@ -255,13 +255,13 @@ struct PlanTests {
         let first = try plan()
         let key = try #require(first.location.key)
         let entry = "operator/admin/\(Hex.text(Digest.sha256(Array(key.utf8))))"
-        #expect(try keys([:]) == "open,\(entry)")
+        #expect(try keys([:]) == "local,\(entry)")
         #expect(try keys(["HTTP_KEYS": "open"]) == "open,\(entry)")
-        #expect(try keys([:], of: "inventory-worker-1") == "open,\(entry)")
+        #expect(try keys([:], of: "inventory-worker-1") == "local,\(entry)")
         #expect(try keys(["HTTP_KEYS": "shop/admin/12"]) == "shop/admin/12,\(entry)")
         #expect(try keys(["HTTP_KEYS": "operator/admin/12"]) == "operator/admin/12,up-\(entry)")
-        // Other machines could place orders without a key.
-        #expect(try keys(["HTTP_HOST": "0.0.0.0"]) == nil)
+        // With `local`, the order service refuses to start on this address.
+        #expect(try keys(["HTTP_HOST": "0.0.0.0"]) == "local,\(entry)")
         #expect(try keys(["HTTP_HOST": "0.0.0.0", "HTTP_KEYS": "open"]) == "open,\(entry)")
     }
 

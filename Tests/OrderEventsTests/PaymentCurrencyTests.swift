@@ -4,7 +4,7 @@ import Testing
 @Suite("The currency of a payment for an order in euros")
 struct PaymentCurrencyTests {
     @Test(
-        "its code and its symbol count, and anything else counts as 0 without being unclear",
+        "its code and its symbol count, and anything else counts as 0 and is unclear",
         arguments: [
             ("€", 500), (" eur", 500), ("$", 0), ("USD", 0), ("BTC", 0), ("USDT", 0), ("840", 0), ("Euro", 0),
         ]
@@ -16,7 +16,7 @@ struct PaymentCurrencyTests {
             var sums = PaymentEvent.Sums()
             let problem = sums.add(event, total: Money(minorUnits: 500), currency: "EUR")
             #expect((event.isRefund ? sums.refunded : sums.paid) == Int64(counted))
-            #expect(problem?.isUnclear != true)
+            #expect((problem?.isUnclear == true) == (counted == 0))
         }
     }
 }

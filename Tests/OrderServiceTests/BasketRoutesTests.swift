@@ -94,8 +94,8 @@ struct BasketRoutesTests {
     @Test("a short order applies its currency, lists what it ignores, and publishes version 1")
     func shortForm() async throws {
         let rig = try await OrderRig(currency: "GBP")
-        let response = try await rig.post(OrderRig.good.dropLast() + #","currency":"EUR","discount":1,"phone":""}"#)
-        #expect(try fields(response)["ignored"] == .array([.string("discount")]))
+        let response = try await rig.post(OrderRig.good.dropLast() + #","currency":"EUR","coupon":1,"phone":""}"#)
+        #expect(try fields(response)["ignored"] == .array([.string("coupon")]))
         _ = try await rig.post(OrderRig.good)
         let events = try await events(rig)
         #expect(events.map(\.version) == [1, 1])

@@ -81,7 +81,7 @@ struct OrderPeriodTests {
         }
     }
 
-    @Test("a misspelled parameter is an error, and any other unknown one is listed")
+    @Test("an unknown or empty parameter is an error, which names the intended one if it is misspelled")
     func unknownParameters() async throws {
         let rig = try await OrderRig()
         let mistakes = [
@@ -93,7 +93,8 @@ struct OrderPeriodTests {
             #expect(response.status == 422 && response.body.contains("did you mean \(known)?"), "\(name)")
         }
         let response = try await rig.send(.get, "/orders?_=17&page=2&page=3&limit=5&since=")
-        #expect(response.body == #"{"orders":[],"next":null,"ignored":["_","page"]}"#)
+        let fields = response["errors"]?.array?.compactMap { $0.object?["field"]?.string }
+        #expect(response.status == 422 && fields?.sorted() == ["_", "page", "since"])
         for query in ["since=2026-02-30", "until=04.05.2026", "since=2026-05-04T10:00:00"] {
             #expect(try await rig.send(.get, "/orders?\(query)").status == 422, "\(query)")
         }

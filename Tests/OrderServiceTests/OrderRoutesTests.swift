@@ -107,8 +107,8 @@ struct OrderRoutesTests {
     }
 
     @Test(
-        "empty parameters are ignored",
-        arguments: ["limit=500", "limit=1&since=", "after=&limit="]
+        "an empty after or limit is ignored",
+        arguments: ["limit=500", "limit=1&after=", "after=&limit="]
     )
     func validParameters(query: String) async throws {
         let response = try await OrderRig().send(.get, "/orders?\(query)")

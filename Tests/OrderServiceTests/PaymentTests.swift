@@ -44,14 +44,14 @@ struct PaymentTests {
     func statuses() async throws {
         let cases = [
             (49, "", "unpaid 0 0"), (0, "", "paid 0 0"), (0, "+5", "refund_due 5 0"), (0, "+5 -5", "paid 5 5"),
-            (49, "+5", "partial 5 0"), (49, #"+5 +"44.00""#, "paid 49 0"), (49, "+null", "paid 49 0"),
+            (49, "+5", "partial 5 0"), (49, #"+5 +"44.00""#, "paid 49 0"), (49, "+", "paid 49 0"),
             (49, #"+"all""#, "partial 0 0"), (49, "+48.99999999999999", "paid 49 0"), (49, "+48.99", "partial 48.99 0"),
             (49, "+-49", "partial 0 0"), (49, "+1e400", "partial 0 0"), (49, "+49 +49", "refund_due 98 0"),
-            (49, "+49 +49 -49", "paid 98 49"), (49, "+49 -9", "partial 49 9"), (49, "+49 -9 -null", "refunded 49 49"),
+            (49, "+49 +49 -49", "paid 98 49"), (49, "+49 -9", "partial 49 9"), (49, "+49 -9 -", "refunded 49 49"),
             (49, "-49 +49", "refunded 49 49"), (49, #"+49,"currency":"EUR""#, "partial 0 0"),
             (49, #"+49,"currency":"usd""#, "paid 49 0"), (49, "cancel", "unpaid 0 0"),
-            (49, #"+49,"currency":"USD\t""#, "paid 49 0"),
-            (49, "+5 cancel", "refund_due 5 0"), (49, "cancel +49 -null", "refunded 49 49"),
+            (49, #"+49,"currency":"USD\t""#, "paid 49 0"), (49, "+null", "partial 0 0"),
+            (49, "+5 cancel", "refund_due 5 0"), (49, "cancel +49 -", "refunded 49 49"),
         ]
         for (total, steps, expected) in cases {
             let id = try await place(total)
@@ -60,8 +60,9 @@ struct PaymentTests {
                     let canceled = try await rig.post("{}", path: "/orders/\(id)/cancel")
                     #expect(try await rig.send(.get, "/orders/\(id)")["payment"] == canceled["payment"])
                 } else {
+                    let data: String = step.count == 1 ? "{}" : #"{"amount":\#(step.dropFirst())}"#
                     try await post(
-                        #""subject":"\#(id)","data":{"amount":\#(step.dropFirst())}"#,
+                        #""subject":"\#(id)","data":\#(data)"#,
                         type: step.first == "+" ? "completed" : "refunded"
                     )
                 }
@@ -166,7 +167,8 @@ struct PaymentTests {
         let rig = try await OrderRig()
         #expect(try await !rig.post(OrderRig.good).body.contains("payment"))
         let page = try await rig.send(.get, "/orders?payment=paid")
-        #expect(page["ignored"] == .array([.string("payment")]) && !page.body.contains("unpaid"))
+        #expect(page.status == 422 && page.body.contains("needs payment.completed in the setting event.types"))
+        #expect(try await !rig.send(.get, "/orders").body.contains("unpaid"))
     }
 
     @Test("the refunds and the packing list are read from their indexes, without sorting")

@@ -136,8 +136,8 @@ struct FulfillmentTests {
     }
 
     @Test(
-        "a partial payment is shipped only by default",
-        arguments: [[:], ["payment.require": "full"], ["shipping.manual": "true"]]
+        "a partial payment is shipped only with payment.require any",
+        arguments: [[:], ["payment.require": "any"], ["payment.require": "any", "shipping.manual": "true"]]
     )
     func partial(settings: [String: String]) async throws {
         let (shop, paid, unpaid) = (Shop(), Order.example(), Order.example())
@@ -146,7 +146,7 @@ struct FulfillmentTests {
             for order in [paid, unpaid] { try await worker.deliver(Order.Created(order)) }
             try await worker.deliver(Paid(subject: paid.id))
             try await worker.advance(by: .seconds(1_800))
-            #expect(shop[paid.id].status == (settings.isEmpty ? "shipped" : "reserved"))
+            #expect(shop[paid.id].status == (settings == ["payment.require": "any"] ? "shipped" : "reserved"))
             #expect(shop[unpaid.id].status == "canceled")
         }
     }
@@ -154,6 +154,7 @@ struct FulfillmentTests {
     @Test("a booking waits while the carrier fails, and repeats its idempotency key")
     func carrierOutage() async throws {
         let (shop, order) = (Shop(), Order.example())
+        shop.change(order.id) { $0.isPaid = true }
         shop.carrierStatus.withLock { $0 = .serviceUnavailable }
         shop.carrierReply.withLock { $0 = "Back soon" }
         try await shop.run { worker throws in
@@ -183,6 +184,7 @@ struct FulfillmentTests {
     )
     func carrierReply(reply: String, shipment: String) async throws {
         let (shop, order) = (Shop(), Order.example())
+        shop.change(order.id) { $0.isPaid = true }
         shop.carrierReply.withLock { $0 = reply }
         try await shop.run { worker throws in
             try await worker.deliver(Paid(subject: order.id))
@@ -195,14 +197,16 @@ struct FulfillmentTests {
 
     @Test("a payment for an order that data.retention has deleted is a dead letter")
     func expiredOrder() async throws {
-        let (worker, old) = (try await TestWorker(FulfillmentWorker.program), UUIDv7(at: .now + .seconds(-86_400)))
+        let worker = try await TestWorker(FulfillmentWorker.program, settings: ["shipping.manual": "false"])
+        let old = UUIDv7(at: .now + .seconds(-86_400))
         try await worker.database.write { try RetentionHorizon.advance(.data, past: ["\(old)"], in: $0) }
         #expect(try await worker.deliver(Paid(subject: "\(old)")) == EventReceipts.expired)
     }
 
     @Test("a payment without an order's id is a dead letter")
     func withoutOrder() async throws {
-        let result = try await TestWorker(FulfillmentWorker.program).deliver(Paid(subject: "WEB-1"))
+        let worker = try await TestWorker(FulfillmentWorker.program, settings: ["shipping.manual": "false"])
+        let result = try await worker.deliver(Paid(subject: "WEB-1"))
         #expect(result == .deadLetter("the subject of the payment is not the id of an order"))
     }
 

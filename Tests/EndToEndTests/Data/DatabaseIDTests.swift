@@ -112,15 +112,15 @@ struct DatabaseIDTests {
         }
     }
 
-    @Test("for other services, doctor prints the paths that differ", .sqliteOnly)
+    @Test("for a service without the id, doctor prints the paths that differ", .sqliteOnly)
     func doctor() async throws {
         try await Terminals.run { shop in
             try await shop.startReady("order-service")
-            for folder in ["", "other"] { try await shop.startReady("notification-worker", in: folder) }
+            for folder in ["", "other"] { try await shop.startReady("JobWorker", in: folder) }
             try await eventually("doctor names both files") {
                 let output = try await shop.orderctl("doctor").output
                 return [".run", "other/.run"]
-                    .allSatisfy { output.contains(shop.directory.text(of: "\($0)/notification.db")) }
+                    .allSatisfy { output.contains(shop.directory.text(of: "\($0)/jobs.db")) }
             }
         }
     }

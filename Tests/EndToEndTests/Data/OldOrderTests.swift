@@ -46,7 +46,7 @@ struct OldOrderTests {
                 let notification = try await system.startReady("notification-worker")
                 let settings = [
                     "ORDER_SERVICE_URL": address, "CARRIER_URL": "http://127.0.0.1:\(carrier.port)/api",
-                    "RETRY_DELAYS": "10m",
+                    "RETRY_DELAYS": "10m", "PAYMENT_REQUIRE": "any",
                 ]
                 try await system.startReady("fulfillment-worker", settings)
                 let orders = [old, try await system.order("8")]

@@ -48,7 +48,7 @@ struct SharedFileTests {
         try await Terminals.run { shop in
             try await shop.startReady("order-service")
             let webhooks = try await shop.startReady("webhooks-worker", Self.webhooks)
-            try await shop.startReady("fulfillment-worker", Self.shared)
+            try await shop.startReady("fulfillment-worker", Self.shared.merging(["SHIPPING_MANUAL": "false"]) { $1 })
             try await shop.waitForStatistics()
             #expect(try await !shop.orderctl("doctor").output.contains("shop.db"))
 

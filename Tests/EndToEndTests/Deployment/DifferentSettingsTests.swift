@@ -42,10 +42,13 @@ struct DifferentSettingsTests {
             #expect(refused.count("NOTIFICATION_SMS_TRANSPORT=log") == 1)
             for settings in [
                 Self.webhook.merging(["NOTIFICATION_TRANSPORT": "webhook"]) { $1 }, ["NOTIFICATION_TRANSPORT": "log"],
-                ["ORDER_EVENTS_DEBIAN": "1"], ["ORDER_EVENTS_CONTAINER": "1"], ["DATABASE_URL": "sqlite:other.db"],
+                ["ORDER_EVENTS_DEBIAN": "1"], ["ORDER_EVENTS_CONTAINER": "1"],
             ] {
                 try await shop.startReady("notification-worker", settings).stop()
             }
+            let other = try await shop.start("notification-worker", ["DATABASE_URL": "sqlite:other.db"])
+            _ = try await other.line(containing: "Not consuming", "another database")
+            await other.stop()
             first.process.send(SIGSTOP)
             try await shop.startReady("notification-worker")
         }

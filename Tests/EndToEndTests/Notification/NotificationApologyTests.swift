@@ -33,7 +33,7 @@ struct NotificationApologyTests {
                     subjects.insert(parsed.headers["Subject"] ?? "")
                     #expect(parsed.parts.count == 2)
                 }
-                // In the shipped customer directory, the language of customer 1002 is German.
+                // In the sample customer directory, the language of customer 1002 is German.
                 #expect(subjects == ["Bestellbestätigung", "Ihre Bestellung kann nicht ausgeführt werden"])
             }
         }

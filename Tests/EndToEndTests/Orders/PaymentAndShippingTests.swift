@@ -16,7 +16,7 @@ struct PaymentAndShippingTests {
             let basket = #"{"customer_id":"K","items":[{"sku":"2","quantity":1,"price":5}]}"#
             var ids: [String] = []
             for _ in 1...3 { ids.append(try await system.place(basket).accepted()) }
-            let data = #"{"metadata":{"payer":"Mira"}}"#
+            let data = #"{"amount":5,"metadata":{"payer":"Mira"}}"#
             for key in ["a", "a", "b"] {
                 let run = try await system.orderctl(
                     "events",
@@ -113,7 +113,7 @@ struct PaymentAndShippingTests {
         }
     }
 
-    @Test("a payment in an unknown currency counts as 0, and is not a dead letter")
+    @Test("a payment in an unknown currency counts as 0, and is a dead letter")
     func unknownCurrency() async throws {
         try await Terminals.run { shop in
             try await shop.startReady("order-service", Self.types)
@@ -126,7 +126,7 @@ struct PaymentAndShippingTests {
             #expect(try await shop.number("SELECT paid_minor AS x FROM orders", of: "order-service") == 100)
             for program in ["inventory", "analytics", "notification"] { try await shop.startReady("\(program)-worker") }
             try await shop.waitUntilIdle(["order-service"])
-            #expect(try await shop.messages(in: "order-service.dead") == 0)
+            #expect(try await shop.messages(in: "order-service.dead") == 3)
         }
     }
 
@@ -172,7 +172,8 @@ struct PaymentAndShippingTests {
 
     private func startFulfillment(calling address: String, in shop: Terminals) async throws {
         try await shop.startReady("inventory-worker")
-        try await shop.startReady("fulfillment-worker", ["ORDER_SERVICE_URL": address, "PAYMENT_DEADLINE": "1s"])
+        let settings = ["ORDER_SERVICE_URL": address, "PAYMENT_DEADLINE": "1s", "SHIPPING_MANUAL": "false"]
+        try await shop.startReady("fulfillment-worker", settings)
     }
 
     private func pay(_ order: String, _ data: String, in shop: Terminals) async throws {

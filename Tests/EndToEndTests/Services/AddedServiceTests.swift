@@ -30,7 +30,10 @@ struct AddedServiceTests {
         var shipped: String
     }
 
-    private static let environment = ["EVENT_TYPES": "payment.completed,order.reserved", "PAYMENT_GRACE": "1s"]
+    private static let environment = [
+        "EVENT_TYPES": "payment.completed,order.reserved", "PAYMENT_GRACE": "1s", "SHIPPING_MANUAL": "false",
+        "PAYMENT_REQUIRE": "any",
+    ]
 
     @Test("the audit finds a lost payment, and a restore sends it and the timers, but no older orders")
     func auditAndRestore() async throws {
@@ -60,6 +63,8 @@ struct AddedServiceTests {
             try await succeed(system.orderctl("backup", backup.text))
             (found, settings) = (orders, try system.host.environment)
             settings["PAYMENT_GRACE"] = "1s"
+            settings["SHIPPING_MANUAL"] = "false"
+            settings["PAYMENT_REQUIRE"] = "any"
             settings["DATABASE_URL"] = system.databaseURL
         }
         let orders = try #require(found)

@@ -8,7 +8,7 @@ import Testing
 @Suite("Workers that need more from orderctl up", .serialized, .broker)
 struct FurtherWorkersTests {
     private static let environment = [
-        "HTTP_PORT": "0", "DASHBOARD_PORT": "0",
+        "HTTP_PORT": "0", "DASHBOARD_PORT": "0", "SHIPPING_MANUAL": "false",
         "HTTP_KEYS": APIKeys.entry(name: "shop", scopes: "admin", key: "secret-of-the-shop"),
     ]
 

@@ -157,11 +157,12 @@ struct DoctorTests {
 
     @Test("it names consumers of other programs, and workers that use different databases")
     func consumers() async throws {
-        #expect(try await orderctl("topology", "apply", "analytics").exit == .code(0))
+        #expect(try await orderctl("topology", "apply", "jobs").exit == .code(0))
         let directory = try TemporaryDirectory()
+        // Unlike the shipped workers, this one also consumes if its database differs.
         func worker(_ database: String) async throws -> ProgramUnderTest {
             try await ProgramUnderTest.start(
-                "analytics-worker",
+                "JobWorker",
                 environment: [
                     "RABBITMQ_URL": try TestBroker.current().url,
                     "DATABASE_URL": "sqlite:\(directory.text(of: database))",
@@ -169,7 +170,7 @@ struct DoctorTests {
             )
         }
         func consumerProblems() async throws -> [Finding] {
-            try await problems(of: "analytics").filter { $0.check == "queue analytics" }
+            try await problems(of: "jobs").filter { $0.check == "queue jobs" }
         }
         let workers = [try await worker("a.db"), try await worker("a.db")]
         for worker in workers { _ = try await worker.line(containing: "Broker connection established") }
@@ -180,7 +181,7 @@ struct DoctorTests {
         settings.clientProperties = ["product": "Billing"]
         let consumer = Consumer(
             settings: settings,
-            queue: "analytics",
+            queue: "jobs",
             prefetch: 1,
             topology: Topology(),
             logger: Logger(label: "billing")

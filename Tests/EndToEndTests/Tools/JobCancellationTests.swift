@@ -227,8 +227,8 @@ struct JobCancellationTests {
     @Test("a webhook is not sent, and a payment deadline does not cancel its order")
     func shippedWorkers() async throws {
         try await PythonServer.runEndpoint { endpoint in
-            try await OrderSystem.run(["--workers", "fulfillment=1"], environment: endpoint.endpointSettings) {
-                system in
+            let settings = endpoint.endpointSettings.merging(["SHIPPING_MANUAL": "false"]) { $1 }
+            try await OrderSystem.run(["--workers", "fulfillment=1"], environment: settings) { system in
                 try await system.scale("webhooks=0")
                 let order = try await system.order()
                 try await system.prints("fulfillment.deadline", "jobs", "list", "fulfillment", "--state", "scheduled")

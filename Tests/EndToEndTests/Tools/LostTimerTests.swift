@@ -10,8 +10,8 @@ struct LostTimerTests {
     @Test("doctor names no running, dead or waiting timer, and its command sends none of them")
     func lost() async throws {
         try await PythonServer.runEndpoint { endpoint in
-            // webhooks-worker posts timers of any type except webhooks.timer, and its endpoint shows each call.
-            let settings = endpoint.endpointSettings.merging(["ENDPOINT_TIMEOUT": "60s"]) { $1 }
+            // With `all`, webhooks-worker posts timers of any type except webhooks.timer; its endpoint shows each call.
+            let settings = endpoint.endpointSettings.merging(["ENDPOINT_TIMEOUT": "60s", "ENDPOINT_EVENTS": "all"]) { $1 }
             try await OrderSystem.run(environment: settings) { system in
                 func doctor() async throws -> String { try await system.orderctl("doctor").output }
                 // Until then, doctor reports no timer at all.

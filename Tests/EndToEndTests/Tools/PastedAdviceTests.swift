@@ -58,7 +58,8 @@ struct PastedAdviceTests {
     func systemd() async throws {
         try await Terminals.run { shop in
             let orders = try await shop.startReady("order-service")
-            try await shop.start("fulfillment-worker", ["ORDER_SERVICE_URL": orders.address()])
+            let settings = ["ORDER_SERVICE_URL": try await orders.address(), "SHIPPING_MANUAL": "false"]
+            try await shop.start("fulfillment-worker", settings)
             let frozen = try await shop.startReady("inventory-worker")
             frozen.process.send(SIGSTOP)
             let text = try await shop.orderctl("doctor", settings: Self.package).output

@@ -96,11 +96,12 @@ struct ReplayMissingTests {
         }
     }
 
-    @Test("a replay to fulfillment says that its orders get no deadline")
+    @Test("a replay of missing orders to fulfillment gives each open one its deadline")
     func fulfillment() async throws {
         try await Terminals.run { shop in
             let orders = try await shop.startReady("order-service", ["EVENT_TYPES": "order.reserved,payment.completed"])
-            try await lose(1, at: "fulfillment", ["ORDER_SERVICE_URL": orders.address()], in: shop)
+            let settings = ["ORDER_SERVICE_URL": try await orders.address(), "SHIPPING_MANUAL": "false"]
+            try await lose(1, at: "fulfillment", settings, in: shop)
             try await shop.startReady("inventory-worker")
             let canceled = try await shop.order("8")
             try await shop.paste("orderctl cancel \(canceled)")
@@ -108,10 +109,10 @@ struct ReplayMissingTests {
                 try await shop.count("orders WHERE status = 'reserved'", of: "order-service") == 2
             }
             let replay = try await shop.paste("orderctl events replay --to fulfillment --missing").output
-            let command = try #require(replay.firstMatch(of: /no payment deadline.*run: (.*)/)).1
-            let list = try await shop.paste(String(command) + " --json").output
-            for id in try await shop.rows("SELECT id AS x FROM orders", of: "order-service") {
-                #expect(list.contains(id) == (id != canceled))
+            #expect(!replay.contains("deadline"), "\(replay)")
+            let open = try await shop.rows("SELECT id AS x FROM orders WHERE id <> '\(canceled)'", of: "order-service")
+            try await eventually("the open orders have a deadline") {
+                try await shop.rows("SELECT key AS x FROM event_timers", of: "fulfillment").sorted() == open.sorted()
             }
         }
     }

@@ -10,13 +10,13 @@ struct StockImportTests {
         try await Terminals.run { shop in
             for program in ["order-service", "inventory-worker"] { try await shop.startReady(program) }
             let first = try await shop.paste(
-                #"printf 'sku,name,stockOnHand\nA,,7\n1,,8\n' >a.csv; orderctl stock --import a.csv"#
+                #"printf 'sku,name,stockOnHand\nA,,7\n1,,8\n' >a.csv; orderctl stock --import a.csv --on-hand"#
             )
             #expect(first.error == "Warning: New products without a name have their SKU as their name: A")
             #expect(try await shop.stock(of: "A") == 7)
-            for (column, flag, count) in [("stock", "--on-hand", 3), ("On hand", "", 4)] {
+            for (column, count) in [("stock", 3), ("On hand", 4)] {
                 try await shop.paste(
-                    #"printf 'sku,stockOnHand,\#(column)\nA,9,\#(count)\n' >a.csv; orderctl stock --import a.csv \#(flag)"#
+                    #"printf 'sku,stockOnHand,\#(column)\nA,9,\#(count)\n' >a.csv; orderctl stock --import a.csv --on-hand"#
                 )
                 #expect(try await shop.stock(of: "A") == count)
             }

@@ -37,8 +37,8 @@ class Bodies(JobsTest):
     def warnings(self):
         return [line for line in (self.system.directory / "up.log").read_text().splitlines() if ".strict" in line]
 
-    def test_strict(self):
-        with self.handler("gunicorn"), self.up(delays="100ms", strict="true"):
+    def test_default(self):
+        with self.handler("gunicorn"), self.up(delays="100ms"):
             self.check_common_rows()
             for name in ["cancelTimers", "data"]:
                 self.check(self.job(body={name: ["7"], "cancel_timers": [7]}), DEAD, 1, f"{name} is unknown")
@@ -50,19 +50,18 @@ class Bodies(JobsTest):
                 self.check(self.job(**plan), DEAD, 2, error)
             self.assertEqual((self.count("event_timers"), self.warnings()), (1, []))
 
-    def test_default(self):
-        with self.handler("gunicorn"), self.up():
+    def test_not_strict(self):
+        with self.handler("gunicorn"), self.up(strict="false"):
             self.check_common_rows()
             self.check(self.job(body={"data": 1, "cancel_timers": [7]}))
-            self.assertEqual(self.warnings(), [])
+            self.check(self.job(text="{", size=2 << 20, headers=HTML))
             others = [plan for plan, _ in OTHER_BODIES]
-            for plan in [{"body": {"setTimers": []}}, {"body": INVALID, "headers": HTML}, *others] * 2:
+            for plan in [{"body": {"setTimers": []}}, {"body": INVALID, "headers": HTML}, *others]:
                 self.check(self.job(**plan))
-            self.assertEqual((self.count("event_timers"), len(self.warnings())), (0, 3))
-            self.assertNotRegex(str(self.warnings()), "setTimers|Fatal|No mail")
+            self.assertEqual((self.count("event_timers"), self.warnings()), (0, []))
 
     def test_without_errors_nothing_is_quoted(self):
-        with self.handler("gunicorn"), self.up(strict="true", errors="false"):
+        with self.handler("gunicorn"), self.up(errors="false"):
             for plan in [{"text": "Lovelace", "headers": HTML}, {"body": {"Lovelace": 1}}]:
                 self.check(self.job(**plan), DEAD)
             errors = [letter["error"] for letter in self.system.report("dead-letters", "list", "invoice")]

@@ -22,7 +22,7 @@ class Responses(JobsTest):
         cases = [
             ({"status": 202, "text": ""}, "done", 1),
             ({"body": {"detail": "Sent to ann@example.com"}, "size": 1 << 20}, "done", 1, "Sent to …"),
-            ({"text": "{", "size": 2 << 20, "headers": {"Content-Type": "text/html"}}, "done", 1),
+            ({"text": "{", "size": 2 << 20, "headers": {"Content-Type": "text/html"}}, dead, 1, "1 MiB"),
             ({"status": 422, "body": {"detail": "no tax code"}}, dead, 1, "422: no tax code"),
             *(({"status": status}, dead, 2, f"returned {status}") for status in [307, 400, 429, 500, 503]),
             ({"sleep": 4}, dead, 2, "endpoint.timeout"),
@@ -269,7 +269,7 @@ class Settings(JobsTest):
     def test_a_timer_is_not_sent_as_a_webhook(self):
         with self.handler("uvicorn"), self.up():
             self.check(self.job(body={"timers": [{"key": "a", "after": "1d"}]}))
-            self.configure(mode=None, events=None)
+            self.configure(mode=None, events="all")
             self.system.orderctl("restart", "invoice")
             timer = self.system.value("invoice", "SELECT id FROM event_timers")
             self.system.orderctl("jobs", "run", "invoice", "--id", timer)

@@ -62,7 +62,7 @@ class Tools(ShopTest):
 class WorkInProgress(ShopTest):
     @classmethod
     def setUpClass(cls):
-        cls.start("--workers", "fulfillment=1")
+        cls.start("--workers", "fulfillment=1", SHIPPING_MANUAL="false")
 
     def page(self, path=""):
         return http("GET", self.system.state["dashboard"].replace("/?", f"/{path}?")).body

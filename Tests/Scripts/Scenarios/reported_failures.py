@@ -3,7 +3,6 @@
 import json
 import os
 import signal
-import subprocess
 import unittest
 import urllib.parse
 import urllib.request
@@ -68,25 +67,14 @@ class Commands(JobsTest):
             self.assertIn("webhooks-worker.yml is not read: its name must end in .yaml", ending)
             self.assertNotIn("webhooks-worker are not read", ending)
 
-    def test_submit_says_that_it_has_dropped_the_zeros_of_a_sku(self):
+    def test_submit_refuses_to_drop_the_zeros_of_a_sku(self):
         submit = ["submit", "--user=1", "--quantity=2", "--price=1.50"]
         with self.up():
-            self.start_standard_workers()
-            for sku in ["1234", "01234"]:
-                self.system.orderctl("stock", sku, "--set=10", "--name=Lamp")
             self.assertEqual(self.command(*submit, "--product=1").stderr, "")
-            self.assertNotIn("means the SKU", self.command(*submit, "--product=01234", "--email=none").stderr)
-            result = self.command(*submit, "--product=01234", "--email=o'hara@example.com")
-            self.assertEqual(result.returncode, 0)
-            self.assertIn("01234 means the SKU 1234", result.stderr)
-            environment = {"UP_DIRECTORY": self.system.directory, "PATH": f"{self.system.programs}:/bin"}
-            advice = ["sh", "-c", result.stderr.splitlines()[-1]]
-            subprocess.run(advice, env=environment, timeout=TIMEOUT, check=True, capture_output=True)
-            for sku in ["1234", "01234"]:
-                eventually(f"the stock of {sku}", lambda sku=sku: self.system.report("stock", sku)[0]["stock"], 8)
-            again = self.command(*submit, "--product=01234", "--email=o'hara@example.com").stderr.splitlines()[-1]
-            subprocess.run(["sh", "-c", again], env=environment, timeout=TIMEOUT, check=True, capture_output=True)
-            self.assertEqual(len(self.system.report("orders", "--email=o'hara@example.com")), 4)
+            result = self.command(*submit, "--product=01234")
+            self.assertEqual(result.returncode, 64)
+            self.assertRegex(result.stderr, 'For the product 1234, .* --file with a basket: .*"sku": "01234"')
+            self.assertEqual(len(self.system.report("orders")), 1)
 
 
 class Dashboard(JobsTest):

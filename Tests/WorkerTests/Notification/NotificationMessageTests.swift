@@ -192,10 +192,16 @@ struct CustomerDirectoryTests {
         #expect(customers.warnings.count == 1 && customers.warnings[0].contains("line 2: \(name) is not a valid"))
     }
 
+    @Test("a row without an id is skipped with a warning")
+    func guest() throws {
+        let warnings = try directory(",A,,,email,en").warnings
+        #expect(warnings.count == 1 && warnings[0].contains("has no id"))
+    }
+
     @Test(
         "an invalid line is reported with its number and the rule, without personal data",
         arguments: [
-            (",A,,,email,en", "user_id must be"), ("0,A,,,email,en", "user_id must be"),
+            ("0,A,,,email,en", "user_id must be"),
             ("1,A,,,email", "must have 6 fields, has 5"), ("1,\"A\u{1B}B\",,,email,en", "name must be one line"),
             ("1,A,private@x@y,,email,en", "email must be"), ("1,A,\"a@b, c@d\",,email,en", "email must be"),
             ("1,A,,private,sms,en", "phone must be"), ("1,A,,,fax,en", "channel must be email or sms"),
