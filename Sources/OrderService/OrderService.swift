@@ -124,6 +124,7 @@ enum OrderService {
                 database: database,
                 outbox: outbox,
                 outboxLimit: settings.outboxLimit,
+                types: settings.eventTypes,
                 journeys: journeys,
                 metrics: context.metrics,
                 logger: logger

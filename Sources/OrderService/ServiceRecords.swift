@@ -10,8 +10,7 @@ enum ServiceRecords {
         sql: "CREATE TABLE services (name TEXT PRIMARY KEY, record TEXT, at_ms BIGINT NOT NULL) WITHOUT ROWID"
     )
 
-    /// For this long, `doctor` can still report the events of a removed type.
-    private static let memoryTime: Duration = .seconds(86_400)
+    /// Removed types have no time limit, because their delayed events can be due years later.
     private static let maxTypes: Int = 2_000
 
     /// Keeps the newest announcement, with the types of the earlier ones. Call it under the exclusive lock.
@@ -29,7 +28,7 @@ enum ServiceRecords {
         let newest = max(time, storedTime ?? time)
         var types: [String: Timestamp] = (stored?.announcedTypes ?? [:]).mapValues { min($0, newest) }
         for type in announcement.awaited where announcement.isJobsMode { types[type] = max(time, types[type] ?? time) }
-        let kept = types.filter { newest <= $0.value + memoryTime }.sorted { $0.value > $1.value }.prefix(maxTypes)
+        let kept = types.sorted { $0.value > $1.value }.prefix(maxTypes)
         record.announcedTypes = Dictionary(uniqueKeysWithValues: kept.map { ($0.key, $0.value) })
         record.announcedAt = newest
         var writer = JSONWriter()

@@ -49,6 +49,21 @@ struct AnnouncedTypeTests {
         #expect(try await [post("b"), post("b", key: "first"), post("a")] == [422, 201, 201])
     }
 
+    @Test("delayed events are sent while their type is accepted, unless its only service has removed it")
+    func sendable() async throws {
+        let types = EventTypes(["listed", "listed.removed", "listed.shared"])
+        func sendable() async throws -> Set<String> {
+            try await rig.database.read { types.sendable(try ServiceRecords.current(in: $0)) }
+        }
+        try await announce(["kept", "removed", "shared", "listed.removed", "listed.shared"], at: -200_000)
+        try await announce(["shared"], at: 0, as: "other")
+        try await announce(["listed.shared"], at: 0, as: "swift", isJobsMode: false)
+        try await announce(["kept"], at: -199_940)
+        #expect(try await sendable().isSuperset(of: ["removed", "listed.removed"]))
+        try await announce(["kept"], at: 0)
+        #expect(try await sendable() == ["kept", "shared", "listed", "listed.shared"])
+    }
+
     @Test("a retired service has no types, also if an earlier announcement arrives")
     func retired() async throws {
         try await announce(["a"], at: 0)

@@ -80,6 +80,7 @@ struct DelayedEventTests {
             database: rig.database,
             outbox: rig.outbox,
             outboxLimit: 20,
+            types: EventTypes(types),
             journeys: rig.journeys,
             metrics: PrometheusRegistry(),
             logger: OrderRig.quiet

@@ -4,7 +4,8 @@ import OrderEvents
 import ServiceKit
 import ServiceLifecycle
 
-/// Moves the delayed events that are due to the log and the outbox. Every instance runs one.
+/// Moves the delayed events that are due to the log and the outbox. Every instance runs one. An event whose type has
+/// been removed is held until the type is back.
 ///
 /// It writes under the exclusive lock, as a cancellation and an erasure do, so each event is moved once or not at all.
 struct DelayedEventRelay: Service {
@@ -17,6 +18,7 @@ struct DelayedEventRelay: Service {
     let database: Database
     let outbox: Outbox
     let outboxLimit: Int
+    let types: EventTypes
     let journeys: JourneyStore
     let metrics: PrometheusRegistry
     let logger: Logger
@@ -76,9 +78,12 @@ struct DelayedEventRelay: Service {
     /// One batch, oldest first.
     private func dueEvents() async throws -> [(id: String, time: Timestamp)] {
         try await database.read(timeout: .seconds(5)) { tx in
+            let select: SQLStatement = "SELECT id, due_ms FROM event_timers WHERE due_ms <= \(Timestamp.now)"
+            // Usually nothing is due, and the records are not needed.
+            guard try tx.queryOne(sql: "\(sql: select) LIMIT 1") != nil else { return [] }
+            let sendable = Array(types.sendable(try ServiceRecords.current(in: tx)))
             let due: [(id: String, time: Timestamp)] = try tx.query(
-                sql:
-                    "SELECT id, due_ms FROM event_timers WHERE due_ms <= \(Timestamp.now) ORDER BY due_ms LIMIT \(Self.batchSize)",
+                sql: "\(sql: select) AND type \(in: sendable) ORDER BY due_ms LIMIT \(Self.batchSize)",
                 as: (String, Timestamp).self
             )
             return Array(due.prefix(try Self.countThatFits(due.map(\.id), in: tx)))

@@ -27,11 +27,16 @@ struct DelayedEventRoutes: Sendable {
     private func run(_ context: ServiceRequestContext) async throws -> Response {
         let entry = try await log.postedEvent((try? context.pathParameter("id")) ?? "", types)
         guard !entry.isLogged else { return Response(status: .noContent) }
-        let isCanceled: Bool = try await log.database.write(timeout: Self.timeout) { tx in
-            try DelayedEvents.makeDue(entry.event.id, in: tx)
-            return try DelayedEvents.find(entry.event.id, in: tx)?.state == .canceled
+        let event: StoredEvent = entry.event
+        let refusal: String? = try await log.database.write(timeout: Self.timeout) { tx in
+            guard try DelayedEvents.find(event.id, in: tx)?.state != .canceled else { return "The event was canceled." }
+            guard types.sendable(try ServiceRecords.current(in: tx)).contains(event.type) else {
+                return "The event is held, because its type \(event.type) was removed. Put the type back first."
+            }
+            try DelayedEvents.makeDue(event.id, in: tx)
+            return nil
         }
-        guard !isCanceled else { throw HTTPProblem(.conflict, "The event was canceled.") }
+        if let refusal { throw HTTPProblem(.conflict, refusal) }
         return Response(status: .noContent)
     }
 
@@ -39,6 +44,7 @@ struct DelayedEventRoutes: Sendable {
         var query = QueryReader(request)
         let limit = query.integer("limit", in: 1...100_001, default: 50)
         let service = query.text("service")
+        let isHeld: Bool? = query.value("held", "must be true or false") { Bool($0) }
         let filters: [SQLStatement?] = [
             query.text("id").map { "id = LOWER(\($0))" }, query.text("type").map { "type = \($0)" },
             query.text("subject").map { "subject = \(StoredEvent.normalized(subject: $0))" },
@@ -49,7 +55,12 @@ struct DelayedEventRoutes: Sendable {
             guard try DelayedEvents.isPermitted(in: tx) else { return ([], [:]) }
             let records = try ServiceRecords.current(in: tx)
             guard let ofService = Self.condition(for: service, records) else { return ([], [:]) }
-            let conditions: SQLStatement = (filters.compactMap(\.self) + [ofService]).joined(separator: " AND ")
+            let ofState: SQLStatement? = isHeld.map { isHeld in
+                let isSendable: SQLStatement = "type \(in: Array(types.sendable(records)))"
+                return isHeld ? "NOT (\(sql: isSendable))" : isSendable
+            }
+            let conditions: SQLStatement = (filters + [ofService, ofState]).compactMap(\.self)
+                .joined(separator: " AND ")
             let select: SQLStatement = """
                 SELECT id, type, subject, due_ms FROM event_timers WHERE due_ms IS NOT NULL AND \(sql: conditions)
                 ORDER BY due_ms LIMIT \(limit)

@@ -41,6 +41,18 @@ struct EventTypes: Sendable {
             .filter { !Self.isTimerType($0, in: records) }
     }
 
+    /// The types whose delayed events are sent when they are due. The others are held, because no service would run them.
+    ///
+    /// A type that was removed from its HTTP service is also held if it is listed, because `orderctl up` lists the types
+    /// that the workers had at its start.
+    func sendable(_ records: [String: ServiceRecord]) -> Set<String> {
+        let removed: [String] = records.values.flatMap { record in
+            record.announcedTypes.keys.filter { !record.handles($0) }
+        }
+        let handled: Set<String> = Self.announcedTypes(in: records).union(records.values.flatMap(\.types))
+        return accepted(records).subtracting(Set(removed).subtracting(handled))
+    }
+
     /// Why clients cannot post a type; nil if they can.
     func refusal(of type: String, _ records: [String: ServiceRecord]) -> String? {
         if Self.isTimerType(type, in: records) { return "is reserved for the timers of a service" }

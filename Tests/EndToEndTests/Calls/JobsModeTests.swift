@@ -19,7 +19,7 @@ struct JobsModeTests {
     @Test("prefetched jobs survive kills and a drain, and can be canceled")
     func prefetch() async throws { try await run("Prefetch") }
 
-    @Test("a deploy that adds or removes a type makes no dead letter")
+    @Test("a deploy that adds or removes a type loses no job")
     func deploys() async throws {
         try await Scenario.run("unhandled_jobs", "Deploys", python: Scenario.pythonWithPackages)
     }

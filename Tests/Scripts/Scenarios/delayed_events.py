@@ -86,7 +86,7 @@ class Delays(JobsTest):
             self.system.orderctl(*cancel)
             self.assertEqual(self.scheduled(), [])
             self.assertIn("canceled already", self.command(*cancel).stderr)
-            self.assertIn("was canceled", self.system.orderctl(*publish))
+            self.assertIn("was canceled", self.command(*publish).stderr)
 
     def test_a_restore_brings_back_waiting_events_without_erased_data_and_sends_the_missed_ones(self):
         with self.handler("uvicorn"):

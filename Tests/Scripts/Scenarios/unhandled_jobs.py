@@ -38,7 +38,7 @@ class Unhandled(JobsTest):
             self.system.broker("POST", "exchanges/{}/amq.default/publish", message | {"routing_key": "invoice"})
             self.job()
             self.system.orderctl("scale", "invoice=1")
-            self.await_errors(3)
+            self.await_errors(4)
             eventually("the state", lambda: self.state(replayed), DEAD)
 
     def test_a_dead_letter_of_the_broker_does_not_return_to_a_service_that_ignores_its_type(self):
@@ -120,13 +120,16 @@ class Unhandled(JobsTest):
             self.assertEqual(finding["state"], "ok")
             self.assertIn("Everything is working", self.dashboard())
 
-    def test_the_jobs_of_a_renamed_type_can_be_run_after_it_is_back(self):
+    def test_jobs_that_are_accepted_long_after_the_removal_can_be_run_after_the_type_is_back(self):
+        """`orderctl up` has listed the type, so it stays accepted."""
         with self.handler("uvicorn"), self.up():
             self.start_standard_workers()
             self.check(done := self.job())
             self.remove_type()
-            queued = self.job()
+            self.age_announcements()
+            self.system.execute("invoice", "DELETE FROM job_types; DELETE FROM service_leases;")
             self.system.orderctl("scale", "invoice=1")
+            late = self.job()
             [finding] = eventually("a warning", lambda: self.findings("event.types"), timeout=30)
             self.assertEqual(finding["state"], "warning")
             self.assertIn("may not have run", finding["detail"])
@@ -135,10 +138,10 @@ class Unhandled(JobsTest):
             self.configure()
             self.system.orderctl("restart", "invoice")
             replay = finding["remedy"].partition("#")[0].split()[1:]
-            self.assertEqual((replay[-1], self.calls(id=queued)), ("--dry-run", []))
+            self.assertEqual((replay[-1], self.calls(id=late)), ("--dry-run", []))
             self.assertIn("2 events", self.system.orderctl(*replay))
             self.system.orderctl(*replay[:-1])
-            self.check(queued)
+            self.check(late)
             self.check(done)
 
     def test_a_waiting_replay_delays_only_those_of_its_service(self):
@@ -195,7 +198,8 @@ class Deploys(JobsTest):
                         self.check(job)
                     self.configure(events="invoice.requested", **settings)
                     self.system.orderctl("restart", "invoice")
-                    self.system.orderctl("jobs", "cancel", "invoice", "--id", voided[-1], codes=(0, 1))
+                    canceled = voided[-1]
+                    self.system.orderctl("jobs", "cancel", "invoice", "--id", canceled, codes=(0, 1))
                     self.system.execute("invoice", "ALTER TABLE service_leases RENAME TO unreadable;")
                     count = len(voided)
                     eventually("further events arrive", lambda: len(voided) > count + 30)
@@ -214,7 +218,10 @@ class Deploys(JobsTest):
                 return service["waiting"] + service["retrying"]
 
             eventually("the queues are empty", waiting, 0)
-            self.assertEqual(self.dead_letters("invoice"), "[]")
+            dead = {letter["id"] for letter in self.system.report("dead-letters", "list", "invoice", "--limit", "9999")}
+            ran = {call["id"] for call in self.calls()}
+            self.assertTrue(dead and dead.isdisjoint(kept) and dead.isdisjoint(ran))
+            self.assertLessEqual(set(voided[added:]) - ran - dead, {canceled})
 
 
 if __name__ == "__main__":

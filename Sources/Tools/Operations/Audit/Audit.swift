@@ -50,7 +50,7 @@ package struct Audit {
         )
         for service in services { scope.handledTypes[service] = try await HandledTypes.read(of: service, client) }
         try await scope.period.update(client, services)
-        let lastEvent: String? = try await compareEvents(sums)
+        let lastEvent: String? = try await compareEvents(sums, deadJobs: await deadJobs(known))
         try await dropDeleted()
         for service in services {
             let receipts = unmatched.suspects.count { $0.service == service }
@@ -110,8 +110,17 @@ package struct Audit {
         return "\(KnownServices.unreachable(service)), or, if it is no longer used, delete its queues: \(retire)"
     }
 
+    /// The ids of the dead letters of each HTTP service. They are reported even if their type has been removed.
+    private func deadJobs(_ known: KnownServices) async -> [String: Set<String>] {
+        var ids: [String: Set<String>] = [:]
+        for service in scope.services where known.records[service]?.isJobsMode == true {
+            ids[service] = (try? await scope.queues(of: service)).map { Set($0.dead.keys) }
+        }
+        return ids
+    }
+
     /// Returns the id of the last event.
-    private mutating func compareEvents(_ sums: AuditSums) async throws -> String? {
+    private mutating func compareEvents(_ sums: AuditSums, deadJobs: [String: Set<String>]) async throws -> String? {
         // Newer orders are still being processed.
         let query = EventQuery(since: scope.since?.text, until: scope.period.end.text)
         let start: String? = scope.period.firstID
@@ -130,7 +139,8 @@ package struct Audit {
                         let isBetweenEvents = previous != start && event.id < scope.period.endID
                         unmatched.add(before, of: service, isBetweenEvents: isBetweenEvents, scope)
                     }
-                    guard scope.handledTypes[service]?.start(of: event.type) != nil else { continue }
+                    let isHandled: Bool = scope.handledTypes[service]?.start(of: event.type) != nil
+                    guard isHandled || deadJobs[service]?.contains(event.id) == true else { continue }
                     if state == nil, service == StandardService.analytics.name, event.type == Order.Rejected.eventType,
                         let since = sums.rejectionsSince, event.time < since
                     {

@@ -35,16 +35,20 @@ extension ServiceClient {
     /// The delayed events, sorted by due time.
     ///
     /// - Parameter service: The order service stands for the events that no service handles.
+    /// - Parameter isHeld: Whether the order service holds the event, because its type was removed.
     func delayedEvents(
         of service: String?,
         id: String? = nil,
         type: String? = nil,
         subject: String? = nil,
+        isHeld: Bool? = nil,
         limit: Int
     ) async throws(CommandError) -> [DelayedEvent] {
         struct List: Decodable { let events: [DelayedEvent] }
-        let query: String = [("service", service), ("id", id), ("type", type), ("subject", subject)]
-            .compactMap { name, value in value.map { "&\(name)=\($0.percentEncoded)" } }.joined()
+        let filters: [(String, String?)] = [
+            ("service", service), ("id", id), ("type", type), ("subject", subject), ("held", isHeld?.description),
+        ]
+        let query: String = filters.compactMap { name, value in value.map { "&\(name)=\($0.percentEncoded)" } }.joined()
         let response = try await send("GET", "/delayed-events?limit=\(limit)\(query)", timeout: .seconds(5))
         // An order service before 1.11.0 has none.
         guard response.status != 404 else { return [] }

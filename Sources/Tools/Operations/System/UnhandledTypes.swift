@@ -7,6 +7,8 @@ import ServiceKit
 /// A type can also be listed only to keep its events. So a posted type gets a warning only if there is a sign of a mistake.
 package struct UnhandledTypes: Sendable {
     private static let period: Duration = .seconds(86_400)
+    /// For this long after its removal from an HTTP service, the jobs of a type become dead letters, which another check reports.
+    private static let gracePeriod: Duration = .seconds(600)
 
     private let client: ServiceClient
     private let timeout: Duration
@@ -19,19 +21,28 @@ package struct UnhandledTypes: Sendable {
 
     /// Finds nothing if a fact is unknown. Other checks report what cannot be read.
     package func findings(_ known: KnownServices) async -> [Finding] {
+        let held = try? await client.delayedEvents(of: nil, isHeld: true, limit: 100)
+        let heldTypes = Set((held ?? []).map(\.type))
+        return await heldTypes.sorted().map(Self.warning(aboutHeld:)) + findings(known, besides: heldTypes)
+    }
+
+    private func findings(_ known: KnownServices, besides heldTypes: Set<String>) async -> [Finding] {
         guard known.warning == nil,
             let listed = try? await client.eventTypes(of: OrderEvents.orderService, timeout: timeout).listed
         else { return [] }
         let usedByOrderService: [String] = PaymentEvent.types + [Order.Reserved.eventType]
         var handled = Set(usedByOrderService + known.records.values.flatMap(\.types))
         var posted: [String] = []
-        // An HTTP service's type is still accepted for some minutes after it was removed.
-        for type in Set(listed + known.records.values.flatMap(\.announcedTypes.keys)).sorted()
+        // The order service also accepts a removed type for as long as the announcements of its service do not arrive.
+        let recent: [String] = known.records.values.flatMap(\.announcedTypes.keys)
+            .filter { Self.removal(of: $0, known) != nil }
+        for type in Set(listed + recent).sorted()
         where !handled.contains(type) && !handled.contains(EventEnvelope.anyType) {
-            if await wasPosted(type) { posted.append(type) }
+            let start: Timestamp = Self.removal(of: type, known)?.endOfGrace ?? .now + (.zero - Self.period)
+            if await wasPosted(type, since: start) { posted.append(type) }
         }
         let waiting = try? await client.delayedEvents(of: OrderEvents.orderService, limit: 100)
-        let delayed = Set((waiting ?? []).map(\.type))
+        let delayed = Set((waiting ?? []).map(\.type)).subtracting(heldTypes)
         guard !posted.isEmpty || !delayed.isEmpty, await hasRecordOfEachSubscriber(known) else { return [] }
         handled.formUnion(await typesOfRunningWorkers(known))
         guard !handled.contains(EventEnvelope.anyType) else { return [] }
@@ -41,14 +52,11 @@ package struct UnhandledTypes: Sendable {
 
     private static func finding(aboutPosted type: String, handled: Set<String>, _ known: KnownServices) -> Finding {
         let fact = "no service handles \(type), which was posted in the last day"
-        let announcements: [String: Timestamp] = known.records.compactMapValues { $0.announcedTypes[type] }
-        if let (service, time) = announcements.max(by: { $0.value < $1.value }), .now < time + period {
-            // Jobs that were queued when the type was removed are older than the last announcement.
-            let start: Timestamp = time + (.zero - period)
+        if let (service, start) = removal(of: type, known) {
             return .warning(
                 "event.types",
-                "\(fact). It was removed from \(service), so jobs of this type may not have run. "
-                    + "If all its jobs had run, ignore this warning, which ends after a day",
+                "\(fact). It was removed from \(service), but was still accepted ten minutes later, so those jobs may not "
+                    + "have run. If event.types lists it only to keep its events, ignore this warning, which ends after a day",
                 "orderctl events replay --to \(service.shellQuoted) --type \(type.shellQuoted) --since \(start.text) "
                     + "--dry-run  # copy this now, and run it after the type is back in endpoint.events; without --dry-run, "
                     + "it runs those jobs"
@@ -65,6 +73,24 @@ package struct UnhandledTypes: Sendable {
         )
     }
 
+    /// Nil unless an HTTP service has had the type in the last day.
+    private static func removal(of type: String, _ known: KnownServices) -> (service: String, endOfGrace: Timestamp)? {
+        let announcements: [String: Timestamp] = known.records.compactMapValues { $0.announcedTypes[type] }
+        guard let (service, time) = announcements.max(by: { $0.value < $1.value }), .now < time + period else {
+            return nil
+        }
+        return (service, time + gracePeriod)
+    }
+
+    private static func warning(aboutHeld type: String) -> Finding {
+        .warning(
+            "delayed events",
+            "\(type) was removed, so the order service holds its delayed events, even if they are due. Put the type back "
+                + "into endpoint.events of its HTTP service, or into event.types for another service, or cancel them",
+            "orderctl jobs list --state scheduled"
+        )
+    }
+
     private static func warning(aboutDelayed type: String) -> Finding {
         .warning(
             "delayed events",
@@ -74,8 +100,7 @@ package struct UnhandledTypes: Sendable {
         )
     }
 
-    private func wasPosted(_ type: String) async -> Bool {
-        let start: Timestamp = .now + (.zero - Self.period)
+    private func wasPosted(_ type: String, since start: Timestamp) async -> Bool {
         let events = try? await client.firstEvents(ofType: type, since: start, timeout: timeout)
         return events?.contains { $0.source == OrderEvents.source } == true
     }

@@ -45,12 +45,15 @@ struct EventsPublishCommand: AsyncParsableCommand {
             after: after,
             key: key
         )
-        let text: String =
-            switch (event["state"]?.string, event["time"]?.string) {
-            case ("scheduled", let due?): "Event \(id) is stored. It is due at \(due)."
-            case ("canceled", _): "Event \(id) with this key was canceled, so it is not published. Use another --key."
-            default: "Event \(id) is stored."
-            }
-        Console.line(location.json ? LogText.escapedJSON(json) : text)
+        let state: String? = event["state"]?.string
+        if location.json { Console.line(LogText.escapedJSON(json)) }
+        guard state != "canceled" else {
+            throw CommandError.negativeResult(
+                "Event \(id) with this key was canceled, so it is not published. Use another --key."
+            )
+        }
+        guard !location.json else { return }
+        let due: String? = state == "scheduled" ? event["time"]?.string : nil
+        Console.line("Event \(id) is stored." + (due.map { " It is due at \($0)." } ?? ""))
     }
 }

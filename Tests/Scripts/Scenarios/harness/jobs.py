@@ -26,6 +26,11 @@ def seconds(text):
     return datetime.datetime.fromisoformat(text).timestamp()
 
 
+def from_now(seconds):
+    time = datetime.datetime.now(datetime.UTC) + datetime.timedelta(seconds=seconds)
+    return time.isoformat(timespec="milliseconds").replace("+00:00", "Z")
+
+
 class JobsTest(ShopTest):
     """Each test has a system of its own."""
 
@@ -102,6 +107,15 @@ class JobsTest(ShopTest):
 
     def scheduled(self, *arguments):
         return self.system.report("jobs", "list", "--state", "scheduled", *arguments)
+
+    def age_announcements(self):
+        """For the order service, the last worker has then stopped an hour ago."""
+        where = "WHERE name = 'invoice'"
+        record = json.loads(self.system.value("order-service", f"SELECT record FROM services {where}"))
+        record["announced_at"] = from_now(-3600)
+        record["announced_types"] = dict.fromkeys(record["announced_types"], record["announced_at"])
+        update = f"UPDATE services SET record = '{json.dumps(record)}', at_ms = at_ms - 3600000 {where};"
+        self.system.execute("order-service", update)
 
     def await_clean_audit(self):
         eventually("the audit", lambda: "CLEAN" in self.system.orderctl("audit"), ignoring=AssertionError)
