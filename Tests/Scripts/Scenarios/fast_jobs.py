@@ -94,7 +94,8 @@ class Rules(FastJobsTest):
                 os.kill(self.worker_pid(), signal.SIGKILL)
             self.await_receipts(len(ids))
             repeats = collections.Counter(self.called()) - collections.Counter(ids)
-            self.assertEqual(list(repeats), ids[100:165])
+            # PostgreSQL can still complete the commit that was waiting for the lock.
+            self.assertEqual(set(repeats) - set(ids[100:165]), set())
 
 
 class Responses(FastJobsTest):
