@@ -852,11 +852,6 @@ paths:
                   items: { type: string }
                   maxItems: 100
                   description: Orders and mentions from the search.
-                keep_jobs:
-                  type: array
-                  items: { type: string }
-                  maxItems: 100
-                  description: The search finds these jobs again until they are among the subjects of a later request.
                 keep:
                   enum: [key, email]
                   description: >-
@@ -887,6 +882,44 @@ paths:
                     description: Like retrying, for retries that were due over 15 s ago. They are queued, or their result was lost.
                     type: array
                     items: { type: object }
+        '400': { $ref: '#/components/responses/Problem' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Problem' }
+        '408': { $ref: '#/components/responses/Problem' }
+        '413': { $ref: '#/components/responses/Problem' }
+        '415': { $ref: '#/components/responses/Problem' }
+        '422': { $ref: '#/components/responses/Invalid' }
+        '429': { $ref: '#/components/responses/TryLater' }
+        '503': { $ref: '#/components/responses/TryLater' }
+  /erasures/pending:
+    post:
+      operationId: updatePendingReceipts
+      security: [{ key: [] }]
+      summary: Changes and lists the erased events whose results may still be in the receipts of a service.
+      description: A step of `orderctl erase`.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [service]
+              properties:
+                service: { type: string, maxLength: 255 }
+                add: { type: array, items: { type: string }, maxItems: 1000, description: Event ids. }
+                remove: { type: array, items: { type: string }, maxItems: 1000, description: Event ids. }
+                after: { type: [string, 'null'], maxLength: 255, description: The last id of the previous response. }
+      responses:
+        '200':
+          description: The changes are on disk.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [events]
+                properties:
+                  events: { type: array, items: { type: string }, maxItems: 1000, description: The next ids. }
         '400': { $ref: '#/components/responses/Problem' }
         '401': { $ref: '#/components/responses/Unauthorized' }
         '403': { $ref: '#/components/responses/Problem' }

@@ -11,6 +11,7 @@ struct ErasureRoutes: Sendable {
     func add(to router: Router<ServiceRequestContext>) {
         router.post("/erasures/search") { request, _ in try await request.withJSONBody { try await search($0) } }
         router.post("/erasures") { request, _ in try await request.withJSONBody { try await erase($0) } }
+        PendingReceiptsRoute(database: database).add(to: router)
         PurgeRoute(database) { _ in try await replaceStatistics() }.add(to: router)
     }
 
@@ -38,7 +39,6 @@ struct ErasureRoutes: Sendable {
     private func erase(_ body: [UInt8]) async throws -> Response {
         var reader = try FieldReader(requestBody: body)
         let subjects = reader.identifiers("subjects", limit: 100)
-        let keptJobs = reader.identifiers("keep_jobs", limit: 100)
         let kept: Erasure.Kept? = reader.value("keep", "must be key or email") {
             $0.string.flatMap { Erasure.Kept(rawValue: $0) }
         }
@@ -53,11 +53,6 @@ struct ErasureRoutes: Sendable {
                 return (count, jobs)
             }
             (events, retrying) = (events + count, retrying + jobs)
-        }
-        if !keptJobs.isEmpty {
-            try await database.write(timeout: Self.timeout) { tx in
-                for job in keptJobs { try PendingJob.add(job, of: erasure, in: tx) }
-            }
         }
         return Response.json { json in
             json.member("events", events)

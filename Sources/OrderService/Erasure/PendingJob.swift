@@ -1,7 +1,7 @@
 import OrderEvents
 import ServiceKit
 
-/// Links a person to a job whose data is erased, but whose message or receipt may still have it.
+/// Links a person to a job whose data is erased, but whose message still has it and can cause further results.
 ///
 /// It is a row of `pending_erasures` with the id `job <digest> <event id>`. The digest is that of the customer id or the
 /// address, so the row has no personal data, and it matches no search of an earlier release.

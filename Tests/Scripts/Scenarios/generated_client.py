@@ -140,6 +140,8 @@ def use_administration(order: str) -> None:
     assert call("erase_personal_data", body=erasure).events > 0
     erased = call("show_order", order)
     assert (erased.erased, erased.tax_included) == (True, True), erased
+    pending = models.UpdatePendingReceiptsBody(service="reviews", add=["a", "b", "c"], remove=["c"], after="a")
+    assert call("update_pending_receipts", body=pending).events == ["b"]
     assert call("purge", body=models.PurgeBody()).complete
     assert call("show_retention").to_dict() == {}
     for probe in ["live", "ready", "accepting"]:

@@ -1,5 +1,6 @@
 """What is kept with an order, what `erase` reaches, and what `restore` reports before it deletes anything."""
 
+import hashlib
 import json
 import os
 import unittest
@@ -35,6 +36,13 @@ class Data(JobsTest):
     def erase(self, *arguments):
         """Repeats the command while events are in queues."""
         return eventually("the erasure", lambda: self.system.orderctl("erase", *arguments), ignoring=AssertionError)
+
+    def erase_until_nothing_is_pending(self, address):
+        def pending():
+            self.erase("--email", address)
+            return self.system.number("order-service", "SELECT COUNT(*) FROM pending_erasures")
+
+        eventually("a run finds the queues empty", pending, 0)
 
     def test_the_tracking_number_outlives_its_event_until_it_is_erased(self):
         with self.handler("uvicorn"), self.up():
@@ -108,8 +116,33 @@ class Data(JobsTest):
             self.erase("--email", "ann@example.com")
             self.assertEqual(receipts(), ["Sent to Bob Stone", "To [erased], joann@example.com"] + ["[erased]"] * 3)
             self.assertNotIn("Ann Byron", self.system.dump("order-service") + self.system.dump("invoice"))
-            self.assertEqual(self.system.number("order-service", "SELECT COUNT(*) FROM pending_erasures"), 0)
+            self.erase_until_nothing_is_pending("ann@example.com")
             self.await_clean_audit()
+
+    def test_a_later_run_reaches_the_receipts_that_erase_has_missed(self):
+        def details():
+            return [each["detail"] for each in self.system.get("/receipts", "loyalty")["receipts"]]
+
+        def erase(address):
+            self.erase("--email", address)
+            hashed = hashlib.sha256(address.encode()).hexdigest()
+            self.assertNotRegex(self.system.dump("order-service"), f"{address}|{hashed}")
+
+        with self.up("--workers", "loyalty=1", events="invoice.requested"):
+            self.start_standard_workers()
+            self.reserved(customer_id="K-1", email="eve@example.com")
+            self.reserved(customer_id="K-2", email="bob@example.com")
+            eventually("the receipts", lambda: len(details()), 2)
+            self.system.orderctl("scale", "loyalty=0")
+            self.reserved(customer_id="K-1", email="eve@example.com")
+
+            # One event has a receipt, and the other one is still queued.
+            erase("eve@example.com")
+            self.system.orderctl("scale", "loyalty=1")
+            eventually("the third receipt", lambda: len(details()), 3, ignoring=OSError)
+            erase("eve@example.com")
+            self.assertEqual(sorted(each == "[erased]" for each in details()), [False, True, True])
+            self.erase_until_nothing_is_pending("eve@example.com")
 
     def test_restore_counts_all_that_is_newer_than_the_backup(self):
         backup = self.folder / "backup"

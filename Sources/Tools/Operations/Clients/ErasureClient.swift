@@ -92,13 +92,26 @@ struct ErasureClient {
         return try ServiceClient.decode(Changes.self, response, to: "/erasures", from: OrderEvents.orderService)
     }
 
-    /// Links erased jobs to the person, so that the next search finds them again.
-    func keep(jobs: [String], of erasure: Erasure) async throws {
-        for batch in jobs.batches(of: 100) {
-            let body = request(erasure) { $0.member("keep_jobs", list(batch)) }
-            let response = try await client.post(body, "/erasures", timeout: Self.timeout)
-            guard response.status == 200 else { throw ServiceClient.error(response, from: OrderEvents.orderService) }
+    /// Changes the ids of the erased events whose results may still be in the receipts of a service.
+    ///
+    /// - Parameters:
+    ///   - added: At most 1,000 ids, like `removed`.
+    /// - Returns: The next 1,000 ids after `last`.
+    @discardableResult
+    func pendingReceipts(
+        of service: String,
+        adding added: [String] = [],
+        removing removed: [String] = [],
+        after last: String? = nil
+    ) async throws -> [String] {
+        struct Reply: Decodable { var events: [String] }
+        let body = JSONWriter.object {
+            $0.member("service", service)
+            $0.member("add", list(added))
+            $0.member("remove", list(removed))
+            $0.member("after", last)
         }
+        return try await post(Reply.self, body, "/erasures/pending", to: OrderEvents.orderService)?.events ?? []
     }
 
     /// An order service before 1.6.0 accepts only one address per request.

@@ -74,6 +74,7 @@ package struct SystemEraser {
         guard !report.dryRun else { return report }
         // Before the workers, because it finds further jobs.
         await attempt("The results of jobs", keeping: .email) { try await $0.eraseJobResults(withAddressesIn: found) }
+        try await recordReceipts(of: found, in: services + known.retired.sorted(), known)
         for service in services where StandardService(rawValue: service) == nil {
             let record: ServiceRecord? = known.records[service]
             let needsEmail = record?.hasErasure != false || !Erasure.servicesWithImpersonalResults.contains(service)
@@ -93,10 +94,6 @@ package struct SystemEraser {
                 to: mentions + eraser.failedJobs + found.orders,
                 keeping: eraser.kept
             )
-            // The next run needs these ids for the receipts that this run may have missed.
-            if !eraser.report.failures.isEmpty {
-                try await eraser.erasures.keep(jobs: eraser.jobs.sorted(), of: eraser.erasure)
-            }
             try await eraser.purge(OrderEvents.orderService, customerIDs: [])
         }
         reportRetries()
@@ -281,11 +278,40 @@ package struct SystemEraser {
         }
     }
 
+    /// Stores the ids of the person's events for each service, because no later search can find them. They stay until a
+    /// run has erased their results.
+    private func recordReceipts(
+        of found: ErasureClient.Found,
+        in services: [String],
+        _ known: KnownServices
+    ) async throws {
+        let batches = jobs.union(found.orderEvents ?? []).sorted().batches(of: 1_000)
+        for service in services where !Erasure.servicesWithImpersonalResults.contains(service) {
+            // A service without a record has no receipts, but its first worker may still handle the queued events.
+            let mayHaveReceipts: Bool = known.records[service] != nil || known.retired.contains(service)
+            if !mayHaveReceipts, await WaitingEvents(client: client).hasEmptyQueues(service) { continue }
+            for batch in batches { try await erasures.pendingReceipts(of: service, adding: batch) }
+        }
+    }
+
+    /// Includes the events of earlier erasures that have not reached this service.
     private mutating func eraseReceipts(_ found: ErasureClient.Found, in service: String) async throws {
         guard !Erasure.servicesWithImpersonalResults.contains(service) else { return }
-        let events = jobs.union(found.orderEvents ?? []).sorted()
-        guard try await !erasures.eraseReceipts(of: events, emails: addresses(in: found), in: service) else { return }
-        report.notReached.append("The results in the receipts of \(service), which is an older version.")
+        // An event that is still queued gets its receipt later, so the next run needs its id again.
+        let isFinal: Bool = await WaitingEvents(client: client).hasEmptyQueues(service)
+        var events = try await erasures.pendingReceipts(of: service)
+        var emails = addresses(in: found)
+        repeat {
+            guard try await erasures.eraseReceipts(of: events, emails: emails, in: service) else {
+                return report.notReached.append("The results in the receipts of \(service), which is an older version.")
+            }
+            emails = []
+            events = try await erasures.pendingReceipts(
+                of: service,
+                removing: isFinal ? events : [],
+                after: events.last
+            )
+        } while !events.isEmpty
     }
 
     private mutating func purgeWorkers(of services: [String], _ known: KnownServices, customerIDs: [String]) async {

@@ -40,7 +40,8 @@ def state(system, event):
 
 
 def assert_stored(system, retrying, queued):
-    assert system.value("order-service", "SELECT order_id FROM pending_erasures").endswith(f" {retrying}")
+    link = system.value("order-service", "SELECT order_id FROM pending_erasures WHERE order_id LIKE 'job %'")
+    assert link.endswith(f" {retrying}")
     for event in [retrying, queued]:
         detail = system.value("webhooks", f"SELECT detail FROM event_receipts WHERE event_id = '{event}'")
         assert_kept("Canceled by an operator", detail)
