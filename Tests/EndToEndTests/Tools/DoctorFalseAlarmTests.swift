@@ -73,7 +73,7 @@ struct DoctorFalseAlarmTests {
             try await shop.waitUntilIdle(["order-service"], ignoring: ["notification"])
             try await shop.waitForStatistics()
             let findings = try DoctorFinding.aboutEvents(in: await shop.orderctl("doctor", "--json"))
-            #expect(findings.first?.detail.hasPrefix("inventory: 10000 events are missing") == true, "\(findings)")
+            #expect(findings.first?.detail.hasPrefix("inventory: at least 10000 events") == true, "\(findings)")
 
             try await whileLocked(shop) {
                 try await expectNotChecked("inventory, because another client is using its dead letters", shop)
