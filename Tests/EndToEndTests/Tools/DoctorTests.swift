@@ -157,12 +157,11 @@ struct DoctorTests {
 
     @Test("it names consumers of other programs, and workers that use different databases")
     func consumers() async throws {
-        #expect(try await orderctl("topology", "apply", "jobs").exit == .code(0))
+        #expect(try await orderctl("topology", "apply", "analytics").exit == .code(0))
         let directory = try TemporaryDirectory()
-        // Unlike the shipped workers, this one also consumes if its database differs.
         func worker(_ database: String) async throws -> ProgramUnderTest {
             try await ProgramUnderTest.start(
-                "JobWorker",
+                "analytics-worker",
                 environment: [
                     "RABBITMQ_URL": try TestBroker.current().url,
                     "DATABASE_URL": "sqlite:\(directory.text(of: database))",
@@ -170,7 +169,7 @@ struct DoctorTests {
             )
         }
         func consumerProblems() async throws -> [Finding] {
-            try await problems(of: "jobs").filter { $0.check == "queue jobs" }
+            try await problems(of: "analytics").filter { $0.check == "queue analytics" }
         }
         let workers = [try await worker("a.db"), try await worker("a.db")]
         for worker in workers { _ = try await worker.line(containing: "Broker connection established") }
@@ -181,7 +180,7 @@ struct DoctorTests {
         settings.clientProperties = ["product": "Billing"]
         let consumer = Consumer(
             settings: settings,
-            queue: "jobs",
+            queue: "analytics",
             prefetch: 1,
             topology: Topology(),
             logger: Logger(label: "billing")
@@ -197,6 +196,8 @@ struct DoctorTests {
             consumer.stop()
             try await group.waitForAll()
         }
+        // Without this exchange, a worker cannot compare its database with that of the others, and consumes.
+        try await TestBroker.current().host.manage("DELETE", "exchanges/{vhost}/analytics.database")
         let other = try await worker("b.db")
         var details: [String] = []
         try await eventually("workers with different databases are named, not \(details)") {

@@ -11,7 +11,9 @@ struct LostTimerTests {
     func lost() async throws {
         try await PythonServer.runEndpoint { endpoint in
             // With `all`, webhooks-worker posts timers of any type except webhooks.timer; its endpoint shows each call.
-            let settings = endpoint.endpointSettings.merging(["ENDPOINT_TIMEOUT": "60s", "ENDPOINT_EVENTS": "all"]) { $1 }
+            let settings = endpoint.endpointSettings.merging(["ENDPOINT_TIMEOUT": "60s", "ENDPOINT_EVENTS": "all"]) {
+                $1
+            }
             try await OrderSystem.run(environment: settings) { system in
                 func doctor() async throws -> String { try await system.orderctl("doctor").output }
                 // Until then, doctor reports no timer at all.
