@@ -118,7 +118,7 @@ struct DatabaseIDTests {
             try await shop.startReady("order-service")
             for folder in ["", "other"] { try await shop.startReady("JobWorker", in: folder) }
             try await eventually("doctor names both files") {
-                let output = try await shop.orderctl("doctor", "jobs").output
+                let output = try await shop.orderctl("doctor").output
                 return [".run", "other/.run"]
                     .allSatisfy { output.contains(shop.directory.text(of: "\($0)/jobs.db")) }
             }

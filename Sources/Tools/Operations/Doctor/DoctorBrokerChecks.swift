@@ -186,7 +186,7 @@ struct BrokerChecks {
                 )
             }
         let workers = Dictionary(
-            grouping: consumers.filter { $0.product == BrokerSettings.product && $0.databaseID != nil },
+            grouping: facts.consumers.filter { $0.product == BrokerSettings.product && $0.databaseID != nil },
             by: \.queue
         )
         let mismatchedWorkers = workers.sorted { $0.key < $1.key }.map(\.value)
