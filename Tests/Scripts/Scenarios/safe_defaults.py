@@ -10,7 +10,6 @@ import uuid
 from pathlib import Path
 
 from aiosmtpd.controller import Controller
-
 from harness.basics import TIMEOUT, eventually, http, process
 from harness.jobs import SECRET
 from harness.ports import reserve
@@ -143,7 +142,7 @@ class ByHand(ShopTest):
 
 
 class Mailbox(list):
-    async def handle_DATA(self, _server, _session, envelope):  # noqa: N802
+    async def handle_DATA(self, _server, _session, envelope):
         self.extend(envelope.rcpt_tos)
         return "250 OK"
 
