@@ -77,9 +77,9 @@ public final class Consumer: Service {
 
     /// Changes the number of unsettled deliveries that the broker may send, for the current connection.
     ///
-    /// - Parameter limits: From 1 to 2,000. Each change pauses the deliveries briefly, and a wider range needs fewer changes.
-    package func setPrefetch(_ limits: ClosedRange<Int>) {
-        _ = connection.commands.offer(.channel(.setPrefetch(limits)), isUrgent: true)
+    /// - Parameter prefetch: From the initial value to 2,000. Each change pauses the deliveries until the earlier ones are settled.
+    package func setPrefetch(_ prefetch: Int) {
+        _ = connection.commands.offer(.channel(.setPrefetch(prefetch)), isUrgent: true)
     }
 
     /// Whether the queue is empty and has another consumer; false if that is unknown. Only cancellation limits the wait.

@@ -8,7 +8,7 @@ struct ConsumerChannel: BrokerChannel {
     enum Command: Sendable {
         case settle(DeliveryTag, Settlement)
         case cancel
-        case setPrefetch(ClosedRange<Int>)
+        case setPrefetch(Int)
         case findWaitingConsumer(Promise<Bool>)
     }
 
@@ -120,10 +120,10 @@ struct ConsumerChannel: BrokerChannel {
             isCancelled = true
             mustSendCancel = isOpen
             if !isOpen { configuration.buffer.finish() }
-        case .setPrefetch(let limits):
+        case .setPrefetch(let prefetch):
             guard isOpen else { return }
-            subscription.request(limits)
-            configuration.statistics.prefetch.store(limits.upperBound, ordering: .relaxed)
+            subscription.request(prefetch: prefetch)
+            configuration.statistics.prefetch.store(prefetch, ordering: .relaxed)
         case .findWaitingConsumer(let reply):
             if isOpen, search == nil { search = (reply, false) } else { reply.fulfill(false) }
         }

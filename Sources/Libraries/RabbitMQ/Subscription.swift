@@ -3,8 +3,11 @@
 ///
 ///     active ▶ quiet ▶ canceling ▶ canceled ▶ settingPrefetch ▶ subscribing ▶ active
 ///
-/// The broker counts the prefetch per subscription, so the deliveries that are left from earlier ones are subtracted. If they
-/// fill the prefetch, the channel stays `canceled`. The queue still counts it as a consumer for as long as it has such deliveries.
+/// The broker counts the prefetch per subscription. So the channel stays `canceled` until it has fewer deliveries than its first
+/// prefetch, and subtracts those. The queue still counts it as a consumer for as long as it has such deliveries.
+///
+/// A subscription never gets less than the first prefetch, even though the channel then holds more for a moment. Otherwise, it
+/// would have to be replaced whenever an earlier delivery ends, and its own deliveries would become the earlier ones.
 struct Subscription {
     private enum Step: Equatable {
         case active
@@ -21,9 +24,10 @@ struct Subscription {
 
     private let queue: String
     private let firstTag: String
+    private let firstPrefetch: Int
     private var step: Step = .active
-    /// The number of unsettled deliveries to permit, including those of earlier subscriptions.
-    private(set) var limits: ClosedRange<Int>
+    /// The requested prefetch, until it is sent.
+    private var wanted: Int?
     /// That of the current subscription, or of the last one.
     private(set) var prefetch: Int
     private var generation: Int = 0
@@ -33,7 +37,7 @@ struct Subscription {
     init(queue: String, tag: String, prefetch: Int) {
         self.queue = queue
         firstTag = tag
-        limits = prefetch...prefetch
+        firstPrefetch = prefetch
         self.prefetch = prefetch
     }
 
@@ -45,7 +49,7 @@ struct Subscription {
     /// Set while acks must be held back.
     var quietUntil: Deadline? { if case .quiet(let end) = step { end } else { nil } }
 
-    mutating func request(_ limits: ClosedRange<Int>) { self.limits = limits }
+    mutating func request(prefetch: Int) { wanted = prefetch }
 
     /// The number of consumers that the queue counts for this channel; nil while that is changing.
     func consumerCount(_ unsettled: UnsettledDeliveries) -> Int? {
@@ -54,20 +58,19 @@ struct Subscription {
         return zip(starts, ends).count { unsettled.count(in: $0..<$1) > 0 } + (step == .active ? 1 : 0)
     }
 
-    /// The next method that brings the prefetch within the limits, if one is due.
+    /// The next method that changes the prefetch, if one is due.
     mutating func next(_ unsettled: UnsettledDeliveries, at now: Deadline) -> OutboundMethod? {
         switch step {
         case .active:
             if starts.count > 1, unsettled.count(in: starts[0]..<starts[1]) == 0 { starts.removeFirst() }
-            let earlier: Int = starts.count > 1 ? unsettled.count(in: 0..<starts[starts.count - 1]) : 0
-            if !limits.contains(earlier + prefetch) { step = .quiet(until: now.advanced(by: Self.quietTime)) }
+            if wanted != nil { step = .quiet(until: now.advanced(by: Self.quietTime)) }
             return nil
         case .quiet(let end) where end.isPast(at: now):
             step = .canceling
             return .basicCancel(consumerTag: tag)
-        case .canceled where unsettled.inProgress < limits.upperBound:
+        case .canceled where unsettled.inProgress < firstPrefetch:
             step = .settingPrefetch
-            prefetch = limits.upperBound - unsettled.inProgress
+            prefetch = max(firstPrefetch, (wanted.take() ?? 0) - unsettled.inProgress)
             return .basicQos(prefetch: UInt16(prefetch))
         case .subscribing:
             step = .active

@@ -50,16 +50,12 @@ final class AdaptivePrefetch: Sendable {
         // Each change pauses the deliveries, so a small one is not worth it.
         let extra: Int = wanted - concurrency
         let currentExtra: Int = consumer.prefetch - concurrency
-        if extra > currentExtra * 2 || extra * 2 < currentExtra { set(wanted) }
+        if extra > currentExtra * 2 || extra * 2 < currentExtra { consumer.setPrefetch(wanted) }
     }
 
     private func prefetch(forJobsOf duration: Duration) -> Int {
         let jobsPerSlot = Int(Self.work / max(duration, .microseconds(1)))
         return concurrency + min(concurrency * max(0, jobsPerSlot - 1), HTTPJobs.maxExtraJobs)
-    }
-
-    private func set(_ prefetch: Int) {
-        consumer.setPrefetch(max(concurrency, prefetch * 3 / 4)...prefetch)
     }
 
     /// Runs until it is canceled.
@@ -71,7 +67,7 @@ final class AdaptivePrefetch: Sendable {
                 guard isStalled || sample.withLock({ $0.end + Self.maxPause < .now }) else { continue }
                 sample.withLock { $0 = Sample() }
                 // The jobs are handed back in the next round, when this worker would not receive them again.
-                set(concurrency)
+                consumer.setPrefetch(concurrency)
             } else if isStalled, await mayOtherWorkerBeIdle() {
                 await handBack()
             }
