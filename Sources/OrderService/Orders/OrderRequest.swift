@@ -69,7 +69,7 @@ extension OrderDraft {
         switch name {
         case "items", "lines", "line_items": return .init(name, "cannot be combined with product_id\(remedy)")
         case "discount", "shipping", "tax":
-            guard amount != Self.zero, value.mayBeAmount else { return nil }
+            guard value.mayBeAmount else { return nil }
             return .init(name, "must be 0 in an order with product_id\(remedy)")
         case "total":
             let sum: String = order.total.decimalText(in: order.currency)
@@ -299,15 +299,24 @@ extension JSONValue {
         self = .number(text)
     }
 
-    /// False for a name or an address, such as the `shipping` of some shops.
+    /// False for zero, a name or an address, such as the `shipping` of some shops.
     fileprivate var mayBeAmount: Bool {
         switch self {
-        case .string(let text): text.contains(where: \.isNumber)
+        case .string(let text), .number(let text): text.contains { $0.isNumber && $0 != "0" }
+        case .array(let elements): elements.contains(where: \.mayBeAmount)
         case .object(let object):
-            object.members.contains { ["amount", "cost", "price", "total", "value"].contains($0.name) }
-        default: true
+            // The other strings are names, streets and postal codes.
+            object.members.contains { name, value in
+                let isAboutMoney: Bool = Self.wordsForMoney.contains { name.lowercased().contains($0) }
+                return (value.string == nil || isAboutMoney) && value.mayBeAmount
+            }
+        case .bool, .null: false
         }
     }
+
+    private static let wordsForMoney: [String] = [
+        "amount", "cost", "fee", "percent", "price", "rate", "total", "value",
+    ]
 
     var depth: Int {
         guard let children = array ?? object?.members.map(\.value) else { return 0 }
