@@ -29,6 +29,28 @@ class Rules(FastJobsTest):
             self.assertEqual((self.prefetched(), self.service()["workers"]), ([], 1))
             self.release.set()
 
+    def test_a_worker_settles_on_one_subscription_when_its_jobs_become_slow(self):
+        def subscriptions():
+            consumers = self.system.broker("GET", "consumers/{}")
+            return [each["prefetch_count"] for each in consumers if each["queue"]["name"] == "invoice"]
+
+        with self.up(concurrency=4):
+            self.backlog([{}] * 200 + [{"sleep": 0.1 + number % 7 / 30} for number in range(2000)])
+            eventually("the jobs are slow", lambda: len(self.started) > 300)
+            eventually("the broker lists the worker", subscriptions, [4], timeout=40)
+
+    def test_an_erasure_remembers_a_job_that_has_just_started(self):
+        with self.up():
+            self.start_standard_workers()
+            eventually("statistics", lambda: self.system.broker("GET", "queues/{}/invoice").get("messages"), 0)
+            self.job(hold=True, email="ann@example.com", body='{"detail": "Sent to Ann Byron"}')
+            self.await_held()
+            self.command("erase", "--email", "ann@example.com")
+            self.release.set()
+            self.await_receipts(1)
+            self.command("erase", "--email", "ann@example.com")
+            self.assertEqual([each["detail"] for each in self.system.get("/receipts", "invoice")["receipts"]], ["[erased]"])
+
     def test_a_fixed_prefetch_stays_fixed(self):
         with self.up(prefetch=5):
             self.backlog([{}] * 200 + [{"hold": True}] + [{}] * 100)

@@ -50,7 +50,8 @@ package struct Audit {
         )
         for service in services { scope.handledTypes[service] = try await HandledTypes.read(of: service, client) }
         try await scope.period.update(client, services)
-        let lastEvent: String? = try await compareEvents(sums, deadJobs: await deadJobs(known))
+        let deadJobs: [String: Set<String>] = try await deadJobs(known)
+        let lastEvent: String? = try await compareEvents(sums, deadJobs: deadJobs)
         try await dropDeleted()
         for service in services {
             let receipts = unmatched.suspects.count { $0.service == service }
@@ -111,10 +112,12 @@ package struct Audit {
     }
 
     /// The ids of the dead letters of each HTTP service. They are reported even if their type has been removed.
-    private func deadJobs(_ known: KnownServices) async -> [String: Set<String>] {
+    private mutating func deadJobs(_ known: KnownServices) async throws -> [String: Set<String>] {
         var ids: [String: Set<String>] = [:]
         for service in scope.services where known.records[service]?.isJobsMode == true {
-            ids[service] = (try? await scope.queues(of: service)).map { Set($0.dead.keys) }
+            try await unlessUnavailable("the dead letters of \(service)") {
+                ids[service] = Set(try await $0.scope.queues(of: service).dead.keys)
+            }
         }
         return ids
     }

@@ -111,7 +111,10 @@ struct ErasureClient {
             $0.member("remove", list(removed))
             $0.member("after", last)
         }
-        return try await post(Reply.self, body, "/erasures/pending", to: OrderEvents.orderService)?.events ?? []
+        guard let reply = try await post(Reply.self, body, "/erasures/pending", to: OrderEvents.orderService) else {
+            throw CommandError.unavailable("The order service is an older version. Upgrade it, and run this again.")
+        }
+        return reply.events
     }
 
     /// An order service before 1.6.0 accepts only one address per request.

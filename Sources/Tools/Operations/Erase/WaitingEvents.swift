@@ -31,7 +31,10 @@ struct WaitingEvents {
     /// False if the queues cannot be counted, because they may then have events.
     func hasEmptyQueues(_ service: String) async -> Bool {
         guard let queues = try? await ServiceQueues.count(of: service, client.location) else { return false }
-        return queues.waiting == 0 && queues.skipped.isEmpty
+        guard queues.waiting == 0, queues.skipped.isEmpty else { return false }
+        // The broker's count of unacked messages is a few seconds old.
+        return await client.runningJobs(of: service).workers
+            .allSatisfy { $0.jobs.isEmpty && $0.prefetchedJobs ?? 0 == 0 }
     }
 
     /// Those of the services that have never registered or reported, so that waiting for them is useless.

@@ -86,7 +86,7 @@ package struct UnhandledTypes: Sendable {
         .warning(
             "delayed events",
             "\(type) was removed, so the order service holds its delayed events, even if they are due. Put the type back "
-                + "into endpoint.events of its HTTP service, or into event.types for another service, or cancel them",
+                + "where it was, in endpoint.events or in event.types, or cancel them",
             "orderctl jobs list --state scheduled"
         )
     }
