@@ -149,7 +149,7 @@ struct RestoreTests {
         try await expectRefusal("restore", rig.backup, saying: "--force")
         let changes = [
             ("truncate --size=-1 dead-letters.jsonl", "is damaged"), ("rm inventory.*", "is damaged"),
-            (#"sed -i 's/"version":"[0-9.]*"/"version":"1.99.0"/' backup.json"#, "newer release (1.99.0)"),
+            (#"sed -i 's/"version":"[0-9.]*"/"version":"99.0.0"/' backup.json"#, "newer release (99.0.0)"),
             ("rm backup.json", "was interrupted"), (#"sed -i 's/"format":1/"format":2/' backup.json"#, "newer release"),
         ]
         for (index, (change, text)) in changes.enumerated() {

@@ -43,7 +43,10 @@ struct DeadLetterReplayTests {
         "the state at one service is finished although another is down, and pending until a replay has a result"
     )
     func state() async throws {
-        let webhooks = ["ENDPOINT_URL": "http://127.0.0.1:1/", "ENDPOINT_SECRET": PythonServer.endpointSecret]
+        let webhooks = [
+            "ENDPOINT_URL": "http://127.0.0.1:1/", "ENDPOINT_SECRET": PythonServer.endpointSecret,
+            "ENDPOINT_EVENTS": "all",
+        ]
         try await BackOffice.run(environment: webhooks) { office in
             let system = office.system
             let id = try await office.post("fail")
