@@ -1,24 +1,31 @@
-"""The page of Django's admin that lists, deletes and posts tasks."""
+"""The page of Django's admin that lists, cancels, deletes and posts tasks."""
+
+import time
 
 from django.contrib import admin, messages
 from django.db import transaction
 from django.db.models import QuerySet
+from django.db.models.functions import Left
 from django.http import HttpRequest
 
-from .compat import TaskResultStatus
-from .models import Row, database, rows
-from .posting import post_pending
+from .models import Row, Rows, database, rows
+from .posting import post
+
+SHOWN_CHARACTERS = 100
 
 
 @admin.register(Row)
 class RowAdmin(admin.ModelAdmin):  # type: ignore[type-arg]
-    list_display = ("path", "arguments", "queue", "status", "posted", "enqueued_at", "run_after")
+    list_display = ("path", "short_arguments", "queue", "status", "job_id", "enqueued_at", "run_after")
     list_filter = ("status", "queue")
-    search_fields = ("arguments", "path", "=id")
+    search_fields = ("arguments", "path", "=id", "=job_id")
     ordering = ("-enqueued_at",)
-    actions = ("post_again",)
+    actions = ("cancel", "post_again")
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Row]:
+        if request.resolver_match and request.resolver_match.url_name == "order_events_row_changelist":
+            beginning = Left("arguments", SHOWN_CHARACTERS + 1)
+            return rows().defer("arguments", "return_value", "errors").annotate(beginning=beginning)
         return rows()
 
     def has_add_permission(self, request: HttpRequest) -> bool:
@@ -27,24 +34,37 @@ class RowAdmin(admin.ModelAdmin):  # type: ignore[type-arg]
     def has_change_permission(self, request: HttpRequest, obj: Row | None = None) -> bool:
         return False
 
-    def has_post_permission(self, request: HttpRequest) -> bool:
+    def has_act_permission(self, request: HttpRequest) -> bool:
         return super().has_change_permission(request)
 
-    @admin.display(boolean=True)
-    def posted(self, row: Row) -> bool:
-        return row.failed_posts is None
+    @admin.display(description="arguments")
+    def short_arguments(self, row: Row) -> str:
+        text: str = vars(row)["beginning"]
+        return text if len(text) <= SHOWN_CHARACTERS else text[:SHOWN_CHARACTERS] + "…"
 
-    @admin.action(description="Post unfinished tasks again", permissions=["post"])
-    def post_again(self, request: HttpRequest, queryset: QuerySet[Row]) -> None:
-        unfinished = queryset.filter(status__in=[TaskResultStatus.READY, TaskResultStatus.RUNNING]).exclude(queue="")
-        total = unfinished.update(failed_posts=0)
+    @admin.action(description="Cancel waiting tasks", permissions=["act"])
+    def cancel(self, request: HttpRequest, queryset: Rows) -> None:
+        total, count = queryset.count(), queryset.cancel()
+        text = f"Canceled {count} of {total} tasks." + (" The others are running or finished." if count < total else "")
+        self.message_user(request, text, messages.WARNING if count < total else messages.SUCCESS)
 
-        def post() -> None:
-            count, failures = post_pending(unfinished, seconds=5)
-            text = f"Posted {count} of {total} unfinished tasks."
-            text += " A task whose job exists gets no new one, so replay dead letters on the dashboard."
-            if count < total:
-                text += " The job tasks.resend will post the others." + (f" {failures[0][1]}" if failures else "")
-            self.message_user(request, text, messages.WARNING if count < total else messages.SUCCESS)
+    @admin.action(description="Post unfinished tasks again", permissions=["act"])
+    def post_again(self, request: HttpRequest, queryset: Rows) -> None:
+        unfinished = list(queryset.unfinished().enqueued().order_by("enqueued_at").values_list("backend", "id"))
+        queryset.post_again()
 
-        transaction.on_commit(post, using=database())
+        def post_and_report() -> None:
+            deadline = time.monotonic() + 5
+            aliases = {alias for alias, _ in unfinished}
+            outcomes = [post(alias, [key for each, key in unfinished if each == alias], deadline) for alias in aliases]
+            new, existing = sum(each.new_jobs for each in outcomes), sum(each.existing_jobs for each in outcomes)
+            text = f"{new} of {len(unfinished)} unfinished tasks got a new job."
+            if existing:
+                text += f" {existing} already had one. If it is a dead letter, replay it on the dashboard."
+                text += " If its queue was purged, run the replay that `orderctl doctor` prints."
+            if left := len(unfinished) - new - existing:
+                text += f" The job tasks.resend will post the other {left}. "
+                text += " ".join(each.first_error for each in outcomes)
+            self.message_user(request, text, messages.WARNING if existing or left else messages.SUCCESS)
+
+        transaction.on_commit(post_and_report, using=database())

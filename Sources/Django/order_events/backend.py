@@ -3,20 +3,25 @@
 Methods import the modules that need the model, because `@task` can load this one before Django has loaded its apps.
 """
 
-import contextlib
+import functools
 import inspect
 import re
-from collections.abc import Iterator
+import time
+from collections.abc import Callable, Iterator
 from datetime import datetime, timedelta, timezone
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from django.conf import settings
 from django.core import checks
-from django.db import connections, transaction
+from django.db import connections
 from django.utils.timezone import get_default_timezone, is_aware, make_naive
 from standardwebhooks import Webhook
 
+from .client import batch_url
 from .compat import BaseTaskBackend, InvalidTask, Task, TaskResult, TaskResultDoesNotExist, signals
+
+if TYPE_CHECKING:
+    from .models import Row
 
 
 class Backend(BaseTaskBackend):
@@ -27,6 +32,14 @@ class Backend(BaseTaskBackend):
     @property
     def handlers(self) -> dict[str, str]:
         return self.options.get("HANDLERS") or {}
+
+    @property
+    def schedule(self) -> dict[str, str]:
+        return self.options.get("SCHEDULE") or {}
+
+    def verifiers(self) -> list[Webhook]:
+        """During a rotation, SECRET has several secrets, like the worker's setting."""
+        return [Webhook(secret.strip()) for secret in self.options["SECRET"].split(",")]
 
     def validate_task(self, task: "Task[..., Any]") -> None:
         super().validate_task(task)
@@ -41,14 +54,21 @@ class Backend(BaseTaskBackend):
             raise InvalidTask("run_after cannot be more than 3,650 days ahead.")
 
     def enqueue(self, task: "Task[..., Any]", args: Any, kwargs: Any) -> "TaskResult[Any, Any]":
-        from .models import database, encode, rows
         from .posting import post_after_commit
 
+        row, result = self.store(task, args, kwargs)
+        post_after_commit(row)
+        return result
+
+    def store(self, task: "Task[..., Any]", args: Any, kwargs: Any) -> "tuple[Row, TaskResult[Any, Any]]":
+        from .models import Row, encode
+
         self.validate_task(task)
+        check_arguments(task, args, kwargs)
         due = task.run_after if delay(task.run_after) > timedelta() else None
         if due and is_aware(due) and not settings.USE_TZ:
             due = make_naive(due, get_default_timezone())
-        row = rows().create(
+        row = Row(
             backend=self.alias,
             path=task.module_path,
             queue=task.queue_name,
@@ -56,12 +76,10 @@ class Backend(BaseTaskBackend):
             run_after=due,
             failed_posts=0,
         )
+        row.insert()
         result = row.result(task)
         signals.task_enqueued.send_robust(type(self), task_result=result)
-        # Without autocommit, Django has no hook for the commit, so tasks.resend posts the row.
-        with contextlib.suppress(transaction.TransactionManagementError):
-            transaction.on_commit(lambda: post_after_commit(row), using=database())
-        return result
+        return row, result
 
     def get_result(self, result_id: str) -> "TaskResult[..., Any]":
         from .models import find
@@ -75,23 +93,28 @@ class Backend(BaseTaskBackend):
 
     def _problems(self) -> Iterator[checks.CheckMessage]:
         from .models import database, import_task
-        from .posting import service_url
+        from .schedule import next_period
 
         name = f'TASKS["{self.alias}"]'
         try:
-            Webhook(self.options["SECRET"])
+            self.verifiers()
         except Exception:
             yield checks.Error("SECRET must be the worker's secret, whsec_….", obj=name, id="order_events.E001")
         for kind, path in self.handlers.items():
             try:
-                task = import_task(path)
-                arguments = ["context", "event"] if task.takes_context else ["event"]
-                inspect.signature(task.func, follow_wrapped=False).bind(*arguments)
+                check_arguments(import_task(path), ["event"], {})
             except Exception as error:
                 text = f"HANDLERS maps {kind} to {path}, which must be a task that takes the event: {error}"
                 yield checks.Error(text, obj=name, id="order_events.E002")
+        for path, expression in self.schedule.items():
+            try:
+                check_arguments(import_task(path).using(backend=self.alias), [], {})
+                next_period(expression, time.time())
+            except Exception as error:
+                text = f"SCHEDULE must map a task without arguments to a cron expression, but for {path}: {error}"
+                yield checks.Error(text, obj=name, id="order_events.E004")
         try:
-            service_url(self.options)
+            batch_url(self.options)
         except Exception:
             yield checks.Error("URL must be like http://127.0.0.1:8001.", obj=name, id="order_events.E003")
         connection = connections[database()]
@@ -99,6 +122,19 @@ class Backend(BaseTaskBackend):
         if connection.vendor == "sqlite" and mode not in ("IMMEDIATE", "EXCLUSIVE"):
             text = 'SQLite needs "transaction_mode": "IMMEDIATE" in its OPTIONS, or pages fail while tasks run.'
             yield checks.Warning(text, obj=f'DATABASES["{connection.alias}"]', id="order_events.W001")
+
+
+def check_arguments(task: "Task[..., Any]", args: Any, kwargs: Any) -> None:
+    try:
+        signature(task.func).bind(*(["context"] if task.takes_context else []), *args, **kwargs)
+    except TypeError as error:
+        raise TypeError(f"{task.module_path} cannot take these arguments: {error}") from None
+
+
+@functools.lru_cache(maxsize=1000)
+def signature(function: Callable[..., Any]) -> inspect.Signature:
+    # A decorator can supply or consume arguments, so the function that it wraps says nothing about the call.
+    return inspect.signature(function, follow_wrapped=False)
 
 
 def delay(due: datetime | None) -> timedelta:

@@ -1,0 +1,117 @@
+"""Runs one attempt of a task, and stores how it has ended."""
+
+import inspect
+import logging
+import time
+import traceback
+from collections.abc import Awaitable, Callable
+from dataclasses import dataclass
+from typing import Any, TypeVar
+
+from asgiref.sync import async_to_sync
+from django.db import Error, connections
+
+from .compat import Task, TaskContext, TaskResultStatus, signals
+from .models import Row, database, encode, find
+from .retries import Policy, policy_of
+
+logger = logging.getLogger("order_events")
+Value = TypeVar("Value")
+OUTAGE_SECONDS = 10
+EXIT_CAUSES = "The server has probably ended the task at its timeout or to stop, or a command has called sys.exit."
+
+
+@dataclass(frozen=True)
+class Job:
+    id: str
+    event: dict[str, Any]
+    attempt: int
+    is_last_attempt: bool
+
+
+@dataclass(frozen=True)
+class Failure:
+    error: BaseException
+    is_permanent: bool
+    retry_after: int = 0
+
+
+def run(row: Row, job: Job) -> Failure | None:
+    """Runs a task unless it has succeeded before, or is canceled."""
+    if not patiently(lambda: row.start(job.id)):
+        return None
+    task = None
+    try:
+        task = row.task()
+        value = call(task, row, job)
+    except BaseException as error:  # Also `sys.exit()` in a task, and the cancellation of a coroutine.
+        return fail(row, job, task, error)
+    try:
+        stored = encode(value)
+    except Exception as error:
+        logger.warning("A task's result cannot be stored, and becomes None. task=%s error=%s", row, type(error))
+        stored = "null"
+    # The database itself can refuse a result, for example for its size.
+    if store(row, lambda: row.succeed(stored)) or store(row, lambda: row.succeed("null"), seconds=0):
+        signals.task_finished.send_robust(type(task.get_backend()), task_result=row.result(task))
+    return None
+
+
+def call(task: "Task[..., Any]", row: Row, job: Job) -> object:
+    result = row.result(task)
+    if row.is_from_handlers:
+        result.args.append(job.event)
+    signals.task_started.send_robust(type(task.get_backend()), task_result=result)
+    context = [TaskContext(task_result=result)] if task.takes_context else []
+    value = task.call(*context, *result.args, **result.kwargs)
+    # A synchronous decorator around a coroutine function hides it from Django.
+    return async_to_sync(awaited)(value) if inspect.isawaitable(value) else value
+
+
+def fail(row: Row, job: Job, task: "Task[..., Any] | None", error: BaseException) -> Failure | None:
+    policy = policy_of(task.func) if task else Policy()
+    gives_up = policy.gives_up(error, job.attempt)
+    if job.is_last_attempt and policy.attempts and not gives_up:
+        text = "The worker's retry.delays permit only %d of a task's %d attempts. task=%s"
+        logger.warning(text, job.attempt, policy.attempts, row)
+    is_final = gives_up or job.is_last_attempt
+    trace = "".join(traceback.format_exception(error)) + (EXIT_CAUSES if isinstance(error, SystemExit) else "")
+    kind = f"{type(error).__module__}.{type(error).__qualname__}"
+    details = {"exception_class_path": kind, "traceback": storable(trace)[-20_000:]}
+    if store(row, lambda: row.fail(details, is_final)):
+        if task and is_final:
+            signals.task_finished.send_robust(type(task.get_backend()), task_result=row.result(task))
+    elif (current := find(row.id)) and current.status == TaskResultStatus.SUCCESSFUL:  # By an overlapping attempt.
+        return None
+    return Failure(error, gives_up, policy.after)
+
+
+def store(row: Row, change: Callable[[], bool], seconds: float = OUTAGE_SECONDS) -> bool:
+    """Never raises, because the response must report what the task has done."""
+    try:
+        return patiently(change, seconds)
+    except Exception as error:
+        logger.error("Storing a task's status failed. task=%s error=%s", row, type(error))
+        return False
+
+
+def patiently(statement: Callable[[], Value], seconds: float = OUTAGE_SECONDS) -> Value:
+    """Reconnects and repeats, because the database may be restarting, or may have closed an idle connection."""
+    deadline, pause = time.monotonic() + seconds, 0.0
+    while True:
+        try:
+            return statement()
+        except Error:
+            connections[database()].close()
+            if time.monotonic() >= deadline:
+                raise
+        time.sleep(pause)
+        pause = 0.25
+
+
+async def awaited(value: Awaitable[object]) -> object:
+    return await value
+
+
+def storable(text: str) -> str:
+    return text.replace("\0", "?").encode(errors="replace").decode()
