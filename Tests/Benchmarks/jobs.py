@@ -7,65 +7,30 @@ jobs.py FOLDER burst EVENTS PROGRAM ORDER_SERVICE PORT
 
 import contextlib
 import json
-import os
-import subprocess
 import sys
-import tempfile
 import time
 import urllib.request
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
-from pathlib import Path
 
 import busy
 import pika
-from Peers.trivial_job import LINE_LENGTH, task
+from job_runs import (
+    broker,
+    celery_command,
+    finish_times,
+    finished,
+    gunicorn,
+    running,
+    wait_for_jobs,
+    wait_for_output,
+    wait_for_queue,
+    worker_command,
+)
+from Peers.trivial_job import task
 from usage import processor_seconds, with_descendants
 
-LIMIT = 120
 ORDER = {"email": "a@shop.example", "items": [{"sku": "1", "quantity": 1, "price": 1}]}
-FOLDER = Path(tempfile.mkdtemp(dir=sys.argv[1]))
-LOG, OUTPUT = FOLDER / "jobs", FOLDER / "output"
-
-
-def wait(what: str, condition: Callable[[], bool]) -> None:
-    deadline = time.monotonic() + LIMIT
-    while not condition():
-        if time.monotonic() > deadline:
-            sys.exit(f"{OUTPUT.read_text()}\nnot within {LIMIT} s: {what}")
-        time.sleep(0.02)
-
-
-def finished() -> int:
-    return LOG.stat().st_size // LINE_LENGTH
-
-
-def wait_for_jobs(count: int) -> None:
-    wait(f"{count} jobs have finished", lambda: finished() >= count)
-
-
-@contextlib.contextmanager
-def broker() -> Iterator[pika.adapters.blocking_connection.BlockingChannel]:
-    with pika.BlockingConnection(pika.URLParameters(os.environ["RABBITMQ_URL"])) as connection:
-        yield connection.channel()
-
-
-def wait_for_queue(queue: str, count: int) -> None:
-    with broker() as channel:
-        wait(f"{queue} has {count} messages", lambda: channel.queue_declare(queue, True).method.message_count == count)
-
-
-@contextlib.contextmanager
-def running(command: list[str], milliseconds: str = "0") -> Iterator[int]:
-    """Yields the process id."""
-    settings = {"JOB_LOG": str(LOG), "JOB_MILLISECONDS": milliseconds, "PYTHONPATH": str(Path(__file__).parent / "Peers")}
-    with OUTPUT.open("a") as output:
-        process = subprocess.Popen(command, stdout=output, stderr=output, env=os.environ | settings)
-    try:
-        yield process.pid
-    finally:
-        process.terminate()
-        process.wait(LIMIT)
 
 
 def warm_up_jobs(jobs: int, processes: int) -> int:
@@ -74,21 +39,17 @@ def warm_up_jobs(jobs: int, processes: int) -> int:
 
 
 def rate(skipped: int) -> float:
-    times = sorted(map(float, LOG.read_text().split()))
+    times = finish_times()
     return (len(times) - skipped) / (times[-1] - times[skipped - 1])
 
 
 @contextlib.contextmanager
 def service(program: str, port: str, processes: str, milliseconds: str) -> Iterator[tuple[list[str], int]]:
     """Runs the handler. Yields the command of a worker whose queue exists, and the process id of the handler."""
-    worker = [program, "--endpoint-mode=jobs", "--endpoint-events=order.created", f"--worker-concurrency={processes}"]
-    worker += [f"--endpoint-url=http://127.0.0.1:{port}/", "--endpoint-secret=whsec_" + "A" * 32]
-    worker += [f"--database-url=sqlite:{FOLDER}/worker.db"]
-    options = [f"--workers={processes}", f"--bind=127.0.0.1:{port}", "--no-control-socket"]
-    with running([sys.executable, "-m", "gunicorn", *options, "trivial_job:wsgi"], milliseconds) as handler:
-        wait("the handler has started", lambda: OUTPUT.read_text().count("job loaded") >= int(processes))
+    worker = worker_command(program, port, int(processes), "order.created")
+    with gunicorn("Peers.trivial_job:wsgi", port, int(processes), milliseconds) as handler:
         with running(worker):
-            wait("the queue is declared", lambda: "-worker consume" in OUTPUT.read_text())
+            wait_for_output("-worker consume")
         yield worker, handler
     # The order service must not store outcomes during the next measurement.
     wait_for_queue("order-service", 0)
@@ -136,7 +97,7 @@ def burst(count: str, program: str, orders: str, port: str) -> dict:
         start = time.monotonic()
         with running(command):
             wait_for_jobs(1)
-    return {"ms": (float(LOG.read_text()) - start) * 1000}
+    return {"ms": (finish_times()[0] - start) * 1000}
 
 
 def celery(processes: str, count: str, bench: str) -> dict:
@@ -145,8 +106,7 @@ def celery(processes: str, count: str, bench: str) -> dict:
     skipped = warm_up_jobs(jobs, int(processes))
     for _ in range(jobs):
         task.delay(ORDER)
-    options = [f"--concurrency={processes}", "--without-gossip", "--without-mingle", "--without-heartbeat"]
-    with running([sys.executable, "-m", "celery", "--app=trivial_job", "worker", *options]):
+    with running(celery_command("Peers.trivial_job", int(processes))):
         wait_for_jobs(skipped)
         before = busy.counters(int(bench))
         wait_for_jobs(jobs)
@@ -154,6 +114,4 @@ def celery(processes: str, count: str, bench: str) -> dict:
     return {"rate": rate(skipped), "processors": busy.processors(before, after)}
 
 
-LOG.touch()
-OUTPUT.touch()
 print(json.dumps({"celery": celery, "ours": ours, "burst": burst}[sys.argv[2]](*sys.argv[3:])))

@@ -65,6 +65,18 @@ ROWS = [
     ),
     Row("jobs.burst", "a job behind 20,000 other events", "ms", NONE, 1000, more_is_better=False),
     *(Row(f"jobs.{milliseconds}ms", "jobs that sleep, gunicorn -w 4", "/s", NONE, None) for milliseconds in (5, 100, 2000)),
+    *(
+        Row(f"django.{age}.{peer}", f"2,000 Django tasks, {settings}", "/s", name, None if age else goal)
+        for age, settings in ((0, "default settings"), (60, "CONN_MAX_AGE=60"))
+        for peer, name, goal in (
+            ("celery-results", "Celery, django-celery-results", 2),
+            ("tasks-db", "django-tasks-db", 2),
+            ("celery", "Celery, no results", 0.6),
+        )
+    ),
+    Row("django.enqueue", "enqueue 2,000 Django tasks and commit", "/s", "Celery, no results", 2),
+    Row("django.unposted", "tasks that this commit left to tasks.resend", "", NONE, None),
+    Row("django.20000", "20,000 Django tasks, default settings", "/s", "2,000 tasks", 0.9),
     Row("reserved", "orders until all effects, with order.reserved", "/s", "without it", 0.75),
     Row("http", "POST /orders, durable, 32 connections", "/s", FASTAPI, None),
     Row("http.tuned", "the same", "/s", FASTAPI + ", 2 processes, tuned", None),

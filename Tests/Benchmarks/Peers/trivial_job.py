@@ -1,14 +1,11 @@
-"""The same job for gunicorn and for Celery: it sleeps for JOB_MILLISECONDS, and appends the time to the file JOB_LOG."""
+"""The same job for gunicorn and for Celery."""
 
 import json
 import os
 import sys
-import time
 
 from celery import Celery
-
-LINE_LENGTH = 20
-SECONDS = int(os.environ.get("JOB_MILLISECONDS", "0")) / 1000
+from Peers.job_log import work
 
 app = Celery(broker=os.environ["RABBITMQ_URL"])
 app.conf.update(
@@ -19,14 +16,6 @@ app.conf.update(
     broker_transport_options={"confirm_publish": True},
 )
 
-
-def work(_order):
-    if SECONDS:
-        time.sleep(SECONDS)
-    with open(os.environ["JOB_LOG"], "a", encoding="utf-8") as log:
-        log.write(f"{time.monotonic():{LINE_LENGTH - 1}.6f}\n")
-
-
 task = app.task(work, name="work")
 
 
@@ -36,5 +25,5 @@ def wsgi(environ, start_response):
     return []
 
 
-# jobs.py waits for this line from each process of gunicorn.
+# job_runs.py waits for this line from each process of gunicorn.
 print("job loaded", file=sys.stderr, flush=True)

@@ -2,7 +2,8 @@
 #
 # The rule is for peers that always have work and only compute: FastAPI, FastStream, and Celery with jobs that do nothing.
 # Together with the load generator and the servers, even one process of them keeps a whole processor busy. The rule is not
-# for those that are meant to wait: pika and the C program for the disk, pgbench for the disk or the relay, and slow handlers.
+# for those that are meant to wait: pika and the C program for the disk, pgbench for the disk or the relay, slow handlers,
+# and Django's tasks with stored results for PostgreSQL.
 
 least_processors=0.8
 refused_peers=()
