@@ -4,7 +4,7 @@
 # All compilers run before or after the tests with servers, whose timeouts and rates need the cores.
 everything() {
   step 'build, lint on a fresh Debian' together build fresh_debian install_rabbitmq_4
-  step 'release build, other checks' together release other_checks
+  step 'release build, other checks' together release other_checks install_django_6
   if has_passed release; then
     use_release_programs
   else
@@ -16,6 +16,8 @@ everything() {
   step 'a service in its own package, the Debian package' together outside_package check_release
   step 'every test has run' every_test_has_run
 }
+
+install_django_6() { prepare Config/django-6 'the tests on Django 6, which is not available on this machine'; }
 
 other_checks() { each static_checks api_reference distinct_closures; }
 
@@ -44,7 +46,7 @@ api_reference() { needs build && Config/api-reference; }
 # All lanes share the machine's limit; see `ThrottleTrait`.
 tests_with_servers() {
   ls /usr/lib/rabbitmq/lib
-  needs build && together on_sqlite on_postgresql on_postgresql_on_disk on_rabbitmq_4 single_checks
+  needs build && together on_sqlite on_postgresql on_postgresql_on_disk on_rabbitmq_4 on_django_6 single_checks
 }
 
 on_sqlite() { TEST_SUITES=others tests --filter "$WITH_SERVERS"; }
@@ -74,6 +76,12 @@ on_rabbitmq_4() {
   # Otherwise, `prepare` has reported the reason.
   has_passed Config/rabbitmq-4 || return 0
   FAULT_SCRIPTS=${FAULT_SCRIPTS:-$scripts} TEST_SUITES=rabbitmq-4 SERVERS=Config/rabbitmq-4 tests --filter "$WITH_SERVERS"
+}
+
+on_django_6() {
+  # Otherwise, `prepare` has reported the reason.
+  has_passed Config/django-6 || return 0
+  TEST_SUITES=core SERVERS=Config/django-6 tests --filter '^EndToEndTests.DjangoTests/'
 }
 
 single_checks() { with_turn each libraries_on_postgresql commands soak; }

@@ -84,7 +84,7 @@ alerts() {
 # All lanes share the machine's limit; see `ThrottleTrait`.
 core_with_servers() {
   needs build || return 1
-  together core_on_sqlite core_on_postgresql upgrades_on_postgresql core_on_rabbitmq_4 core_libraries
+  together core_on_sqlite core_on_postgresql upgrades_on_postgresql django_on_postgresql core_on_rabbitmq_4 core_libraries
 }
 
 core_on_sqlite() {
@@ -95,6 +95,10 @@ core_on_sqlite() {
 core_on_postgresql() { TEST_MEMORY='' SERVERS=Config/postgresql each main_job fault_script; }
 
 upgrades_on_postgresql() { TEST_SUITES=core SERVERS=Config/postgresql tests --filter '^CompatibilityTests.UpgradeTests'; }
+
+django_on_postgresql() {
+  TEST_SUITES=core SERVERS=Config/postgresql tests --filter '^EndToEndTests.DjangoTests/(faults|rules)'
+}
 
 core_on_rabbitmq_4() {
   # Otherwise, `prepare` has reported the reason.

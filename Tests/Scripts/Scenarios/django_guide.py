@@ -1,4 +1,4 @@
-"""Follows the guide Django.md in a new project, with Django 5.2."""
+"""Follows the guide Django.md in a new project."""
 
 import contextlib
 import os
@@ -9,6 +9,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
+import django
 from harness.basics import ROOT, eventually, http, process, run
 from harness.ports import reserve
 from harness.system import PROGRAMS, System
@@ -17,6 +18,9 @@ GUIDE = (ROOT / "Sources/Manual/Guides/Django.md").read_text(encoding="utf-8")
 MAIL = """
 EMAIL_BACKEND = "django.core.mail.backends.filebased.EmailBackend"
 EMAIL_FILE_PATH = BASE_DIR / "mail"
+"""
+BEFORE_DJANGO_6 = """
+INSTALLED_APPS += ["django_tasks"]
 MANAGERS = [("Manager", "manager@example.com")]
 """
 
@@ -47,7 +51,8 @@ class Guide(unittest.TestCase):
 
     def blocks(self, heading):
         section = GUIDE.split(f"\n## {heading}\n")[1].split("\n## ")[0]
-        section = section.replace("django.tasks", "django_tasks").replace("9000", str(self.port))
+        section = section.replace("django.tasks", "django_tasks") if django.VERSION < (6,) else section
+        section = section.replace("9000", str(self.port))
         return re.findall(r"```\w+\n(.*?)```", section, re.DOTALL)
 
     def append(self, name, code):
@@ -76,12 +81,12 @@ class Guide(unittest.TestCase):
         return self.paste(f"python manage.py shell --verbosity 0 -c 'from shop.tasks import *; {code}'").strip()
 
     def test_guide(self):
-        install, settings, sqlite, urls = self.blocks("Install it")
+        install, settings, mail, sqlite, urls = self.blocks("Install it")
         self.paste(install + "python -m django startproject shop .")
-        self.append("settings.py", settings + sqlite + 'INSTALLED_APPS += ["django_tasks"]\n' + MAIL)
+        self.append("settings.py", settings + mail + sqlite + MAIL + (BEFORE_DJANGO_6 if django.VERSION < (6,) else ""))
         self.append("urls.py", urls)
         task, accounts, try_it = self.blocks("Write a task")
-        self.append("tasks.py", task + self.blocks("When a task fails")[0])
+        self.append("tasks.py", task + "".join(self.blocks("When a task fails")))
         self.append("accounts.py", accounts)
         start_system, start_django = self.blocks("Start it")
         [gunicorn] = self.blocks("Deploy it")
@@ -107,7 +112,15 @@ class Guide(unittest.TestCase):
             test, command = self.blocks("Test it")
             self.append("tests.py", test)
             self.assertIn("Ran 1 test", self.paste(command.strip() + " 2>&1"))
-            self.assertEqual(len(self.system.report("events", "list", "--type", "tasks.default")), 3)
+            self.assertEqual(len(self.system.report("events", "list", "--type", "tasks.default")), 4)
+
+    def resend_now(self):
+        def run_job():
+            jobs = self.system.report("jobs", "list", "tasks", "--state", "scheduled")
+            [job] = [each["id"] for each in jobs if each["type"] == "tasks.resend"]
+            return self.system.orderctl("jobs", "run", "tasks", "--id", job)
+
+        eventually("an extra run", run_job, ignoring=(AssertionError, ValueError))
 
     def events(self, gunicorn):
         orders = self.blocks("Handle orders")
@@ -115,11 +128,13 @@ class Guide(unittest.TestCase):
         self.append("tasks.py", orders[0] + periodic[0])
         self.append("settings.py", orders[1] + periodic[1])
         with self.server(gunicorn):
-            self.assertIn("shop.cleanup", self.paste(orders[2] + periodic[2], self.checkout))
+            self.paste(orders[2], self.checkout)
             eventually("the invoice", lambda: self.emails("Write an invoice"), 1)
-            jobs = self.system.report("jobs", "list", "tasks", "--state", "scheduled")
-            [job] = [each["id"] for each in jobs if each["type"] == "shop.cleanup"]
-            self.system.orderctl("jobs", "run", "tasks", "--id", job)
+            # Monday comes at once.
+            advance = 'print(Timer.objects.filter(name="shop.tasks.clean_up").update(due=0))'
+            self.resend_now()
+            eventually("the entry is stored", lambda: self.python(advance), "1")
+            self.resend_now()
             status = 'print(*Row.objects.filter(path="shop.tasks.clean_up").values_list("status", flat=True))'
             eventually("the periodic task", lambda: self.python(status), "SUCCESSFUL")
 

@@ -2,6 +2,7 @@
 
 import contextlib
 import functools
+import importlib
 import json
 import logging
 import os
@@ -16,7 +17,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from unittest import mock
 
 import django
-from harness.basics import ROOT, TIMEOUT
+from harness.basics import ROOT, TIMEOUT, run
 from harness.ports import reserve
 
 folder = tempfile.TemporaryDirectory()
@@ -25,6 +26,12 @@ sys.path += [f"{ROOT}/Sources/Django", f"{ROOT}/Tests/Programs/Servers"]
 os.environ |= {"DJANGO_SETTINGS_MODULE": "django_shop.settings", "SHOP_FOLDER": folder.name}
 os.environ |= {"ORDER_SERVICE_URL": f"http://127.0.0.1:{PORT}/api/", "ORDER_SERVICE_KEY": "the-key\n"}
 os.environ |= {"http_proxy": f"http://127.0.0.1:{reserve()}", "no_proxy": ""}
+if os.environ.get("TEST_POSTGRES_URL"):
+    SCHEMA = f"shop_{uuid.uuid4().hex}"
+    run("psql", os.environ["TEST_POSTGRES_URL"], "-c", f"CREATE SCHEMA {SCHEMA}")
+    os.environ |= {"SHOP_POSTGRES_URL": os.environ["TEST_POSTGRES_URL"], "PGOPTIONS": f"-c search_path={SCHEMA}"}
+
+import order_events
 
 # An app can define tasks before Django has loaded the models.
 if django.VERSION >= (6,):
@@ -46,16 +53,17 @@ from django.conf import settings
 from django.contrib.auth.models import Permission, User
 from django.core import checks, mail
 from django.core.management import call_command
-from django.db import connection, connections, transaction
+from django.db import OperationalError, connection, connections, transaction
 from django.db.models import F
 from django.test import Client, TransactionTestCase, override_settings
+from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
-from order_events import PermanentError, posting
+from order_events import PermanentError, client, compat, models, posting, upkeep
 from order_events.compat import InvalidTask, TaskResultDoesNotExist, signals
-from order_events.models import rows
+from order_events.models import Timer, rows, timers
 from standardwebhooks import Webhook
 
-calls, plans, posts, responses = [], [], [], []
+calls, plans, posts, responses, batches, known_keys = [], [], [], [], [], set()
 ADMIN = "/admin/order_events/row/"
 
 
@@ -83,6 +91,17 @@ def decorated_handler(event, client):
     pass
 
 
+@task
+@order_events.retry(attempts=3, on=(ConnectionError,), after=59.5)
+def limited():
+    plans.pop(0)()
+
+
+@task(queue_name="reports")
+def periodic():
+    pass
+
+
 def generator():
     yield
 
@@ -96,20 +115,46 @@ def configured(**options):
     return override_settings(TASKS={"default": default | {"OPTIONS": default["OPTIONS"] | options}})
 
 
+@contextlib.contextmanager
+def clock(seconds):
+    """Sets the time for the timers only, so that signatures stay valid."""
+    fake = mock.Mock(wraps=time, time=lambda: seconds)
+    with mock.patch.object(upkeep, "time", fake), mock.patch("order_events.schedule.time", fake):
+        yield
+
+
 class OrderService(BaseHTTPRequestHandler):
-    """Responds with the next status of `responses`, or else with 201. `None` sends a response very slowly."""
+    """Each event gets the next status of `responses`, or else 201. `None` sends a response very slowly."""
+
+    protocol_version = "HTTP/1.1"
+    disable_nagle_algorithm = True
 
     def do_POST(self):
-        event = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
-        posts.append(event | {"headers": self.headers, "path": self.path})
-        status = responses.pop(0) if responses else 201
-        for byte in b"" if status else b"HTTP/1.1 201":
+        events = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+        batches.append((self.client_address, len(events)))
+        posts.extend(event | {"headers": self.headers, "path": self.path} for event in events)
+        if responses and responses[0] not in (201, 422, 503):
+            status = responses.pop(0)
+            body = {"detail": f"Explanation {status}."}
+        else:
+            status, body = 200, {"results": list(map(self.result, events))}
+        for byte in b"" if status else b"HTTP/1.1 200":
             self.wfile.write(bytes([byte]))
-            time.sleep(0.8)
-        self.send_response(status or 201)
+            time.sleep(0.5)
+        text = json.dumps(body).encode()
+        self.send_response(status or 200)
         self.send_header("Location", "/elsewhere")
+        self.send_header("Content-Length", len(text))
         self.end_headers()
-        self.wfile.write(json.dumps({"detail": f"Explanation {status}."}).encode())
+        self.wfile.write(text)
+
+    def result(self, event):
+        status = responses.pop(0) if responses and responses[0] in (201, 422, 503) else 201
+        if status != 201:
+            return {"status": status, "problem": {"detail": f"Explanation {status}."}}
+        is_repeat = event["key"] in known_keys
+        known_keys.add(event["key"])
+        return {"status": 201, "event": {"id": f"job-{event['key']}"}} | ({"replayed": True} if is_repeat else {})
 
     def log_message(self, *_):
         pass
@@ -127,25 +172,41 @@ class Case(TransactionTestCase):
     databases = "__all__"
 
     def setUp(self):
-        for each in [calls, plans, posts, responses, posting.paused_until]:
+        for each in [calls, plans, posts, responses, batches, known_keys, posting.paused_until, posting.commits]:
             each.clear()
+        self.enterContext(mock.patch.dict(upkeep.next_look, default=float("inf"), other=float("inf")))
 
-    def deliver(self, event, event_id="event-1", route="/tasks", secret=settings.OPTIONS["SECRET"]):
+    def deliver(self, event, event_id="event-1", route="/tasks", secret=settings.OPTIONS["SECRET"], attempt=1, last=False):
         body, now = json.dumps(event), datetime.now(UTC)
         headers = {"webhook-id": event_id, "webhook-timestamp": str(int(now.timestamp()))}
         headers["webhook-signature"] = Webhook(secret).sign(event_id, now, body)
+        headers |= {"webhook-attempt": str(attempt)} | ({"webhook-last-attempt": "true"} if last else {})
         return Client(enforce_csrf_checks=True).post(route, body, "application/json", headers=headers)
 
     def run_job(self, result, **options):
         event = {"type": "tasks.default", "subject": "os.abort", "data": {"id": result.id}}
         return self.deliver(event, **options)
 
+    def run_job_that_may_stand_in(self, result):
+        del upkeep.next_look["default"]
+        return self.run_job(result)
+
     def resend(self):
         posts.clear()
         return self.deliver({"type": "tasks.resend", "data": {}})
 
+    def finished_statuses(self):
+        statuses = []
+
+        def receiver(task_result, **_):
+            statuses.append(task_result.status)
+
+        signals.task_finished.connect(receiver)
+        self.addCleanup(signals.task_finished.disconnect, receiver)
+        return statuses
+
     def unposted(self, count, age=timedelta()):
-        with mock.patch.object(transaction, "on_commit"):
+        with mock.patch.object(posting, "post_after_commit"):
             ids = [planned.enqueue(number).id for number in range(count)]
         rows().filter(id__in=ids).update(enqueued_at=F("enqueued_at") - age)
         return ids
@@ -164,11 +225,69 @@ class Enqueue(Case):
             self.assertEqual(posts, [])
         [post] = posts
         headers = post.pop("headers")
-        self.assertEqual((headers["Idempotency-Key"], headers["Authorization"]), (result.id, "Bearer the-key"))
+        self.assertEqual((post.pop("key"), headers["Authorization"]), (result.id, "Bearer the-key"))
         event = {"type": "tasks.default", "subject": "__main__.planned", "data": {"id": result.id}}
-        self.assertEqual((post, rows().count()), (event | {"path": "/api/events"}, 1))
+        self.assertEqual((post, rows().count()), (event | {"path": "/api/events/batch"}, 1))
         self.resend()
         self.assertEqual(posts, [])
+
+    def test_a_commit_posts_its_tasks_together_on_a_kept_connection(self):
+        with contextlib.suppress(KeyError), transaction.atomic():
+            planned.enqueue("undone")
+            raise KeyError
+        with transaction.atomic():
+            with contextlib.suppress(KeyError), transaction.atomic():
+                planned.enqueue("undone")
+                raise KeyError
+            ids = [planned.enqueue(number).id for number in range(30)]
+        ids.append(planned.enqueue().id)
+        address = batches[0][0]
+        self.assertEqual((self.posted(), batches), (ids, [(address, 30), (address, 1)]))
+        self.assertEqual(rows().get(id=ids[0]).job_id, f"job-{ids[0]}")
+        self.assertEqual(len(posting.commits), 0)
+
+    def test_a_forked_process_has_its_own_connection(self):
+        planned.enqueue()
+        with mock.patch("os.getpid", return_value=0):
+            planned.enqueue()
+        self.assertNotEqual(batches[0], batches[1])
+
+    def test_a_commit_leaves_what_takes_too_long_to_the_next_job(self):
+        def slowly(*arguments, send=client.send):
+            answers = send(*arguments)
+            time.sleep(posting.BRIEF_SECONDS)
+            return answers
+
+        self.resend()
+        with mock.patch.multiple(posting, BATCH=2, send=slowly), self.assertNoLogs("order_events"), transaction.atomic():
+            results = [planned.enqueue() for _ in range(5)]
+        self.assertEqual(len(posts), 2)
+        self.run_job_that_may_stand_in(results[0])
+        self.assertEqual(self.posted(), [result.id for result in results])
+
+    def test_a_slow_lookup_of_the_host_counts_toward_the_deadline(self):
+        release = threading.Event()
+        self.addCleanup(release.set)
+        with configured(URL="http://orders.invalid"), mock.patch("socket.getaddrinfo", lambda *_: release.wait(60) and []):
+            start = time.monotonic()
+            planned.enqueue()
+            self.assertLess(time.monotonic() - start, 5)
+
+    def test_arguments_that_the_function_cannot_take_are_refused(self):
+        for arguments, keywords in [([1, 2, 3], {}), ([], {}), ([1], {"client": 2})]:
+            with self.assertRaisesRegex(TypeError, "decorated_handler cannot take these arguments"):
+                decorated_handler.enqueue(*arguments, **keywords)
+        self.assertRaises(TypeError, planned.enqueue, context=1)
+        self.assertEqual(rows().count(), 0)
+        decorated_handler.enqueue(event=1)
+
+    @unittest.skipIf(django.VERSION >= (6,), "only for django-tasks")
+    def test_the_next_name_of_the_exception_is_found(self):
+        exceptions = importlib.import_module("django_tasks.exceptions")
+        self.addCleanup(importlib.reload, compat)
+        with mock.patch.dict(vars(exceptions), InvalidTask=KeyError):
+            del exceptions.InvalidTaskError
+            self.assertIs(importlib.reload(compat).InvalidTask, KeyError)
 
     def test_invalid_input_raises_before_a_write(self):
         with transaction.atomic():
@@ -235,13 +354,13 @@ class Enqueue(Case):
     def test_a_url_without_its_scheme_is_reported_and_not_used(self):
         for url in [f"127.0.0.1:{PORT}", f"htps://127.0.0.1:{PORT}", "http://["]:
             self.setUp()
-            with configured(URL=url), mock.patch("socket.create_connection", side_effect=OSError) as connect:
+            with configured(URL=url), mock.patch("socket.getaddrinfo", side_effect=OSError) as connect:
                 planned.enqueue()
                 connect.assert_not_called()
                 self.assertEqual([message.id for message in checks.run_checks()], ["order_events.E003"])
 
     def test_a_warning_has_no_secret(self):
-        for options in [{"KEY": "hid\nden"}, {"URL": "http://user:hidden@127.0.0.1"}]:
+        for options in [{"KEY": "hid\nden"}, {"URL": f"http://user:hidden@127.0.0.1:{reserve()}"}]:
             self.setUp()
             with configured(**options), self.assertLogs("order_events") as logs:
                 planned.enqueue("hidden")
@@ -273,24 +392,81 @@ class Enqueue(Case):
 class Resend(Case):
     def test_a_refused_row_blocks_no_other(self):
         ids = self.unposted(4)
-        responses.extend([422, 503, 429])
+        responses.extend([429, 422, 201, 503, 503])
         self.assertEqual(self.resend().status_code, 200)
-        self.assertEqual(self.posted(), [*ids[:3], *ids[2:]])
+        self.assertEqual(self.posted(), ids * 2)
         new = self.unposted(1)
         self.resend()
-        self.assertEqual(self.posted(), new + ids[:2])
+        self.assertEqual(self.posted(), ids[2:] + new + ids[:1])
 
-    def test_a_rate_limit_is_reported_only_if_nothing_can_be_posted(self):
+    def test_a_busy_order_service_is_reported_only_if_nothing_can_be_posted(self):
         self.unposted(3, age=timedelta(minutes=10))
-        responses.extend([201, 429, 429, 429])
-        with mock.patch.object(posting, "post_pending", lambda rows, seconds, post=posting.post_pending: post(rows, 1)):
-            self.assertEqual(self.resend().status_code, 200)
-            self.assertContains(self.resend(), "Explanation 429.", status_code=422)
+        responses.extend([201, 503, 503, 201, 503, 503])
+        self.assertEqual(self.resend().status_code, 200)
+        # The first task is overdue, and is posted again. A repeat is no sign that new tasks get through.
+        self.assertContains(self.resend(), "Explanation 503.", status_code=422)
 
     def test_a_wrong_key_ends_the_run(self):
         self.unposted(3)
         responses.append(401)
-        self.assertEqual((self.resend().status_code, len(posts)), (200, 1))
+        with mock.patch.object(posting, "BATCH", 1):
+            self.assertEqual((self.resend().status_code, len(posts)), (200, 1))
+
+    def test_another_job_does_the_work_only_if_it_is_late(self):
+        self.resend()
+        ids = self.unposted(1)
+        self.run_job_that_may_stand_in(result := planned.enqueue())
+        self.assertEqual(self.posted(), [result.id])
+        timers("default").update(due=F("due") - 70)
+        for _ in range(2):
+            self.assertEqual(self.run_job_that_may_stand_in(result).status_code, 204)
+            self.unposted(1)
+        self.assertEqual(self.posted(), [result.id, *ids])
+
+    def test_that_work_never_changes_the_response(self):
+        self.unposted(1, age=timedelta(minutes=10))
+        for status, text in [(401, "Cannot post tasks.default"), (None, "no response")]:
+            result = planned.enqueue()
+            timers("default").update(due=0)
+            responses.append(status)
+            start = time.monotonic()
+            with self.assertLogs("order_events", "ERROR") as logs:
+                self.assertEqual(self.run_job_that_may_stand_in(result).status_code, 204)
+            self.assertLess(time.monotonic() - start, 4)
+            self.assertIn(text, logs.output[0])
+        timers("default").update(due=0)
+        with mock.patch.object(upkeep, "work", side_effect=KeyError):
+            self.assertEqual(self.run_job_that_may_stand_in(result).status_code, 204)
+
+    def test_only_unfinished_tasks_that_are_overdue_by_five_minutes_to_a_day_are_posted_again(self):
+        def posted_task(minutes, **changes):
+            result = planned.enqueue()
+            rows().filter(id=result.id).update(enqueued_at=timezone.now() - timedelta(minutes=minutes), **changes)
+            return result.id
+
+        past = timezone.now() - timedelta(minutes=6)
+        overdue = [posted_task(9000, run_after=past), posted_task(1430), posted_task(6, status="RUNNING")]
+        for minutes, changes in [(4, {}), (1450, {}), (6, {"status": "FAILED"}), (6, {"status": "SUCCESSFUL"})]:
+            posted_task(minutes, **changes)
+        posted_task(6, run_after=timezone.now())
+        posted_task(6, queue="")
+        self.resend()
+        self.assertEqual(self.posted(), overdue)
+
+    def test_they_are_posted_in_rotation_and_a_limited_number_per_minute(self):
+        ids = self.unposted(5, age=timedelta(minutes=10))
+        rows().update(failed_posts=None)
+        minute = time.time() // 60 * 60
+        for seconds, expected in [(0, ids[:2]), (59, []), (60, ids[2:4]), (120, [ids[0], ids[4]])]:
+            with mock.patch.object(upkeep, "MAX_REPOSTS", 2), clock(minute + seconds):
+                self.resend()
+            self.assertEqual(self.posted(), expected)
+
+    def test_one_failure_to_post_a_task_again_is_no_alarm(self):
+        self.unposted(1, age=timedelta(minutes=10))
+        rows().update(failed_posts=None)
+        responses.append(401)
+        self.assertContains(self.resend(), "1 failed")
 
     def test_an_overdue_row_is_reported_once_per_hour(self):
         responses.extend([403] * 5)
@@ -366,6 +542,51 @@ class Run(Case):
             self.assertEqual(self.run_job(result).status_code, 204)
             self.assertEqual(planned.get_result(result.id).return_value, "first")
 
+    def test_a_late_failure_cannot_reopen_a_task_that_has_ended(self):
+        result = planned.enqueue()
+        plans.extend([lambda: self.run_job(result, last=True) and throw(KeyError()), lambda: throw(ValueError())])
+        self.run_job(result)
+        self.assertEqual(planned.get_result(result.id).status, "FAILED")
+
+    def test_a_task_needs_one_read_and_two_updates(self):
+        result = planned.enqueue()
+        with CaptureQueriesContext(connection) as queries:
+            self.run_job(result)
+        self.assertEqual([query["sql"].split()[0] for query in queries], ["SELECT", "UPDATE", "UPDATE"])
+
+    def test_the_last_attempt_ends_the_task_and_a_replay_runs_it_again(self):
+        finished = self.finished_statuses()
+        result = planned.enqueue()
+        plans.append(lambda: throw(KeyError()))
+        self.assertEqual(self.run_job(result, attempt=6, last=True).status_code, 500)
+        self.assertEqual((planned.get_result(result.id).is_finished, finished), (True, ["FAILED"]))
+        self.run_job(result)
+        self.assertEqual(finished, ["FAILED", "SUCCESSFUL"])
+
+    def test_the_status_is_stored_after_an_outage_of_the_database(self):
+        failures = [OperationalError()] * 4
+
+        def execute(*arguments, execute=models.execute):
+            return throw(failures.pop()) if calls and failures else execute(*arguments)
+
+        result = planned.enqueue()
+        plans.append(lambda: "stored")
+        with mock.patch.object(models, "execute", execute):
+            self.run_job(result)
+        self.assertEqual(planned.get_result(result.id).return_value, "stored")
+
+    def test_an_exit_names_its_likely_causes(self):
+        result = planned.enqueue()
+        plans.append(lambda: sys.exit(0))
+        self.assertRegex(self.run_job(result).json()["detail"], "SystemExit.*timeout.*sys.exit")
+        self.assertRegex(planned.get_result(result.id).errors[0].traceback, "timeout.*sys.exit")
+
+    def test_each_secret_of_a_rotation_is_accepted(self):
+        old, new, other = ("whsec_" + letter * 43 + "=" for letter in "AQg")
+        with configured(SECRET=f"{old}, {new}\n"):
+            statuses = [self.run_job(planned.enqueue(), secret=secret).status_code for secret in (old, new, other)]
+        self.assertEqual(statuses, [204, 204, 401])
+
     def test_nothing_fails_a_task_that_has_returned(self):
         cycle = []
         cycle.append(cycle)
@@ -424,6 +645,139 @@ class Run(Case):
         self.assertEqual(self.run_job(calls[0][0].task_result).status_code, 422)
 
 
+class Retries(Case):
+    def attempt(self, result, error, **options):
+        plans.append(lambda: throw(error))
+        response = self.run_job(result, **options)
+        return response.status_code, limited.get_result(result.id).status
+
+    def test_the_last_of_its_attempts_ends_a_task_and_a_replay_gets_all_again(self):
+        finished, result = self.finished_statuses(), limited.enqueue()
+        ends = [self.attempt(result, ConnectionResetError(), attempt=number) for number in [1, 2, 3] * 2]
+        self.assertEqual((ends, finished), ([(500, "READY"), (500, "READY"), (422, "FAILED")] * 2, ["FAILED"] * 2))
+
+    def test_another_exception_ends_it_but_an_exit_does_not(self):
+        self.assertEqual(self.attempt(limited.enqueue(), KeyError()), (422, "FAILED"))
+        self.assertEqual(self.attempt(limited.enqueue(), SystemExit(1)), (500, "READY"))
+
+    def test_the_delay_is_sent_to_the_worker(self):
+        plans.extend([lambda: throw(ConnectionError())] * 2)
+        self.assertEqual(self.run_job(limited.enqueue())["Retry-After"], "60")
+        self.assertNotIn("Retry-After", self.run_job(planned.enqueue()))
+
+    def test_a_worker_with_fewer_attempts_causes_a_warning(self):
+        for attempt, warnings in [(2, 1), (3, 0)]:
+            with self.assertLogs("order_events") as logs:
+                self.assertEqual(self.attempt(limited.enqueue(), ConnectionError(), attempt=attempt, last=True)[1], "FAILED")
+            self.assertEqual(sum("only 2 of a task's 3 attempts" in line for line in logs.output), warnings)
+
+    def test_the_decorator_keeps_the_function_and_refuses_mistakes(self):
+        self.assertIs(order_events.retry(on=KeyError)(function := lambda: 1), function)
+        for options in [{"attempts": 0}, {"attempts": "3"}, {"on": ("KeyError",)}, {"after": -1}, {"after": timedelta()}]:
+            self.assertRaises((TypeError, ValueError), order_events.retry, **options)
+        self.assertRaisesRegex(TypeError, "below @task", order_events.retry(), planned)
+
+
+class Schedule(Case):
+    def runs(self, expression, time_, start=True):
+        """Does the minutely work at a time in ISO 8601. Returns how many runs it has posted."""
+        schedule = {"__main__.periodic": expression} if expression else {}
+        with configured(SCHEDULE=schedule), clock(datetime.fromisoformat(time_).timestamp()):
+            self.resend()
+        if start:
+            rows().update(status="SUCCESSFUL")
+        return len(posts)
+
+    def test_a_period_runs_once_in_the_time_zone_and_the_queue_of_the_task(self):
+        times = ["2027-01-04T03:31+09", "2027-01-11T03:29+09", "2027-01-11T03:30+09", "2027-01-11T03:31+09"]
+        self.assertEqual([self.runs("30 3 * * mon", each) for each in times], [0, 0, 1, 0])
+        self.assertEqual((rows().get().queue, rows().get().arguments), ("reports", "[[], {}]"))
+
+    def test_after_an_outage_only_the_latest_period_runs(self):
+        times = ["2027-01-04T00:30Z", "2027-01-05T10:30Z", "2027-01-05T10:31Z", "2027-01-05T11:00Z"]
+        self.assertEqual([self.runs("0 * * * *", each) for each in times], [0, 1, 0, 1])
+
+    def test_a_changed_or_restored_entry_starts_with_its_next_period(self):
+        steps = [("0 * * * *", "00:30"), ("10 * * * *", "01:20"), ("10 * * * *", "02:10"), (None, "02:20")]
+        steps += [("10 * * * *", "05:20"), ("10 * * * *", "06:10")]
+        self.assertEqual([self.runs(rule, f"2027-01-04T{each}Z") for rule, each in steps], [0, 0, 1, 0, 0, 1])
+
+    def test_a_run_that_has_not_started_blocks_others_for_an_hour(self):
+        self.assertEqual([self.runs("* * * * *", f"2027-01-04T00:0{each}Z", start=False) for each in range(3)], [0, 1, 0])
+        for minutes, count in [(59, 1), (2, 2)]:
+            rows().update(enqueued_at=F("enqueued_at") - timedelta(minutes=minutes))
+            self.runs("* * * * *", "2027-01-04T00:03Z", start=False)
+            self.assertEqual(rows().count(), count)
+
+    def test_of_two_processes_only_one_enqueues_a_period(self):
+        self.runs("* * * * *", "2027-01-04T00:00Z")
+        stale = Timer.named("default", "__main__.periodic")
+        self.assertEqual(self.runs("* * * * *", "2027-01-04T00:01Z"), 1)
+        with mock.patch("order_events.schedule.Timer.named", return_value=stale):
+            self.assertEqual(self.runs("* * * * *", "2027-01-04T00:01Z"), 0)
+
+    def test_a_period_that_cannot_be_stored_stays_due_and_blocks_no_other_work(self):
+        self.runs("* * * * *", "2027-01-04T00:00Z")
+        ids = self.unposted(1)
+        with mock.patch.object(models.Row, "insert", side_effect=OperationalError):
+            self.runs("* * * * *", "2027-01-04T00:01Z")
+        self.assertEqual((self.posted(), self.runs("* * * * *", "2027-01-04T00:01Z")), (ids, 1))
+
+    def test_a_time_of_day_runs_once_when_the_clocks_change(self):
+        for use_tz, day, expected in [(True, "2027-03-28", "01:00"), (False, "2027-10-31", "00:30")]:
+            midnight = datetime.fromisoformat(f"{day}T00:00Z")
+            times = [midnight + timedelta(minutes=minutes) for minutes in range(-30, 150, 10)]
+            with override_settings(TIME_ZONE="Europe/Berlin", USE_TZ=use_tz):
+                timers("default").delete()
+                ran = [f"{each:%H:%M}" for each in times if self.runs("30 2 * * *", each.isoformat())]
+            self.assertEqual(ran, [expected])
+
+    @override_settings(TIME_ZONE="Europe/Berlin")
+    def test_a_late_run_in_the_repeated_hour_is_not_repeated(self):
+        times = ["2027-10-31T02:00+02", "2027-10-31T02:10+01", "2027-10-31T02:11+01", "2027-10-31T02:30+01"]
+        self.assertEqual([self.runs("30 2 * * *", each) for each in times], [0, 1, 0, 0])
+
+    def test_a_check_refuses_an_invalid_entry(self):
+        entries = [("__main__.periodic", each) for each in ["61 * * * *", "0 0 30 2 *", "* * * * * *", "03:30", None]]
+        entries += [(f"__main__.{name}", "* * * * *") for name in ["missing", "not_a_task", "decorated_handler"]]
+        for entry in entries:
+            with configured(SCHEDULE=dict([entry])):
+                self.assertEqual([message.id for message in checks.run_checks()], ["order_events.E004"], entry)
+        with configured(SCHEDULE={"__main__.periodic": "30 3 * * mon", "__main__.planned": "*/5 * * * *"}):
+            self.assertEqual(checks.run_checks(), [])
+
+
+class Cancel(Case):
+    def test_a_canceled_task_never_runs(self):
+        result = planned.enqueue()
+        with self.assertNumQueries(1):
+            self.assertIs(order_events.cancel(result.id), True)
+        for _ in range(2):
+            self.assertContains(self.run_job(result), "canceled")
+        result.refresh()
+        self.assertEqual((calls, result.status, result.errors[-1].exception_class), ([], "FAILED", order_events.Canceled))
+
+    def test_only_a_ready_task_can_be_canceled(self):
+        result = planned.enqueue()
+        plans.append(lambda: order_events.cancel(result.id))
+        self.run_job(result)
+        self.assertIs(planned.get_result(result.id).return_value, False)
+        self.assertEqual([order_events.cancel(each) for each in [result.id, uuid.uuid4(), "x", None]], [False] * 4)
+
+    def test_a_cancellation_just_before_the_start_wins(self):
+        result = planned.enqueue()
+        stale = models.find(result.id)
+        order_events.cancel(result.id)
+        with mock.patch("order_events.views.find", return_value=stale):
+            self.assertLess(self.run_job(result).status_code, 300)
+        self.assertEqual(calls, [])
+
+    def test_a_canceled_task_is_not_posted(self):
+        order_events.cancel(*self.unposted(1, age=timedelta(minutes=10)))
+        self.resend()
+        self.assertEqual(posts, [])
+
+
 class Operate(Case):
     def log_in(self, *actions):
         user = User.objects.create(username=str(actions), is_staff=True)
@@ -442,21 +796,33 @@ class Operate(Case):
         with configured(HANDLERS={"a.b": "__main__.renamed"}):
             self.deliver({"type": "a.b"})
         self.log_in("view")
-        for query in ["Müller", ids[0]]:
+        for query in ["Müller", ids[0], f"job-{ids[0]}"]:
             [found] = self.client.get(ADMIN, {"q": query}).context_data["cl"].result_list
             self.assertContains(self.client.get(f"{ADMIN}{found.id}/change/"), "Müller")
         self.assertEqual(self.client.get(ADMIN, {"q": ids[0][:8]}).context_data["cl"].result_count, 0)
+        self.act("cancel")
         self.act("post_again")
-        self.assertEqual(posts, [])
+        self.assertEqual((posts, planned.get_result(ids[0]).status), ([], "READY"))
         self.log_in("change", "delete")
-        self.assertContains(self.act("post_again"), "Posted 2 of 2 unfinished tasks. A task whose job exists")
-        self.assertEqual([post["headers"]["Idempotency-Key"] for post in posts], ids[:2])
+        known_keys.remove(ids[0])
+        text = self.act("post_again").text
+        self.assertRegex(text, "1 of 2 unfinished tasks got a new job. 1 already had one.*orderctl doctor")
+        self.assertEqual([post["key"] for post in posts], ids[:2])
         responses.append(401)
         self.assertContains(self.act("post_again"), "Explanation 401.")
         self.resend()
         self.assertCountEqual(self.posted(), ids[:2])
+        self.assertContains(self.act("cancel"), "Canceled 2 of 5 tasks.")
+        self.assertEqual(planned.get_result(ids[0]).status, "FAILED")
         self.act("delete_selected")
         self.assertEqual(rows().count(), 0)
+
+    def test_the_list_shortens_arguments_and_shows_the_job(self):
+        result = planned.enqueue("x" * 1_000_000)
+        self.log_in("view")
+        page = self.client.get(ADMIN)
+        self.assertContains(page, f"job-{result.id}")
+        self.assertLess(len(page.content), 50_000)
 
     def test_checks(self):
         def found():
@@ -465,7 +831,7 @@ class Operate(Case):
         no_parameter = "__main__.hidden_coroutine"
         with configured(HANDLERS={"a": "__main__.planned", "b": "__main__.decorated_handler"}):
             self.assertEqual(found(), [])
-        for secret in [None, "", "whsec_"]:
+        for secret in [None, "", "whsec_", settings.OPTIONS["SECRET"] + ","]:
             with configured(SECRET=secret):
                 self.assertEqual(found(), ["E001"])
         with configured(HANDLERS={"a": "__main__.not_a_task", "b": "no.module", "c": None, "d": no_parameter}):

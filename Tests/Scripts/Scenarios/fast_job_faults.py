@@ -5,42 +5,18 @@ import contextlib
 import os
 import random
 import signal
-import subprocess
 import tempfile
 import time
 import unittest
-from pathlib import Path
 
-from harness.basics import ROOT, TIMEOUT, eventually, run
+from harness.basics import ROOT, eventually
 from harness.fast_jobs import FastJobsTest
 from harness.nodes import Cluster
-from harness.ports import reserve
+from harness.postgresql import PostgreSQL
 from harness.system import PROGRAMS, System
 
 JOBS, WORKERS, CONCURRENCY = 20_000, 2, 2
 OUTAGE = 8
-
-
-class PostgreSQL:
-    """A server of its own, because the test kills it."""
-
-    def __init__(self, folder):
-        self.programs = max(Path("/usr/lib/postgresql").glob("*/bin"))
-        self.user = {"user": "postgres", "cwd": folder} if os.getuid() == 0 else {"cwd": folder}
-        self.port = reserve()
-        self.url = f"postgres://tests@127.0.0.1:{self.port}/postgres"
-        os.chmod(folder, 0o777)
-        run(self.programs / "initdb", "--username=tests", "--auth=trust", "--encoding=UTF8", "--locale=C", "data", **self.user)
-
-    def start(self):
-        command = [self.programs / "postgres", "-Ddata", f"-p{self.port}", "-h127.0.0.1", "-k", ""]
-        self.process = subprocess.Popen(command, stderr=subprocess.DEVNULL, **self.user)
-        eventually("PostgreSQL", lambda: run("psql", self.url, "-c", "SELECT 1"), ignoring=AssertionError)
-
-    def kill(self):
-        """This ends all its processes without a checkpoint, so the next start is a crash recovery."""
-        self.process.send_signal(signal.SIGQUIT)
-        self.process.wait(TIMEOUT)
 
 
 class Faults(FastJobsTest):

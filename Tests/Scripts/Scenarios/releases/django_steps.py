@@ -8,10 +8,9 @@ from functools import partial
 from unittest import mock
 
 from django.conf import settings
-from django.db import transaction
 from django.test import Client
 from django_shop.tasks import task
-from order_events import PermanentError
+from order_events import PermanentError, posting, upkeep
 from order_events.compat import task_backends
 from order_events.models import rows
 from standardwebhooks import Webhook
@@ -52,14 +51,15 @@ def run_job(row_id):
 
 
 # The frames would put the paths of the recording machine into the fixtures.
-@mock.patch.object(traceback, "format_exc", partial(traceback.format_exc, limit=0))
+@mock.patch.object(traceback, "format_exception", partial(traceback.format_exception, limit=0))
+@mock.patch.object(upkeep, "stand_in", lambda _: None)
 def leave_rows():
     global is_recording
     is_recording = True
     act.enqueue("posted", text="Grüße", numbers={"z": 1e20, "a": None})
     act.using(run_after=datetime.now(UTC) + timedelta(days=3000), queue_name="reports").enqueue("delayed")
     assert not rows().filter(failed_posts__isnull=False).exists(), "a post has timed out during the recording"
-    with mock.patch.object(transaction, "on_commit"):
+    with mock.patch.object(posting, "post_after_commit"):
         act.enqueue("unposted")
     assert deliver(ORDER_CREATED, "event-1") == 204
     # The last task ends the process.
@@ -84,6 +84,8 @@ def print_results():
 def resend():
     # The recorded rows get older every day, and this job deletes successful ones after 30 days.
     rows().filter(finished_at__isnull=False).update(finished_at=datetime.now(UTC))
+    # It also posts overdue ones again, but only on their first day.
+    rows().update(enqueued_at=datetime.now(UTC))
     assert deliver({"type": "tasks.resend", "data": {}}, "resend-1") == 200
 
 

@@ -11,6 +11,8 @@ from harness.scenario import receiver
 from releases.comparison import assert_kept
 
 DATABASE = "shop"
+# The order service's response to a batch of one event.
+ACCEPTED = {"results": [{"status": 201, "event": {"id": "job-1"}}]}
 
 
 def manage(system, order_service, *arguments):
@@ -35,7 +37,7 @@ def leave_rows(system):
     """Leaves a row in each status, and returns the results of the tasks by name."""
     if system.engine == "postgresql":
         system.execute(DATABASE, f"CREATE SCHEMA {DATABASE};")
-    with receiver(201) as (address, _):
+    with receiver(200, ACCEPTED) as (address, _):
         manage(system, address, "migrate", "order_events")
         step(system, address, "leave_rows")
         results = json.loads(step(system, address, "print_results"))
@@ -45,11 +47,11 @@ def leave_rows(system):
 
 def assert_continued(system, recorded):
     """The results are the same. Each unfinished task can run, and the one that was never posted is posted."""
-    with receiver(201) as (address, posts):
+    with receiver(200, ACCEPTED) as (address, posts):
         manage(system, address, "migrate", "order_events")
         assert_kept(recorded, json.loads(step(system, address, "print_results")))
 
         step(system, address, "resend")
-        assert_kept([{"data": {"id": recorded["unposted"]["id"]}}], [body for _, body in posts])
+        assert_kept([[{"data": {"id": recorded["unposted"]["id"]}}]], [body for _, body in posts])
         ran = step(system, address, "deliver_all").split()
         assert_kept(sorted(name for name in recorded if recorded[name]["status"] != "SUCCESSFUL"), sorted(ran))
