@@ -1,8 +1,7 @@
 import Hummingbird
 import OrderEvents
-package import RabbitMQ
 
-/// The types of events that a worker handles. `orderctl` reads them from its route, its connection or its database.
+/// The types of events that a worker handles. `orderctl` reads them from its route, its record or its database.
 package struct Subscriptions: Sendable {
     static let migration: Migration = Migration(
         "subscriptions-1",
@@ -76,9 +75,4 @@ package struct Subscriptions: Sendable {
             }
         }
     }
-}
-
-extension BrokerSettings {
-    /// The client property with `Subscriptions.awaited`, separated by commas.
-    package static let awaitedTypesProperty: String = "awaited_types"
 }

@@ -25,7 +25,7 @@ struct WorkerStart<Settings: Sendable> {
         let setup: WorkerSetup = try await registerHandlers(database: database, outbox: outbox, folder: folder)
         let compared: [String: String] = try await compareWithOtherWorkers(setup, in: folder)
         let (leases, firstStart) = try await acquireLeases(setup)
-        let consuming: BrokerSettings = broker.forConsumer(of: setup, compared: compared, firstStart: firstStart)
+        let consuming: BrokerSettings = broker.forConsumer(compared: compared, firstStart: firstStart)
         let worker: Worker = makeWorker(setup, broker: consuming, leases: leases)
         let admin: AdminServer = makeAdminServer(setup, worker: worker, outbox: outbox, folder: folder)
         let deadline = DeadlineService(
@@ -169,15 +169,9 @@ struct WorkerStart<Settings: Sendable> {
 extension BrokerSettings {
     /// Adds the client properties that `orderctl` reads from the worker's connection, and reports the creation of the
     /// queue to `firstStart`.
-    fileprivate func forConsumer(
-        of setup: WorkerSetup,
-        compared: [String: String],
-        firstStart: SubscriptionStart?
-    ) -> BrokerSettings {
+    fileprivate func forConsumer(compared: [String: String], firstStart: SubscriptionStart?) -> BrokerSettings {
         var settings = self
         for (key, value) in compared { settings.clientProperties[Self.settingPropertyPrefix + key] = .string(value) }
-        settings.clientProperties[Self.awaitedTypesProperty] =
-            .string(setup.subscriptions.awaited.joined(separator: ","))
         settings.queueCreation = firstStart?.creation
         return settings
     }

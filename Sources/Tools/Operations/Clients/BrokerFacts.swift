@@ -90,7 +90,6 @@ package struct BrokerFacts: Sendable {
         /// The database of a worker, and its id.
         var database: String?
         var databaseID: String?
-        var awaitedTypes: [String] = []
         /// Those that all workers of its service should share, by key.
         var settings: [String: String] = [:]
     }
@@ -206,7 +205,6 @@ package struct BrokerFacts: Sendable {
                 product: product,
                 database: properties["database"]?.text,
                 databaseID: properties[BrokerSettings.databaseIDProperty]?.text,
-                awaitedTypes: (properties[BrokerSettings.awaitedTypesProperty]?.text ?? "").listElements,
                 settings: settings
             )
         }

@@ -9,7 +9,7 @@ extension AwaitedTypes {
     package func findings(for services: [String]) async -> [Finding] {
         let deadline: ContinuousClock.Instant = .now + .seconds(10)
         while true {
-            let findings: [Finding] = await findings(for: services, records: [:], consumers: [])
+            let findings: [Finding] = await findings(for: services, records: [:])
             guard findings.contains(where: { $0.remedy == Self.remedyForAnnouncement }), .now < deadline,
                 (try? await Task.sleep(for: .milliseconds(200))) != nil
             else { return findings }
@@ -19,15 +19,9 @@ extension AwaitedTypes {
     private static let remedyForAnnouncement: String =
         "orderctl doctor  # after the worker and the order service have connected to the broker"
 
-    /// - Parameter consumers: They add the workers of earlier releases whose admin address is unknown.
-    func findings(
-        for services: [String],
-        records: [String: ServiceRecord],
-        consumers: [BrokerFacts.Consumer]
-    ) async -> [Finding] {
+    func findings(for services: [String], records: [String: ServiceRecord]) async -> [Finding] {
         var awaited: [String: Set<String>] = records.mapValues { Set($0.awaited) }
         var httpServices = Set(records.filter(\.value.isJobsMode).keys)
-        for consumer in consumers { awaited[consumer.queue, default: []].formUnion(consumer.awaitedTypes) }
         for service in services {
             for address in client.addresses(of: service) {
                 for report in await reports(at: address) ?? [] {
@@ -48,8 +42,7 @@ extension AwaitedTypes {
             return [.warning("event.types", detail, "export ORDER_SERVICE_KEY=…  # a key with the scope admin")]
         }
         var findings: [Finding] = []
-        // An order service before 1.11.0 accepts only the listed types.
-        for service in httpServices.sorted() where report.accepted != nil {
+        for service in httpServices.sorted() {
             let announced: Set<String> = awaited[service, default: []].filter(ServiceRecord.isAnnounceable)
             awaited[service]?.subtract(announced)
             let missing: [String] = announced.subtracting((report.accepted ?? []) + (report.listed ?? [])).sorted()

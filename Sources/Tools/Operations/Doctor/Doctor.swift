@@ -38,8 +38,7 @@ package struct Doctor {
         findings += await ambiguousPayments() + undecidedOrders(known)
         // Without its database, the order service cannot list the announced types. Other checks report the outage.
         if known.errors.records?.cause != .unavailable {
-            findings += await AwaitedTypes(at: location)
-                .findings(for: known.addressed, records: known.records, consumers: consumers)
+            findings += await AwaitedTypes(at: location).findings(for: known.addressed, records: known.records)
         }
         findings += await UnhandledTypes(client, timeout: .seconds(5)).findings(known)
         findings += await check.run(known, on: events).doctorFindings
