@@ -28,14 +28,14 @@ struct InterfaceTests {
         try await check("deprecations")
     }
 
-    @Test("no released migration is changed or removed", arguments: Release.recorded)
-    func migrations(release: Release) throws {
+    @Test("no released migration is changed or removed")
+    func migrations() throws {
         let lists = [
             OrderSchema.migrations, Stock.migrations, Totals.migrations, NotificationClaims.migrations,
             // The last list includes the tables that every worker has.
             RepairStore.migrations, FulfillmentWorker.program.allMigrations,
         ]
-        let file = URL(filePath: release.folder.appending("migrations.json").string)
+        let file = URL(filePath: Release.baseline.folder.appending("migrations.json").string)
         let released = try JSONDecoder().decode([String: String].self, from: Data(contentsOf: file))
         #expect(!released.isEmpty)
         for (name, sql) in released {

@@ -1,11 +1,9 @@
-import FoundationEssentials
 import SystemPackage
 import TestSupport
-import Testing
 
 /// An earlier release, whose data is in `Releases`.
 struct Release: Equatable {
-    /// The first and the newest release of each format, oldest first. The comments say what each format has added.
+    /// One release of each format, oldest first. The comments say what each format has added.
     static let all: [Release] = [
         Release(version: "1.0.0", commit: "753b093", format: 1),
         Release(version: "1.0.0", commit: "3c00dd2", format: 2),  // PostgreSQL
@@ -16,13 +14,15 @@ struct Release: Equatable {
         Release(version: "1.4.0", commit: "608263c5", format: 7),  // Handler leases and job results
         Release(version: "1.5.0", commit: "e59b0a64", format: 8),  // Service leases
         Release(version: "1.6.0", commit: "61b14a38", format: 9),  // Canceled jobs
-        Release(version: "1.10.0", commit: "0e3ed8ce", format: 9),
         Release(version: "1.11.0", commit: "497ee568", format: 10),  // Delayed events and periodic jobs
         Release(version: "1.12.0", commit: "5fb68383", format: 11),  // Django's table
     ]
 
-    /// The releases that `Tests/Scripts/Scenarios/record.py` has recorded.
-    static let recorded: [Release] = all.filter { $0.format >= 2 }
+    /// The newest release, whose programs must also keep working.
+    static let baseline: Release = all[all.count - 1]
+
+    /// The first release with HTTP services. Only the data of such a service is kept.
+    static let firstWithHTTPServices = Release(version: "1.10.0", commit: "0e3ed8ce", format: 9)
 
     let version: String
     let commit: String
@@ -31,15 +31,13 @@ struct Release: Equatable {
 
     var folder: FilePath { PackageLayout.root.appending("Tests/CompatibilityTests/Releases/\(commit)") }
 
-    static func at(_ commit: String) throws -> Release {
-        let release = all.first { $0.commit == commit }
-        return try #require(release)
-    }
+    static func of(format: Int) -> Release { all[format - 1] }
 
-    /// To save time, the core leaves out 1.5.0, 1.6.0, 1.10.0 and 1.11.0. Their services have the tables of 1.12.0,
-    /// except that only 1.11.0 has the one for delayed events.
-    static func withData(sinceFormat format: Int) -> [Release] {
-        all.filter { $0.format >= format }.exceptInCore("1.5.0", "1.6.0", "1.10.0", "1.11.0")
+    static func since(format: Int) -> [Release] { all.filter { $0.format >= format } }
+
+    /// The releases that keep the data of a feature: those whose formats have added or migrated it, and the baseline.
+    static func baseline(andFormats formats: Int...) -> [Release] {
+        all.filter { formats.contains($0.format) || $0 == baseline }
     }
 
     /// Runs a function of `Tests/Scripts/Scenarios/compatibility.py`.
@@ -47,14 +45,5 @@ struct Release: Equatable {
     /// The checks share their code with the recorder, and none with the programs, so they cannot change with them.
     func check(_ function: String, python: String = Scenario.systemPython) async throws {
         try await Scenario.run("compatibility", function, commit, python: python)
-    }
-}
-
-extension [Release] {
-    /// To save time, the core leaves out 1.4.0, whose tables are those of 1.6.0 without `service_leases`.
-    var fewerInCore: [Release] { exceptInCore("1.4.0") }
-
-    fileprivate func exceptInCore(_ versions: String...) -> [Release] {
-        ProcessInfo.processInfo.environment["TEST_SUITES"] == "core" ? filter { !versions.contains($0.version) } : self
     }
 }

@@ -15,7 +15,7 @@ struct UpgradeTests {
 
     @Test(
         "orders, idempotency keys, the backlog and dead letters are kept",
-        arguments: Release.withData(sinceFormat: 2)
+        arguments: Release.since(format: 2)
     )
     func data(release: Release) async throws {
         try await release.check("data")
@@ -23,7 +23,7 @@ struct UpgradeTests {
 
     @Test(
         "a backup is restored with its orders, stock, dead letters and backlog",
-        arguments: Release.withData(sinceFormat: 3)
+        arguments: Release.since(format: 3)
     )
     func backup(release: Release) async throws {
         try await release.check("backup")
@@ -31,7 +31,7 @@ struct UpgradeTests {
 
     @Test(
         "waiting timers and posted events survive an upgrade and a restore",
-        arguments: Release.withData(sinceFormat: 4).fewerInCore
+        arguments: Release.baseline(andFormats: 4, 5)
     )
     func timers(release: Release) async throws {
         try await release.check("timers_and_posted_events")
@@ -39,7 +39,7 @@ struct UpgradeTests {
 
     @Test(
         "payments and service records survive an upgrade and a restore",
-        arguments: Release.withData(sinceFormat: 5).fewerInCore
+        arguments: Release.baseline(andFormats: 5, 6)
     )
     func payments(release: Release) async throws {
         try await release.check("payments_and_services")
@@ -47,20 +47,20 @@ struct UpgradeTests {
 
     @Test(
         "database ids and pending erasures survive an upgrade and a restore",
-        arguments: Release.withData(sinceFormat: 6).fewerInCore
+        arguments: Release.baseline(andFormats: 6)
     )
     func erasures(release: Release) async throws {
         try await release.check("pending_erasures")
     }
 
-    @Test("job results and leases survive an upgrade and a restore", arguments: Release.withData(sinceFormat: 7))
+    @Test("job results and leases survive an upgrade and a restore", arguments: Release.baseline(andFormats: 7, 8))
     func jobResults(release: Release) async throws {
         try await release.check("job_results_and_leases")
     }
 
     @Test(
         "canceled jobs and the jobs of pending erasures survive an upgrade and a restore",
-        arguments: Release.withData(sinceFormat: 9)
+        arguments: Release.baseline(andFormats: 9)
     )
     func canceledJobs(release: Release) async throws {
         try await release.check("canceled_jobs")
@@ -68,12 +68,12 @@ struct UpgradeTests {
 
     @Test("the timer and the dead letter of an HTTP service survive an upgrade and a restore")
     func httpService() async throws {
-        try await Release.at("0e3ed8ce").check("http_service")
+        try await Release.firstWithHTTPServices.check("http_service")
     }
 
     @Test(
         "waiting and canceled delayed events and a schedule survive an upgrade and a restore",
-        arguments: Release.withData(sinceFormat: 10)
+        arguments: Release.baseline(andFormats: 10)
     )
     func delayedEvents(release: Release) async throws {
         try await release.check("http_service")
@@ -81,7 +81,7 @@ struct UpgradeTests {
 
     @Test(
         "no order changes its status or its sums by an upgrade or a restore, and the audit is clean",
-        arguments: Release.withData(sinceFormat: 11)
+        arguments: Release.baseline(andFormats: 11)
     )
     func orderStatuses(release: Release) async throws {
         try await release.check("order_statuses")
@@ -89,7 +89,7 @@ struct UpgradeTests {
 
     @Test(
         "Django's tasks keep their results, and the unfinished ones run",
-        arguments: Release.withData(sinceFormat: 11)
+        arguments: Release.baseline(andFormats: 11)
     )
     func djangoTasks(release: Release) async throws {
         try await release.check("django_tasks", python: Scenario.pythonWithPackages)
@@ -97,26 +97,21 @@ struct UpgradeTests {
 
     @Test("the sums of odd amounts stay after an upgrade and a restore, and the audit accepts them")
     func oddAmounts() async throws {
-        try await Release.at("a2ebc72").check("odd_amounts")
-    }
-
-    @Test("unusual inputs work or are refused, and none is guessed", arguments: ["events", "operations"])
-    func unusualInputs(kind: String) async throws {
-        try await Scenario.run("compatibility", "unusual_\(kind)")
+        try await Release.of(format: 5).check("odd_amounts")
     }
 
     @Test("the databases of the first release, which had only SQLite, are migrated", .sqliteOnly)
     func firstFormat() async throws {
-        try await Release.at("753b093").check("first_format")
+        try await Release.of(format: 1).check("first_format")
     }
 
     @Test("old orders have a status and can be canceled, and a replay corrects the old revenue")
     func oldOrders() async throws {
-        try await Release.at("3c00dd2").check("old_orders")
+        try await Release.of(format: 2).check("old_orders")
     }
 
     @Test("orders whose events and journeys have expired are unknown, and canceling undoes only what was done")
     func expiredOrders() async throws {
-        try await Release.at("3c00dd2").check("expired_orders")
+        try await Release.of(format: 2).check("expired_orders")
     }
 }

@@ -6,7 +6,6 @@ usage: compatibility.py FUNCTION [RELEASE]
 import email.utils
 import json
 import sys
-import unittest
 from collections import Counter
 
 from harness.basics import ROOT, eventually, load, run
@@ -103,7 +102,7 @@ def pending_erasures(release):
 
 
 def job_results_and_leases(release):
-    has_service_leases = "service-leases-1" in load(release / "migrations.json")
+    has_service_leases = "service_leases" in (release / "jobs/sqlite/webhooks.sql").read_text(encoding="utf-8")
     with System.current(BASELINE) as system:
         state = system.restore(release / "jobs")
         jobs.assert_continued(system, state, has_service_leases)
@@ -158,14 +157,6 @@ def order_statuses(release):
 def django_tasks(release):
     with System.current(BASELINE) as system:
         django_table.assert_continued(system, system.restore(release / "django"))
-
-
-def unusual_events():
-    unittest.main("unusual_events", argv=["check"], verbosity=2)
-
-
-def unusual_operations():
-    unittest.main("unusual_operations", argv=["check"], verbosity=2)
 
 
 def data(release):

@@ -140,7 +140,8 @@ def save_data(system, release, services, messages, orders):
     """Writes what `System.restore` reads."""
     folder = release / system.engine
     folder.mkdir(parents=True)
-    save(folder / "messages.json", messages)
+    if messages:
+        save(folder / "messages.json", messages)
     save(folder / "orders.json", orders)
     for service in services:
         (folder / f"{service}.sql").write_text(system.dump(service), encoding="utf-8")

@@ -3,6 +3,7 @@
 import base64
 import json
 import time
+import unittest
 import urllib.parse
 import uuid
 
@@ -197,3 +198,7 @@ class Events(ShopTest):
             foreign | {"Authorization": f"Bearer {self.system.state['key']}"},
         ]:
             self.assertEqual(http("POST", f"{url}/orders/{order}/cancel", {}, headers).status, 200, headers)
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -4,6 +4,7 @@ import json
 import os
 import pty
 import tempfile
+import unittest
 from pathlib import Path
 
 from harness.basics import eventually, run
@@ -184,3 +185,7 @@ class Backup(ShopTest):
             self.assertEqual(report["messages"]["inventory"], 1)
             with restored.up(*NO_WORKERS):
                 self.assertEqual(restored.get(f"/orders/{order}")["status"], "accepted")
+
+
+if __name__ == "__main__":
+    unittest.main()

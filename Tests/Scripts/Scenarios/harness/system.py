@@ -158,8 +158,9 @@ class System(contextlib.ExitStack):
         folder = release / self.engine
         for dump in folder.glob("*.sql"):
             self.execute(dump.stem, dump.read_text(encoding="utf-8"))
-        if (folder / "messages.json").exists():
+        if (release / "topology.json").exists():
             self.broker("POST", "definitions/{}", load(release / "topology.json"))
+        if (folder / "messages.json").exists():
             for queue, messages in load(folder / "messages.json").items():
                 for message in messages:
                     result = self.broker("POST", "exchanges/{}/amq.default/publish", message | {"routing_key": queue})

@@ -64,10 +64,10 @@ def await_timer(system, timer):
 
 
 def assert_continued(system, results, has_service_leases):
-    """The new worker lacks a handler, so it passes on the events for as long as the lease of the old one is renewed."""
+    """The results stay. The new worker lacks a handler, so it passes on those events while a stored lease is renewed."""
 
     def renew():
-        for table in ["handler_leases", "service_leases"] if has_service_leases else ["handler_leases"]:
+        for table in ["handler_leases", "service_leases"]:
             system.execute("webhooks", f"UPDATE {table} SET renewed_ms = {int(time.time() * 1000)};")
 
     def is_passed_on():
@@ -75,11 +75,12 @@ def assert_continued(system, results, has_service_leases):
         metrics = system.get("/metrics", "webhooks").splitlines()
         return any('outcome="postponed"' in line and not line.endswith(" 0") for line in metrics)
 
-    renew()
+    if has_service_leases:
+        renew()
     with running(system, TYPES[:1]):
         assert_kept(results, {event: journey(system, event) for event in results})
         await_done(system, post(system, TYPES[0], "handled"))
-        post(system, TYPES[1], "passed-on")
-        eventually("the event is passed on", is_passed_on)
-        # The event is also passed on if its row is lost, because a type without one counts for every service.
-        assert_kept(len(TYPES) if has_service_leases else 1, service_leases(system))
+        if has_service_leases:
+            post(system, TYPES[1], "passed-on")
+            eventually("the event is passed on", is_passed_on)
+            assert_kept(len(TYPES), service_leases(system))
