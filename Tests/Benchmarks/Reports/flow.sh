@@ -27,11 +27,9 @@ round_flow() {
   note flow ours rate "$work/ours"
   note flow.faststream ours rate "$work/ours"
   note flow.faststream.tuned ours rate "$work/ours"
-  if accepts_baskets; then
-    basket_lines=10 load_to_end "$work/baskets" "$order_service/orders" settle
-    note flow.baskets ours rate "$work/baskets"
-    note flow.baskets yardstick rate "$work/ours"
-  fi
+  basket_lines=10 load_to_end "$work/baskets" "$order_service/orders" settle
+  note flow.baskets ours rate "$work/baskets"
+  note flow.baskets yardstick rate "$work/ours"
 
   end_workers
   run "$work/theirs" "$work/yardstick" flow --exchange orders.events --queues inventory,notification \

@@ -23,14 +23,6 @@ warm_up() {
   load "$work/warm" "$1"
 }
 
-# PROGRAMS can be from a release without baskets.
-accepts_baskets() {
-  curl -fs -o "$work/answer" -H 'Content-Type: application/json' -d '{"items":[{"sku":"1","quantity":1,"price":1}]}' \
-    "$order_service/orders" && return
-  echo '  baskets are left out, because the order service refused one' >&2
-  return 1
-}
-
 round_http() {
   begin_workers
   begin_redis
@@ -43,12 +35,10 @@ round_http() {
   note http.tuned ours rate "$work/ours"
   note http.tuned.p99 ours p99_ms "$work/ours"
   note_kB memory.order-service.peak "$(peak_of_service)"
-  if accepts_baskets; then
-    basket_lines=10 load "$work/baskets" "$order_service/orders"
-    settle
-    note http.baskets ours rate "$work/baskets"
-    note http.baskets yardstick rate "$work/ours"
-  fi
+  basket_lines=10 load "$work/baskets" "$order_service/orders"
+  settle
+  note http.baskets ours rate "$work/baskets"
+  note http.baskets yardstick rate "$work/ours"
 
   end_workers
   begin_plain

@@ -15,11 +15,6 @@ begin_system() {
   awk -F, 'NR == 1 { print; next } { sub(/[0-9]+$/, "1000000000"); print }' Config/catalog.csv >"$work/catalog.csv"
   cp -r Config "$work/Config"
   rm "$work/Config/analytics-worker.yaml"
-  # Programs of an earlier release refuse newer sections, even empty ones. Files that set nothing can do without them.
-  local file
-  for file in "$work"/Config/*.yaml; do
-    grep -qvE '^ *([a-z_]+:)? *(#.*)?$' "$file" || : >"$file"
-  done
   export CONFIG_DIRECTORY=$work/Config CATALOG_FILE=$work/catalog.csv LOG_FORMAT=json UP_DIRECTORY=$work/up
   begin system "$work/system.log" env HTTP_PORT="$(free_port)" "$programs/orderctl" up \
     --inventory-workers 0 --notification-workers 0 --json
