@@ -27,6 +27,7 @@ install_ruff() {
 }
 
 lint_python() {
+  /usr/bin/python3 -B Tests/Scripts/unused_tests.py || return 1
   if install_ruff; then
     "$ruff/bin/ruff" check --quiet --no-cache Config Config/layers Sources Tests
   else
