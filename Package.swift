@@ -80,8 +80,6 @@ let package = Package(
         .executable(name: "fulfillment-worker", targets: ["FulfillmentWorker"]),
         .executable(name: "orderctl", targets: ["OrderCtl"]),
     ],
-    // Accepted for build scripts of earlier releases.
-    traits: [.trait(name: "TLS", description: "Has no effect. For HTTPS, run a reverse proxy.")],
     dependencies: [
         .package(url: "https://github.com/hummingbird-project/hummingbird.git", from: "2.28.1", traits: []),
         .package(url: "https://github.com/apple/swift-nio.git", from: "2.101.2"),
@@ -279,7 +277,7 @@ package.targets += [
     .testTarget(
         name: "CompatibilityTests",
         dependencies: [
-            "AnalyticsWorker", "FulfillmentWorker", "InventoryWorker", "NotificationWorker", "OrderCtl",
+            "AnalyticsWorker", "FulfillmentWorker", "InventoryWorker", "NotificationWorker", "Operations",
             "OrderService", "ServiceKit", "TestSupport", system,
         ],
         exclude: ["Releases"],

@@ -7,7 +7,7 @@ import Testing
 @testable import FulfillmentWorker
 @testable import InventoryWorker
 @testable import NotificationWorker
-@testable import OrderCtl
+@testable import Operations
 @testable import OrderService
 @testable import ServiceKit
 
@@ -21,11 +21,6 @@ struct InterfaceTests {
     @Test("every public declaration still exists, and no public enum has a new case")
     func declarations() async throws {
         try await check("declarations")
-    }
-
-    @Test("forms that lack a guarantee compile with a warning that names the replacement, and safe ones without")
-    func deprecations() async throws {
-        try await check("deprecations")
     }
 
     @Test("no released migration is changed or removed")

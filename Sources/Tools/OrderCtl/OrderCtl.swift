@@ -2,8 +2,7 @@ import ArgumentParser
 import Curl
 import FoundationEssentials
 import Glibc
-// The compatibility tests of released versions find `RepairStore` through this module.
-@_exported import Operations
+import Operations
 import OrderEvents
 import RabbitMQ
 import ServiceKit
@@ -30,7 +29,7 @@ struct OrderCtl: AsyncParsableCommand {
                 name: "Run the system",
                 subcommands: [
                     UpCommand.self, DoctorCommand.self, ScaleCommand.self, RestartCommand.self, ServicesCommand.self,
-                    DashboardCommand.self, BenchCommand.self, SoakCommand.self,
+                    DashboardCommand.self,
                 ]
             ),
             CommandGroup(

@@ -79,25 +79,6 @@ struct InitTests {
         withExtendedLifetime(directory) {}
     }
 
-    @Test(
-        "bench and soak start the laboratory of the checkout",
-        arguments: [
-            ("soak --rate 20 --for 90s --chaos 7 --every 5s --keep", "soak --minutes 2 --seed 7 --rate 20 --keep"),
-            ("bench publish --messages 10 --to fanout --json", "laboratory run publish --messages 10 --to fanout"),
-            ("bench flow --for 1m", "laboratory run flow --order-service http://127.0.0.1:8001 --seconds 60"),
-        ]
-    )
-    func laboratory(command: String, started: String) async throws {
-        try FileManager.default.createDirectory(atPath: directory.text(of: "Config"), withIntermediateDirectories: true)
-        // A link, because a script that was just written cannot be started while another test's child has it open.
-        let script = directory.text(of: "Config/\(started.prefix { $0 != " " })")
-        try FileManager.default.createSymbolicLink(atPath: script, withDestinationPath: "/bin/echo")
-        let arguments = command.split(separator: " ").map(String.init)
-        let finished = try await ProgramUnderTest.run("orderctl", arguments, in: directory.path)
-        #expect(finished.output == started.drop { $0 != " " }.dropFirst(), "\(finished)")
-        #expect(try await !run("orderctl", "--help").output.contains(arguments[0]))
-    }
-
     private func run(_ program: String, _ arguments: String...) async throws -> FinishedProgram {
         try await ProgramUnderTest.run(program, arguments, in: directory.path)
     }

@@ -8,7 +8,7 @@ import json
 import sys
 from collections import Counter
 
-from harness.basics import ROOT, eventually, load, run
+from harness.basics import eventually, load, run
 from harness.scenario import BASELINE
 from harness.system import NO_WORKERS, PROGRAMS, RELEASES, WORKERS, System
 from releases import (
@@ -341,13 +341,6 @@ class Orders:
             return report["clean"], unfinished + report["findings"] + ([] if is_pruned else report["not_judged"])
 
         eventually("the audit is clean", rest, (True, ["dead"] * dead))
-
-
-def deprecations():
-    """The compiler compares its warnings with the comments in the file."""
-    file = ROOT / "Tests/Scripts/Scenarios/releases/Deprecations.swift"
-    flags = ["-typecheck", "-swift-version", "6", "-Xfrontend", "-verify"]
-    run("swiftc", *flags, *interfaces.import_flags(PROGRAMS), file, timeout=600)
 
 
 def lines(path):

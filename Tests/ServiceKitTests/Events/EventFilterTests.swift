@@ -331,17 +331,15 @@ struct EventFilterErrorTests {
 
 @Suite("The setting worker.filter", .withoutDatabase)
 struct FilterSettingTests {
-    private func read(
-        _ environment: [String: String]
-    ) async throws -> (filter: EventFilter?, problems: [String], warnings: [String]) {
+    private func read(_ environment: [String: String]) async throws -> (filter: EventFilter?, problems: [String]) {
         let sources = SettingsSources(program: "shop", arguments: [], environment: environment)
         var settings = SettingsReader(sources)
         let filter = EventFilter(reading: &settings)
         do throws(SettingsError) {
             try settings.finish()
-            return (filter, [], settings.warnings)
+            return (filter, [])
         } catch {
-            return (filter, error.problems, settings.warnings)
+            return (filter, error.problems)
         }
     }
 
@@ -364,14 +362,5 @@ struct FilterSettingTests {
                 """
             ]
         )
-    }
-
-    @Test("replaces worker.broker-filter, which is ignored with a warning")
-    func brokerFilter() async throws {
-        let (filter, problems, warnings) = try await read([
-            "WORKER_BROKER_FILTER": #"type == "order.created""#
-        ])
-        #expect(filter == nil && problems.isEmpty)
-        #expect(warnings.count == 1 && warnings[0].contains("worker.broker-filter"))
     }
 }

@@ -37,14 +37,6 @@ struct APIKeysTests {
         #expect(read(["HTTP_KEYS": "operator/admin/\(Self.digest)"], host: "0.0.0.0").keys.admission == nil)
     }
 
-    @Test("a program with a certificate for HTTPS does not start, because only a proxy provides HTTPS")
-    func certificate() throws {
-        let problem = try #require(read(["HTTP_TLS_CERTIFICATE": "/shop.pem"], host: nil).problems.first)
-        #expect(problem.hasPrefix("http.tls.certificate: HTTPS is not supported."))
-        #expect(read(["HTTP_TLS_KEY": "/shop.key"], host: nil).problems.first?.contains("reverse proxy") == true)
-        #expect(problem.contains("reverse proxy"))
-    }
-
     @Test(
         "an invalid entry is reported by its position, without its content",
         arguments: [

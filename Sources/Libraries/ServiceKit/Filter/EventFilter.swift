@@ -63,7 +63,6 @@ public struct EventFilter: Hashable, Sendable {
 extension EventFilter {
     /// Reads `worker.filter`; nil if the worker handles all events.
     init?(reading settings: inout SettingsReader) {
-        settings.ignore("worker.broker-filter", because: "worker.filter gives the same result")
         let filter: EventFilter? = settings.optional(
             "worker.filter",
             shownAs: "true",

@@ -61,13 +61,6 @@ package struct APIKeys: Sendable {
     /// - Parameter host: The address on which the program listens. Without keys, it must be a loopback address; nil
     ///   allows any address.
     package init(reading settings: inout SettingsReader, host: String?) {
-        // API keys must not be sent unencrypted over a network, and these programs do not provide HTTPS.
-        for key in ["http.tls.certificate", "http.tls.key"] {
-            settings.reject(
-                key,
-                because: "HTTPS is not supported. Remove this setting and run a reverse proxy that provides HTTPS"
-            )
-        }
         let standard = APIKeys(admitting: .local)
         self = settings.value(
             "http.keys",

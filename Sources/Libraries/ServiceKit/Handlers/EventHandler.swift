@@ -73,8 +73,8 @@ package struct EventHandler: Sendable {
     }
 
     private static func remedy(for type: any EventPayload.Type) -> String {
-        if type == ShortOrderCreated.self { return "handle Order.Created instead of OrderCreated" }
-        if type == ShortOrderRejected.self { return "handle Order.Rejected instead of InventoryRejected" }
+        if type == ShortOrderCreated.self { return "handle Order.Created instead of ShortOrderCreated" }
+        if type == ShortOrderRejected.self { return "handle Order.Rejected instead of ShortOrderRejected" }
         return "update the program"
     }
 }

@@ -55,7 +55,6 @@ extension BrokerSettings {
         if heartbeat.components.attoseconds != 0 {
             reader.refuse("rabbitmq.heartbeat", because: "must be a whole number of seconds")
         }
-        reader.ignore("rabbitmq.topology", because: "each program declares what it needs")
         self.init(
             endpoints: endpoints,
             heartbeat: heartbeat,

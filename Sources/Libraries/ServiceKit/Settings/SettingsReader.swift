@@ -309,7 +309,7 @@ public struct SettingsReader {
     }
 
     /// Accepts a key that has no effect, with a warning if it is set to anything but the value that applies anyway.
-    package mutating func ignore(_ key: String, unless actual: String? = nil, because reason: String) {
+    package mutating func ignore(_ key: String, unless actual: String, because reason: String) {
         ignoredKeys.append(key)
         if let text = sources.text(for: key), text != actual { warn(key, because: "is ignored: \(reason)") }
     }
@@ -323,12 +323,6 @@ public struct SettingsReader {
     package mutating func allowMap(_ key: String) {
         allowEmptySection(key)
         sources.file.joinMap(key)
-    }
-
-    /// Refuses a key that is no longer supported. The help text does not contain it.
-    package mutating func reject(_ key: String, because reason: String) {
-        ignoredKeys.append(key)
-        if let text = sources.text(for: key), text != "none" { refuse(key, because: reason) }
     }
 
     /// Throws an error with all problems, if there are any. Call this after all settings have been read.

@@ -26,7 +26,6 @@ struct AuditCommand: AsyncParsableCommand {
     var accepted: String?
     @Flag(help: "The file contains all orders; report others as duplicates. Place no orders during the audit.")
     var complete = false
-    @Option(help: .hidden) var databases: String?
     @Flag(help: .hidden) var noBroker: Bool = false
     @Option(help: .hidden) var mails: String?
     @Flag(help: .hidden) var allowRepeats: Bool = false
@@ -39,7 +38,7 @@ struct AuditCommand: AsyncParsableCommand {
 
     func run() async throws {
         let orders = try accepted.map(AcceptedOrders.read)
-        let location = try await location.locate(databases: databases)
+        let location = try await location.locate()
         guard !location.servicesWithWorkers.isEmpty else {
             throw CommandError.unavailable(
                 "No worker address is configured; is `orderctl up` running? Without it, set INVENTORY_URL."

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Dashboard
+import Operations
 
 struct DashboardCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(

@@ -1,6 +1,7 @@
 import ArgumentParser
 import BrokerNode
 import LocalSystem
+import Operations
 import SystemPackage
 
 struct UpCommand: AsyncParsableCommand {

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Operations
 import ServiceKit
 
 /// The service of a command that needs one.

@@ -2,9 +2,9 @@ import BrokerNode
 import TestSupport
 import Testing
 
-@Suite("Flags of commit 753b093 that the help does not list", .broker)
-struct EarlierFlagsTests {
-    @Test("they work on the running system, and refuse the data of another")
+@Suite("Flags that the help does not list", .broker)
+struct HiddenFlagsTests {
+    @Test("they work on the running system")
     func hiddenFlags() async throws {
         try await OrderSystem.run(["--notification-workers", "0"]) { system in
             let analytics = try #require(try system.state().processes.first { $0.name.hasPrefix("analytics") }?.admin)
@@ -12,18 +12,12 @@ struct EarlierFlagsTests {
             let elsewhere = try await system.orderctl("stats", "--analytics-url", try system.state().order_service)
             #expect(elsewhere.exit != .code(0))
 
-            let file = "sqlite:\(system.directory.text(of: "inventory.db"))"
-            #expect(try await system.orderctl("stock", "--database-url", file).exit == .code(0))
-            let other = try await system.orderctl("stock", "--database-url", "sqlite:other/inventory.db")
-            #expect(other.exit == .code(64) && other.error.contains("--directory"))
-            #expect(try await system.orderctl("audit", "--databases", "other").exit == .code(64))
-
             _ = try await system.place(#"{"user_id":1,"product_id":4242,"quantity":1,"price":1}"#)
             try await eventually("the order is a dead letter") {
                 try await system.deadLetters(of: "inventory").count == 1
             }
             try await system.published()
-            let audit = try await system.orderctl("audit", "--no-broker", "--databases", system.directory.text)
+            let audit = try await system.orderctl("audit", "--no-broker")
             #expect(audit.output.contains("inventory: missing"), "\(audit.output) \(audit.error)")
             #expect(try await !system.orderctl("audit", "--help").output.contains("--no-broker"))
         }
