@@ -234,7 +234,7 @@ services:
   # Declares the exchanges and queues of all services. To create a deleted queue again: docker compose run --rm topology
   topology:
     <<: *operator
-    command: ["/run/topology", "/run/definitions/definitions.json"]
+    command: ["Config/container/topology", "/run/definitions/definitions.json"]
     restart: "no"
     depends_on:
       rabbitmq:
@@ -245,8 +245,6 @@ services:
       - *config
       - operator-login:/run/login:ro
       - broker-definitions:/run/definitions:ro
-      # An override may replace Config with a copy that does not have this script.
-      - ./Config/container/topology:/run/topology:ro,z
 
   order-service:
     <<: *program

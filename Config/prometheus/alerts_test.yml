@@ -543,15 +543,6 @@ tests:
       - { eval_time: 41m, alertname: OrdersFailing, exp_alerts: [] }
       - { eval_time: 101m, alertname: OrdersFailing, exp_alerts: [] }
       - { eval_time: 201m, alertname: OrdersFailing, exp_alerts: *orders-failing }
-  - name: OrdersFailing also begins and ends for version 1.9.0, which does not count failed or refused orders
-    interval: 1m
-    input_series:
-      - { series: 'http_responses_total{job="order-service",class="5xx"}', values: '0x9 10x40' }
-      - { series: 'orders_accepted_total{job="order-service"}', values: '6 7x49' }
-    alert_rule_test:
-      - { eval_time: 38m, alertname: OrdersFailing, exp_alerts: *orders-failing }
-      - { eval_time: 38m, alertname: OrdersRefused, exp_alerts: [] }
-      - { eval_time: 41m, alertname: OrdersFailing, exp_alerts: [] }
   - name: refusals in five minutes add up over two instances and a restart, until any instance accepts an order
     interval: 1m
     input_series:
@@ -560,7 +551,7 @@ tests:
       - { series: 'orders_accepted_total{job="order-service",instance="a"}', values: '0 1x33 stale 0x64' }
       - { series: 'orders_refused_total{job="order-service",instance="b"}', values: '0x29 1x9 2x49 3x10' }
       - { series: 'orders_accepted_total{job="order-service",instance="b"}', values: '0x100' }
-      # An instance of version 1.9.0 accepts an order before its first scrape.
+      # A new instance accepts an order before its first scrape.
       - { series: 'orders_accepted_total{job="order-service",instance="c"}', values: '_x95 1x5' }
     alert_rule_test:
       - { eval_time: 49m, alertname: OrdersRefused, exp_alerts: [] }

@@ -6,8 +6,7 @@ import ServiceKit
 ///
 /// Only one transaction writes at a time, so a level that it has read is still valid when it stores the new one.
 ///
-/// An unlimited product is stored with a very large stock, from which orders take as usual. So the audit has no special
-/// case, and a worker of an earlier release can sell the product.
+/// An unlimited product is stored with a very large stock, from which orders take as usual. So the audit has no special case.
 enum Stock {
     struct Level: Equatable, Sendable {
         let sku: String
@@ -51,17 +50,6 @@ enum Stock {
                 let levels = try tx.query(sql: select(batch)).keyed(by: "sku", Level.init)
                 return batch.map { levels[$0] }
             }
-    }
-
-    /// For clients from before SKUs, `007` still means a product 7 of that time, unless the SKU `007` exists.
-    static func resolve(_ sku: String, in tx: Transaction) throws -> String {
-        guard let number = Int64(sku), try levels(of: [sku], in: tx)[0] == nil,
-            let upgrade = try tx.timeOfMigration("inventory-5")
-        else { return sku }
-        return try tx.queryOne(
-            sql: "SELECT sku FROM deliveries WHERE sku = \(String(number)) AND delivered_at < \(upgrade.text) LIMIT 1",
-            as: String.self
-        ) ?? sku
     }
 
     static func store(_ levels: [Level], in tx: Transaction) throws {

@@ -35,7 +35,7 @@ struct StockRoutes: Sendable {
         let after = query.text("after") ?? ""
         try query.finish()
         let products = try await database.read(timeout: Self.timeout) { tx in
-            let one: SQLStatement = try sku.map { "AND sku = \(try Stock.resolve($0, in: tx))" } ?? ""
+            let one: SQLStatement = sku.map { "AND sku = \($0)" } ?? ""
             let low: SQLStatement = below < 0 ? "" : "AND stock < \(below)"
             let page: SQLStatement = limit == 0 ? "" : "ORDER BY sku LIMIT \(limit)"
             return try Product.all(where: "sku > \(after) \(sql: one) \(sql: low) \(sql: page)", in: tx)
@@ -68,7 +68,6 @@ struct StockRoutes: Sendable {
         let amount = onHand.map { "on_hand=\($0)" } ?? available.map { "=\($0)" } ?? "\(delivered ?? 0)"
         let description = "\(sku) \(amount) \(name ?? "")"
         let product: Product? = try await database.write(timeout: Self.timeout) { tx in
-            let sku = try name == nil && counted == nil ? Stock.resolve(sku, in: tx) : sku
             let old = try Stock.levels(of: [sku], in: tx)[0]
             if old == nil, isSubtraction { return nil }
             guard old != nil || name != nil || counted == CatalogProduct.unlimited else { return nil }

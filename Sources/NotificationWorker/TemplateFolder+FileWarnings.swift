@@ -2,17 +2,6 @@ import DefaultFiles
 import ServiceKit
 
 extension TemplateFolder {
-    /// The fingerprints of the emails' templates in earlier releases, which `orderctl init` has written for editing.
-    /// `TemplateWarningTests` fails if those of a recorded release are missing.
-    private static let released: Set<String> = [
-        "0082080d7f52", "01c817030235", "038ed4486a51", "108dab06b1b5", "1b2b06137b98", "1f609a29417a", "241fa2edef97",
-        "249cff3049ad", "39afa682be92", "39d4752e7c42", "3a91efed33d5", "3b4a011440e9", "3cdd69267272", "4aaf1b51e062",
-        "56eaad70145f", "56fe240c3c8a", "5e23771de8b4", "615cc225578f", "656f142c996b", "6669756e7a5b", "6a07044f1422",
-        "6e8b0bc7b379", "7c3d625e8de8", "841515332342", "8c11ffe29bf1", "92bd11eca6a3", "9fb0c8fd49f5", "a9fe62ca57a5",
-        "ac4093244693", "b1ca475ca824", "b50d6dcd8017", "b8127c3312de", "b8d99bda7382", "c7b3f199fe8d", "d2f088c900c5",
-        "d4c90ba1a48f", "dbf973474070", "f729f9dc918a", "f87dbc316791",
-    ]
-
     /// The warnings about files that customers will not see. Call this after all templates are compiled.
     func fileWarnings() -> [String] {
         // Editors and Kubernetes create such files.
@@ -68,15 +57,15 @@ extension TemplateFolder {
     }
 
     private func isChanged(_ file: String) -> Bool {
-        guard let own = (try? read(file)).map(Self.fingerprint) else { return true }
-        return own != Self.shipped(file).map(Self.fingerprint) && !Self.released.contains(own)
+        guard let own = try? read(file) else { return true }
+        return Self.body(of: own) != Self.shipped(file).map(Self.body)
     }
 
     /// Without the subject, which the HTML does not replace, and without white space at both ends.
-    private static func fingerprint(_ source: String) -> String {
+    private static func body(of source: String) -> Substring {
         var body: Substring = source.hasPrefix("Subject: ") ? source.drop { $0 != "\n" } : source[...]
         body = body.drop(while: \.isWhitespace)
         while body.last?.isWhitespace == true { body.removeLast() }
-        return String(Hex.text(Digest.sha256(Array(body.utf8))).prefix(12))
+        return body
     }
 }

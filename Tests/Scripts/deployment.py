@@ -58,12 +58,6 @@ class Containers(unittest.TestCase):
             finished = run("sh", "-c", script, PATH=f"{folder}:{os.environ['PATH']}")
             self.assertEqual(finished.stdout.strip(), expected, (file, content, memory, finished.stderr))
 
-    def test_the_script_of_topology_does_not_depend_on_the_mount_of_config(self):
-        # An override can mount a copy of Config from 1.9.0, which does not have the script.
-        topology = self.services["topology"]
-        sources = {volume.split(":")[1]: volume.split(":")[0] for volume in topology["volumes"]}
-        self.assertEqual(sources.get(topology["command"][0]), "./Config/container/topology")
-
     def test_prometheus_has_a_target_while_the_other_containers_are_down(self):
         settings = yaml.safe_load((ROOT / "Config/prometheus/prometheus.yml").read_text(encoding="utf-8"))
         self.assertTrue(any("static_configs" in job for job in settings["scrape_configs"]))

@@ -42,9 +42,6 @@ public struct CatalogFile: Sendable {
     /// The positions of the variants that have the title of the row above, which is wrong if the file was sorted.
     package private(set) var namedAfterRowAbove: [Int] = []
 
-    /// Whether its counts were left out because some are invalid. Naming their column would only get the file refused.
-    package private(set) var hasInvalidCounts: Bool = false
-
     /// Whether the file has a column with counts.
     public var hasCounts: Bool { ["stock", "on_hand", "stock_on_hand"].contains { columns[$0] != nil } }
 
@@ -61,13 +58,13 @@ public struct CatalogFile: Sendable {
     public init(path: String, setting: String, options: Options = Options()) throws(SettingsError) {
         let file: TextFile = try TextFile(table: path, setting: setting)
         var reader: CatalogRowReader = CatalogRowReader(options: options)
-        var withoutStockOnHand: ColumnNames = options.columns
-        withoutStockOnHand.ignore(CatalogColumn.stockOnHand.rawValue)
-        let ignoresCounts: Bool = options.columns.contains(CatalogColumn.stock.rawValue) && !options.isOnHand
-        let names: ColumnNames = ignoresCounts ? withoutStockOnHand : options.columns
+        var names: ColumnNames = options.columns
+        if names.contains(CatalogColumn.stock.rawValue), !options.isOnHand {
+            names.ignore(CatalogColumn.stockOnHand.rawValue)
+        }
         var layout: TableLayout = Self.layout
         layout.refusesLeadingZeros = options.isImport
-        func read(_ names: ColumnNames, skipsBadRows: Bool) -> Result<Table<CatalogRow>, SettingsError> {
+        func read(skipsBadRows: Bool) -> Result<Table<CatalogRow>, SettingsError> {
             reader = CatalogRowReader(options: options, seenMarks: reader.seenMarks)
             return Result { () throws(SettingsError) in
                 try Table<CatalogRow>(
@@ -81,27 +78,11 @@ public struct CatalogFile: Sendable {
                 )
             }
         }
-        var table: Result<Table<CatalogRow>, SettingsError> = read(names, skipsBadRows: options.skipsBadRows)
+        var table: Result<Table<CatalogRow>, SettingsError> = read(skipsBadRows: options.skipsBadRows)
         // Only the whole column shows what `12.000` means.
-        if reader.hasAmbiguousCounts { table = read(names, skipsBadRows: options.skipsBadRows) }
-        // Releases before 1.7.0 ignored this column, so a file that is valid without it must still load, unless the
-        // counts were requested.
-        if case .failure(let error) = table, !options.skipsBadRows, !options.isOnHand,
-            case .success(let rest) = read(withoutStockOnHand, skipsBadRows: false)
-        {
-            try self.init(rest, reader)
-            let step: String =
-                options.skipFlag.map { ", or add \($0)" }
-                ?? " and run `orderctl stock --import` with the file, because a restart does not set the counts"
-            let advice: String = "The column stockOnHand is not used. To use it, correct these rows\(step):"
-            let others: [String] = warnings.filter { !$0.contains("no column for stock;") }
-                .map { $0.replacing("no column for name, stock;", with: "no column for name;") }
-            warnings = [advice] + error.problems + others
-            hasInvalidCounts = true
-            return
-        }
+        if reader.hasAmbiguousCounts { table = read(skipsBadRows: options.skipsBadRows) }
         if case .failure(let error) = table, let flag = options.skipFlag,
-            let rest = try? read(names, skipsBadRows: true).get(),
+            let rest = try? read(skipsBadRows: true).get(),
             rest.values.count >= rest.skipped.count
         {
             throw SettingsError(problems: error.problems + ["To import the other rows, add \(flag)."])

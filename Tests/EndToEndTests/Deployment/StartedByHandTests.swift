@@ -58,24 +58,6 @@ struct StartedByHandTests {
         }
     }
 
-    @Test("the container recognizes the logins of an earlier compose.yaml", arguments: ["broker:5672", "mq:5672"])
-    func earlierCompose(address: String) async throws {
-        let folder = try TemporaryDirectory("logins")
-        let logins = try await ProgramUnderTest.runOrderctl([
-            "broker", "logins", "--into", folder.text, "--address", address,
-        ])
-        try #require(logins.exit == .code(0), "\(logins)")
-        let entry = PackageLayout.configuration.appending("container/entry").string
-        let result = try await ProgramUnderTest.run(
-            entry,
-            ["env"],
-            environment: ["RABBITMQ_URL_FILE": folder.text(of: "order-service/url")]
-        )
-        #expect(result.exit == .code(0))
-        #expect(result.output.contains("ORDER_EVENTS_TOPOLOGY_DECLARED") == (address == "broker:5672"))
-        _ = consume folder
-    }
-
     @Test("after its queue is deleted, an order service with only posted events holds its outbox, and doctor says so")
     func heldOutbox() async throws {
         try await Terminals.run { shop in

@@ -50,7 +50,7 @@ struct PythonConsumerTests {
         }
     }
 
-    @Test("the dead letter of a consumer that requeues names that cause, and earlier wordings select it")
+    @Test("the dead letter of a consumer that requeues names that cause, and --error selects it")
     func requeue() async throws {
         struct Letter: Decodable {}
         try await Terminals.run { shop in
@@ -68,11 +68,7 @@ struct PythonConsumerTests {
             try await eventually("it is a dead letter") { try await shop.messages(in: "counter.dead") == 1 }
             let list = try await shop.paste("orderctl dead-letters list counter").output
             #expect(list.contains("nack with requeue"), "\(list)")
-            // The wordings of 1.8.0 and 1.9.0, and another error.
-            let counts = [
-                "without an ack: the worker crashed": 1, "ack: a nack with requeue, or the worker": 1, "expired": 0,
-            ]
-            for (text, count) in counts {
+            for (text, count) in ["Without an ack: the worker crashed": 1, "expired": 0] {
                 let found = try await shop.orderctl("dead-letters", "list", "counter", "--error", text, "--json")
                 #expect(try decode([Letter].self, found.output).count == count, "\(text)")
             }

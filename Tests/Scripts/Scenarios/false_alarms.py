@@ -115,23 +115,5 @@ class DelayedEvents(JobsTest):
             self.assertLess(many, 3 * few)
 
 
-class Wordings(JobsTest):
-    def test_both_wordings_find_an_invalid_response(self):
-        def found(text):
-            letters = self.system.report("dead-letters", "list", "invoice", "--error", text)
-            return [letter["id"] for letter in letters]
-
-        old = "the job has run, but its response is invalid, so no timer was changed: timers[0].after must be a whole"
-        with self.handler("uvicorn"), self.up():
-            self.check(new := self.job(body={"timers": [{"key": "a", "after": "P1M"}]}), "dead-lettered")
-            self.check(self.job(status=422), "dead-lettered")
-            headers = {"retry-error": f"{old} number and a unit: 250ms, 5s, 2m, 1h or 7d"}
-            properties = {"message_id": "old", "type": TYPE, "headers": headers}
-            message = {"properties": properties, "payload": json.dumps({}), "payload_encoding": "string"}
-            self.system.broker("POST", "exchanges/{}/amq.default/publish", message | {"routing_key": "invoice.dead"})
-            for text in ["response is invalid", old, "P3DT12H. The job may have run", "after must be a string such as 90s"]:
-                self.assertCountEqual(found(text), [new, "old"], text)
-
-
 if __name__ == "__main__":
     unittest.main()

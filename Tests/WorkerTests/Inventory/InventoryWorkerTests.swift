@@ -117,20 +117,6 @@ struct InventoryWorkerTests {
         #expect(try await worker.number("SELECT SUM(quantity) FROM deliveries") == 50)
     }
 
-    @Test("operators' leading zeros are ignored only for products from before SKUs")
-    func leadingZeros() async throws {
-        let worker = try await worker()
-        defer { withExtendedLifetime(worker) {} }
-        let database = worker.database
-        #expect(try await database.read { try Stock.resolve("001", in: $0) } == "001")
-        _ = try await database.write {
-            try $0.execute(sql: "UPDATE deliveries SET delivered_at = '2020-01-01T00:00:00.000Z'")
-        }
-        #expect(try await database.read { try Stock.resolve("001", in: $0) } == "1")
-        _ = try await Stock.add([CatalogProduct(sku: "001", name: nil, stock: 1)], to: database)
-        #expect(try await database.read { try Stock.resolve("001", in: $0) } == "001")
-    }
-
     @Test("receipts of earlier versions are kept, except for rejections that were not published")
     func migration() async throws {
         let directory = try TemporaryDirectory("inventory")

@@ -32,24 +32,6 @@ struct ShopMessageTests {
         #expect(try rig.messages(shop: ["footer": "No. 5"], sms: true)[0].text == "[] No. 5")
     }
 
-    @Test("without settings, English confirmations and cancellations are those of the last release")
-    func unchanged() throws {
-        let released = "\(PackageLayout.root)/Tests/CompatibilityTests/Releases/34981c8/templates"
-        var order = Order.lamps()
-        order.tax = Money(minorUnits: 100)
-        for sms in [false, true] {
-            let new = try TemplateRig().composer(sms: sms)
-            var old = new
-            old.templates = try Templates(directory: released)
-            for event in TemplateRig.events(about: order) where event.kind != .rejection {
-                let (before, now) = (old.message(about: event, eventID: ""), new.message(about: event, eventID: ""))
-                // Text messages now stay within the GSM alphabet.
-                let text = before.channel == .sms ? before.text.replacing("×", with: "x") : before.text
-                #expect([before.subject, text, before.html] == [now.subject, now.text, now.html])
-            }
-        }
-    }
-
     @Test(
         "a German message has German amounts",
         arguments: [

@@ -7,8 +7,6 @@ import Testing
 
 @Suite("Warnings about templates", .withoutDatabase)
 struct TemplateWarningTests {
-    private static let releases = "\(PackageLayout.root)/Tests/CompatibilityTests/Releases"
-
     @Test(
         "a misspelled name is reported with its file, its line and a suggestion",
         arguments: [
@@ -74,7 +72,7 @@ struct TemplateWarningTests {
         #expect(warnings.allSatisfy { $0.hasPrefix("\(file): ") && $0.contains(advice ?? "") }, "\(warnings)")
     }
 
-    @Test("a changed text is reported while its HTML is missing, or the copy of any release")
+    @Test("a changed text is reported while its HTML is missing, or a copy of the shipped one")
     func unchangedHTML() throws {
         let (text, html) = ("order-created.en.text.mustache", "order-created.en.html.mustache")
         let original = try String(contentsOfFile: shipped("templates/\(text)"), encoding: .utf8)
@@ -82,7 +80,7 @@ struct TemplateWarningTests {
         try rig.write(original.replacing("Order Confirmation", with: "Thank you"), to: text)
         #expect(try rig.warnings() == [])
         try rig.write(original.replacing("Shipping:", with: "Postage:"), to: text)
-        for folder in [nil, shipped("templates"), "\(Self.releases)/3c00dd2/templates"] {
+        for folder in [nil, shipped("templates")] {
             if let folder { try rig.write(String(contentsOfFile: "\(folder)/\(html)", encoding: .utf8), to: html) }
             let warnings = try rig.warnings()
             #expect(warnings.map { $0.hasPrefix("\(text) line 13: ") && $0.hasSuffix(html) } == [true], "\(warnings)")
@@ -119,11 +117,8 @@ struct TemplateWarningTests {
         #expect(error?.explanation.contains(place) == true)
     }
 
-    @Test("the shipped templates, and those of each release, cause no warning")
-    func released() throws {
-        let folders = try FileManager.default.contentsOfDirectory(atPath: Self.releases)
-            .map { "\(Self.releases)/\($0)/templates" }.filter { FileManager.default.fileExists(atPath: $0) }
-        #expect(folders.count >= 2)
-        for folder in folders + [shipped("templates")] { #expect(try Templates(directory: folder).warnings == []) }
+    @Test("the shipped templates cause no warning")
+    func shippedTemplates() throws {
+        #expect(try Templates(directory: shipped("templates")).warnings == [])
     }
 }

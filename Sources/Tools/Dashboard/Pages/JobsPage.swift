@@ -16,7 +16,7 @@ extension DashboardPages {
         let services: [JobList.Service] =
             shown
             .map {
-                let isKnown: Bool = $0.isCounted && $0.outage == nil
+                let isKnown: Bool = $0.isCounted && !$0.hasOutage
                 return JobList.Service(
                     $0.name,
                     workers: isKnown ? $0.workers : nil,
@@ -108,9 +108,7 @@ struct JobTables {
     struct Row {
         let service: String
         let id: String
-        let shortID: String
         let type: String
-        let subject: String?
         /// Not shortened, so that a reader can search for it.
         let fullSubject: String?
         let reference: String?
@@ -119,10 +117,6 @@ struct JobTables {
         /// The job's own page.
         let jobLink: String
         let cells: [JobCell]
-        // Only copies of the template from 1.4.0 use these.
-        let mayRun: Bool
-        let mayFail: Bool
-        let mayStop: Bool
     }
 
     struct Causes {
@@ -152,7 +146,6 @@ struct JobTables {
         let rows: [Row]
         let hasRows: Bool
         let isEmpty: Bool
-        let hasStop: Bool
         let notes: [String]
         /// The queries of the neighboring pages.
         let previous: String?
@@ -188,17 +181,12 @@ extension JobTables.List {
             return JobTables.Row(
                 service: job.service,
                 id: job.id,
-                shortID: UUIDv7(job.id) == nil ? job.id.shortened(to: 20) : job.id.shortID,
                 type: job.type,
-                subject: id?.shortID ?? job.subject,
                 fullSubject: job.subject,
                 reference: id.flatMap { references[$0] },
                 link: PageAddress.subject(job.subject, of: job.type),
                 jobLink: PageAddress.job(job.id, at: job.service, subject: job.subject),
-                cells: JobCell.cells(of: job, at: .now),
-                mayRun: job.state != .running,
-                mayFail: job.state == .retrying,
-                mayStop: job.canStop == true
+                cells: JobCell.cells(of: job, at: .now)
             )
         }
         state = list.state.rawValue
@@ -207,6 +195,5 @@ extension JobTables.List {
         headings = rows.first?.cells.map(\.label) ?? []
         hasRows = !rows.isEmpty
         isEmpty = rows.isEmpty && notes.isEmpty
-        hasStop = rows.contains(where: \.mayStop)
     }
 }

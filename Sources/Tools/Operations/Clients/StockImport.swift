@@ -88,8 +88,7 @@ package struct StockImport: Codable {
         let mayHaveUnreadCounts: Bool = !file.hasCounts && file.columnAdvice != nil
         if mayHaveUnreadCounts {
             let effect: String = options.isEmptyStockUnlimited ? "are unlimited" : "have a stock of 0"
-            let advice: String = file.hasInvalidCounts ? "." : "; \(file.columnAdvice ?? "")"
-            warnings.append("No count was read, so new products \(effect)\(advice)")
+            warnings.append("No count was read, so new products \(effect); \(file.columnAdvice ?? "")")
         }
         warnings += try await replacedNames(in: file, client)
         for warning in warnings { Progress.note("Warning: \(warning)") }
