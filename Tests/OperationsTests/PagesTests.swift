@@ -13,20 +13,10 @@ struct PagesTests {
         var cursors = ""
         let pages = Pages<Receipt.Page>(after: start) { cursor in
             cursors += cursor ?? "-"
-            return Receipt.Page(next: ["-": "a", "a": "b"][cursor ?? "-"])
+            return Receipt.Page(receipts: [], next: ["-": "a", "a": "b"][cursor ?? "-"])
         }
         for try await _ in pages where cursors.count == wanted { break }
         #expect(cursors == expected)
-    }
-
-    @Test(
-        "a page has receipts or their ids; one without either does not count as empty",
-        arguments: [
-            (#"{"event_ids":["a"]}"#, ["a"]), (#"{"receipts":[{"event_id":"b","state":"done"}]}"#, ["b"]), ("{}", nil),
-        ] as [(String, [String]?)]
-    )
-    func receipts(json: String, ids: [String]?) {
-        #expect((try? Receipt.Page(snakeCaseJSON: Array(json.utf8)))?.ids == ids)
     }
 
     private static let filters: [(OrderFilter.Values, String)] = [

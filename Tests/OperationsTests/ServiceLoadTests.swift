@@ -11,7 +11,7 @@ struct ServiceLoadTests {
         var youngest: Int64? = 108
         var running: Int64 = 0
         var waitsFor: String?
-        var stalled: Int? = 0
+        var stalled = 0
         var unavailable: String?
         var overdue = 0
         var limit = "smtp"
@@ -82,11 +82,10 @@ struct ServiceLoadTests {
     }
 
     private static let waits: [(Facts, String?)] = [
-        (Facts(waitsFor: "server", stalled: nil), nil), (Facts(unavailable: "smtp"), nil),
+        (Facts(stalled: 4), nil), (Facts(unavailable: "smtp"), nil),
         (Facts(stalled: 4, unavailable: "smtp"), "60 events wait for smtp"),
         (Facts(stalled: 1, unavailable: "smtp"), "1 event waits for smtp"),
         (Facts(ready: nil, stalled: 4, unavailable: "smtp"), "at least 6 events wait for smtp"),
-        (Facts(waitsFor: "server", stalled: nil, unavailable: "smtp"), "60 events wait for smtp"),
         (Facts(ready: 0, stalled: 4, unavailable: "carrier", overdue: 5), "at least 6 events wait for carrier"),
         (Facts(unavailable: "database"), "60 events wait for database"),
     ]

@@ -4,7 +4,7 @@ import ServiceKit
 /// Links a person to a job whose data is erased, but whose message still has it and can cause further results.
 ///
 /// It is a row of `pending_erasures` with the id `job <digest> <event id>`. The digest is that of the customer id or the
-/// address, so the row has no personal data, and it matches no search of an earlier release.
+/// address, so the row has no personal data.
 enum PendingJob {
     /// The event id follows `job`, 64 hexadecimal digits and two spaces.
     private static let eventID: SQLStatement = "substr(order_id, 70)"

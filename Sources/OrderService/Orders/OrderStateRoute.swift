@@ -29,7 +29,7 @@ struct OrderStateRoute: Sendable {
             return try tx.queryOne(sql: select) != nil
         }
         guard let stored = try StoredOrder.find(id, in: tx) else {
-            // Clients must distinguish this from the 404 of a proxy or of an earlier release.
+            // Clients must distinguish this from the 404 of a proxy.
             var problem: HTTPProblem = OrderRoutes.notFound
             problem.extensions = [("code", "unknown_order")]
             throw problem

@@ -31,12 +31,7 @@ package final class Restart: Sendable {
     /// Restarts one service after the other, up to the first failure.
     package func run() async throws -> [Row] {
         let file: UpFile = try runningSystem()
-        guard file.restartsWorkers == true, let known = file.scalableServices else {
-            throw CommandError.unavailable(
-                "An older `orderctl up` runs in \(directory), which cannot replace workers; they keep running. "
-                    + "Stop it, and start this version."
-            )
-        }
+        let known: [String] = file.scalableServices
         for service in services where !known.contains(service) {
             if let process = file.processes.first(where: { $0.name == service && $0.service == nil }) {
                 throw CommandError.usage(

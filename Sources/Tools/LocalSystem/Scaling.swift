@@ -24,9 +24,7 @@ package struct Scaling {
     /// Returns the numbers of workers after the change.
     package func run() async throws -> [Row] {
         let before = try runningSystem()
-        guard let services = before.scalableServices else {
-            throw CommandError.settings("Another version of `orderctl up` runs in \(directory); restart it.")
-        }
+        let services: [String] = before.scalableServices
         for request in requests where !services.contains(request.service) {
             throw CommandError.usage(
                 "unknown service \(request.service); the system in \(directory) has \(services.joined(separator: ", "))."
@@ -62,7 +60,7 @@ package struct Scaling {
                 )
             }
             .filter { row in
-                // A system that does not use these two has the same rows as in earlier releases.
+                // These two are optional, so they have a row only if the system uses them.
                 ![ProgramFolder.webhooks, "fulfillment"].contains(row.service) || row.workers + row.startedByHand > 0
                     || ScaleRequests(in: directory).count(of: row.service) != nil
             }

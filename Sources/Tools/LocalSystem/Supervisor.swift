@@ -486,7 +486,6 @@ package actor Supervisor {
             settings: plan.workerSettings,
             environments: plan.sharedEnvironments
         )
-        file.restartsWorkers = true
         if !failures.all.isEmpty { file.failures = failures.all }
         return file
     }

@@ -251,34 +251,6 @@ struct ErasureTests {
         }
     }
 
-    @Test("an order service of 1.5.0 gets the addresses of a customer one at a time")
-    func oldOrderService() async throws {
-        try await BackOffice.run(withStandardWorkers: true) { office in
-            let system = office.system
-            for address in ["mira@home.example", "mira@work.example"] {
-                try await system.place(#"{"user_id":71,"email":"\#(address)","product_id":1,"quantity":1,"price":1}"#)
-                    .accepted()
-                try await office.result(of: office.post("quick", subject: address), is: "done")
-            }
-            try await system.waitUntilIdle()
-            let result = try await PythonServer.run("old_order_service", [system.state().order_service]) { old in
-                try await ProgramUnderTest.run(
-                    "orderctl",
-                    ["erase", "--customer", "71", "--order-service", "http://127.0.0.1:\(old.port)"],
-                    environment: [
-                        "UP_DIRECTORY": system.directory.text, "ORDER_SERVICE_KEY": system.logins().operatorKey,
-                    ]
-                )
-            }
-            #expect(result.exit == .code(0), "\(result)")
-            #expect(
-                try await system.rows("SELECT DISTINCT subject AS x FROM job_outcomes", of: "order-service") == [
-                    "[erased]"
-                ]
-            )
-        }
-    }
-
     @Test("a waiting job whose subject only equals the customer id is named, and a job of the customer is waited for")
     func unrelatedJob() async throws {
         try await BackOffice.run(withStandardWorkers: true) { office in

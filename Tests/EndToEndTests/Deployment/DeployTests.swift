@@ -291,13 +291,6 @@ struct DeployTests {
             let waits: [Int64] = try await waitsOfShortJobs(system)
             #expect(waits.count == short.count)
             #expect(try #require(waits.max()) < 10_000)
-
-            try await system.killAndAwaitRestart("jobs-worker-1")
-            let file = URL(filePath: directory.text(of: "up.json"))
-            let earlier = try String(contentsOf: file, encoding: .utf8).replacing("restarts_workers", with: "other")
-            try Data(earlier.utf8).write(to: file)
-            let result = try await system.orderctl("restart", "jobs")
-            #expect(result.exit == .code(69) && result.error.contains("An older `orderctl up`"), "\(result)")
         }
     }
 }

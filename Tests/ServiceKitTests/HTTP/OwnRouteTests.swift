@@ -7,7 +7,7 @@ import Testing
 
 @Suite("A service's own routes", .sqliteOnly)
 struct OwnRouteTests {
-    @Test("a service of an earlier release keeps a path that workers have gained since")
+    @Test("a service keeps its own route at a path that other workers use for the tools")
     func takenPath() async throws {
         let worker = try await TestWorker(
             WorkerProgram(service: "crm", summary: "") { worker in

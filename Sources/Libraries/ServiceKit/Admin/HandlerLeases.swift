@@ -9,8 +9,8 @@ import Synchronization
 /// Each worker renews a row of `handler_leases` for each of its types. A type counts as handled for as long as its row
 /// exists, and the workers delete the rows that are no longer renewed.
 ///
-/// `service_leases` records which service handles each type, because several services can share a SQLite file. A type
-/// without a row in `service_leases` counts for every service, because workers of 1.4.0 write only `handler_leases`.
+/// `service_leases` records which service handles each type, because several services can share a SQLite file.
+/// Both tables are needed, because workers of 1.12.0 read both.
 final class HandlerLeases: Service {
     static let migrations: [Migration] = [
         Migration(
@@ -151,10 +151,7 @@ final class HandlerLeases: Service {
     private static func age(in tx: Transaction) -> SQLStatement { "ABS(renewed_ms - \(unescaped: tx.currentTime))" }
 
     private static func selectTypes(of service: String) -> SQLStatement {
-        """
-        SELECT type FROM handler_leases WHERE (type IN (SELECT type FROM service_leases WHERE service = \(service))
-            OR type NOT IN (SELECT type FROM service_leases))
-        """
+        "SELECT type FROM handler_leases WHERE type IN (SELECT type FROM service_leases WHERE service = \(service))"
     }
 
     private func types(in tx: Transaction) throws -> [String] {

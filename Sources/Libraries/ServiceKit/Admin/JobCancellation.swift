@@ -2,7 +2,7 @@ package import OrderEvents
 
 /// The part of `orderctl jobs cancel` that uses the database of a service. A worker runs it, or else the command itself.
 ///
-/// Workers of every release skip an event that has a receipt, so a canceled job needs no other state.
+/// Workers skip an event that has a receipt, so a canceled job needs no other state.
 package struct JobCancellation: Sendable {
     /// Selects timers by their id, or else by their type, subject and the time at which they are due.
     package struct Selection: Codable, Sendable {
@@ -29,8 +29,7 @@ package struct JobCancellation: Sendable {
         package let type: String
         package let subject: String
         package let isRepeating: Bool
-        /// Nil from a worker before 1.7.0.
-        package let due: Timestamp?
+        package let due: Timestamp
     }
 
     /// What the service has for a selection.

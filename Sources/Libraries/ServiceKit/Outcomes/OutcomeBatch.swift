@@ -10,7 +10,7 @@ package struct OutcomeBatch: EventPayload, Hashable {
 
     package let service: String
     package let outcomes: [Outcome]
-    /// Only in an announcement, which has no outcomes. Earlier releases ignore it.
+    /// Only in an announcement, which has no outcomes.
     package var record: ServiceRecord?
 
     package var subject: String { service }

@@ -5,8 +5,7 @@ import RabbitMQ
 /// The routes with which `orderctl jobs` lists and changes the running jobs of this worker, and the timers of its service.
 ///
 /// The lists mask personal data in subjects, timer keys and results, because without `http.keys` any client can read
-/// them. A list that is limited to one subject includes that subject in its response. A client can thus detect a worker
-/// of an older version, which ignores the parameter.
+/// them.
 struct LiveJobRoutes: Sendable {
     private static let timeout: Duration = .seconds(10)
 
@@ -19,7 +18,7 @@ struct LiveJobRoutes: Sendable {
     let database: Database
 
     func add(to routes: Router<ServiceRequestContext>) {
-        // Adds nothing if the service has its own routes under `/live-jobs`, as one written for an older version may have.
+        // Adds nothing if the service has its own routes under `/live-jobs`, because a duplicate route ends the process.
         guard !routes.routes.contains(where: { $0.path.description.hasPrefix("/live-jobs") }) else { return }
         routes.get("/live-jobs/running") { request, _ in try running(request) }
         routes.get("/live-jobs/scheduled") { request, _ in try await scheduled(request) }
@@ -80,7 +79,6 @@ struct LiveJobRoutes: Sendable {
             json.member("is_connected", worker.consumer.status.isOpen)
             json.member("prefetched", prefetched.map { JSONValue.array($0.map { .string($0) }) })
             json.member("prefetched_jobs", prefetchedJobs)
-            json.member("subject", subject)
             json.member("jobs", objects: jobs) { json, job in
                 json.member("service", service)
                 json.member("state", JobState.running.rawValue)
@@ -140,7 +138,6 @@ struct LiveJobRoutes: Sendable {
         }
         let receipt: Row? = if let id { try await receipt(of: id) } else { nil }
         let body: [UInt8] = try JSONWriter.object { json in
-            json.member("subject", subject)
             if let receipt {
                 json.member("state", try receipt.text("state"))
                 let detail: String? = try receipt.textIfPresent("detail").map(PersonalData.withoutAddresses)

@@ -27,7 +27,7 @@ extension Router where Context == ServiceRequestContext {
     /// These are added after the service's setup, so that they can see all handlers.
     func addDataRoutes(for setup: WorkerSetup, hasFilter: Bool) {
         let database: Database = setup.database
-        // A service that was written for an earlier release may have these paths itself.
+        // A service may have these paths itself, and a duplicate route ends the process.
         let taken = routes.filter { $0.method == .get }.map(\.path.description)
         if !taken.contains("/event-types") {
             setup.subscriptions.addRoute(

@@ -90,7 +90,7 @@ struct AbandonedBookings: Sendable {
                 throw JobPlaceReader.Unreadable(reason: "more than 10,000 orders are failing")
             }
         }
-        return orders.filter { $0.status == .reserved }
+        return orders
     }
 
     /// Nil unless the order's booking was dead-lettered, and has not finished since. Only a paid order gets a booking.

@@ -22,16 +22,8 @@ struct AuditPeriod {
     mutating func update(_ client: ServiceClient, _ services: [String]) async throws {
         for service in [OrderEvents.orderService] + services {
             let retention = try await client.retention(of: service)
-            var time = retention?.deletedBefore
-            if service == OrderEvents.orderService {
-                orders = RetentionHorizon(retention?.ordersDeletedBefore)
-                // An older order service does not report what it has deleted.
-                if retention == nil {
-                    let first = try await client.firstEvent(EventQuery())
-                    time = first.flatMap { UUIDv7($0.id)?.timestamp } ?? end
-                }
-            }
-            start = [start, time].compactMap(\.self).max()
+            if service == OrderEvents.orderService { orders = RetentionHorizon(retention?.ordersDeletedBefore) }
+            start = [start, retention?.deletedBefore].compactMap(\.self).max()
         }
     }
 }

@@ -25,7 +25,7 @@ struct LostDecisions {
         var wasEmpty = false
         for second in 0...BrokerStatistics.secondsUntilCurrent where !orders.isEmpty {
             if second > 0 { try await Task.sleep(for: .seconds(1)) }
-            guard try await !hasOverdueOutcomes() else { return nil }
+            if try await client.hasOverdueOutcomes(of: StandardService.inventory.name, at: worker) { return nil }
             let queues: ServiceQueues = try await ServiceQueues.count(of: OrderEvents.orderService, client.location)
             // New outcomes pass through the queue all the time, so it need not stay empty.
             if second > BrokerStatistics.secondsForReport, queues.hasStatistics, queues.atMost == 0 {
@@ -49,15 +49,5 @@ struct LostDecisions {
             commands.joined(separator: "; ")
                 + (orders.count > commands.count ? "  # the next check lists the others" : "")
         )
-    }
-
-    private func hasOverdueOutcomes() async throws -> Bool {
-        guard let hasOverdue = try await client.hasOverdueOutcomes(of: StandardService.inventory.name, at: worker)
-        else {
-            throw JobPlaceReader.Unreadable(
-                reason: "its worker is from a release that does not report unconfirmed decisions"
-            )
-        }
-        return hasOverdue
     }
 }

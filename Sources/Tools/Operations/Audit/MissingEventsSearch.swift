@@ -152,7 +152,7 @@ struct MissingEventsSearch: Sendable {
         }
         let running: RunningJobs = await client.runningJobs(of: service, withPrefetched: true, within: .seconds(2))
         let consumers: Int = queues.counts[service]?.consumers ?? 0
-        if running.listsPrefetched, running.covers(consumers: consumers) { reading.held = running.held }
+        if running.covers(consumers: consumers) { reading.held = running.held }
         return reading
     }
 }

@@ -50,8 +50,6 @@ extension ServiceClient {
         ]
         let query: String = filters.compactMap { name, value in value.map { "&\(name)=\($0.percentEncoded)" } }.joined()
         let response = try await send("GET", "/delayed-events?limit=\(limit)\(query)", timeout: .seconds(5))
-        // An order service before 1.11.0 has none.
-        guard response.status != 404 else { return [] }
         return try Self.decode(List.self, response, to: "/delayed-events", from: OrderEvents.orderService).events
     }
 

@@ -11,11 +11,10 @@ struct ErasureClient {
         var mentions: [String] = []
         var emails: [String] = []
         var customerIds: [String] = []
-        /// Missing in earlier releases.
-        var allCustomerIds: [String]?
-        var paidUnshipped: Int?
-        var orderEvents: [String]?
-        var jobs: [String]?
+        var allCustomerIds: [String] = []
+        var paidUnshipped: Int = 0
+        var orderEvents: [String] = []
+        var jobs: [String] = []
         var next: String?
     }
 
@@ -23,14 +22,14 @@ struct ErasureClient {
     struct Retry: Decodable, Hashable {
         var service: String
         var eventId: String
-        /// False if only its subject equals the customer id. Missing in earlier releases.
-        var isLinked: Bool?
+        /// False if only its subject equals the customer id.
+        var isLinked: Bool
     }
 
     struct Changes: Decodable {
         var events: Int
-        var retrying: [Retry]?
-        var overdue: [Retry]?
+        var retrying: [Retry]
+        var overdue: [Retry]
     }
 
     private static let timeout: Duration = .seconds(90)
@@ -46,10 +45,10 @@ struct ErasureClient {
             all.mentions += page.mentions
             all.emails += page.emails
             all.customerIds += page.customerIds
-            all.allCustomerIds = (all.allCustomerIds ?? []) + (page.allCustomerIds ?? page.customerIds)
-            all.orderEvents = (all.orderEvents ?? []) + (page.orderEvents ?? [])
-            all.jobs = (all.jobs ?? []) + (page.jobs ?? [])
-            all.paidUnshipped = (all.paidUnshipped ?? 0) + (page.paidUnshipped ?? 0)
+            all.allCustomerIds += page.allCustomerIds
+            all.orderEvents += page.orderEvents
+            all.jobs += page.jobs
+            all.paidUnshipped += page.paidUnshipped
         }
         all.orders = Set(all.orders).sorted()
         return all
@@ -111,16 +110,14 @@ struct ErasureClient {
             $0.member("remove", list(removed))
             $0.member("after", last)
         }
-        guard let reply = try await post(Reply.self, body, "/erasures/pending", to: OrderEvents.orderService) else {
-            throw CommandError.unavailable("The order service is an older version. Upgrade it, and run this again.")
-        }
-        return reply.events
+        let path = "/erasures/pending"
+        let response = try await client.post(body, path, timeout: Self.timeout)
+        return try ServiceClient.decode(Reply.self, response, to: path, from: OrderEvents.orderService).events
     }
 
-    /// An order service before 1.6.0 accepts only one address per request.
-    static func refusesOtherAddresses(_ error: CommandError) -> Bool { error.message.contains("other_addresses:") }
-
     // MARK: - Any service
+
+    // A service in another language has none of these routes, and a worker has `/erasures/customer` only with an eraser.
 
     /// Does nothing if the service lacks the route.
     func eraseRows(

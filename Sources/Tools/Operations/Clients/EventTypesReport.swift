@@ -2,7 +2,7 @@ import Curl
 import OrderEvents
 import ServiceKit
 
-/// A response to `GET /event-types`. A member is nil if the program does not report it, as in earlier releases.
+/// A response to `GET /event-types`. A member is nil if the program does not report it.
 struct EventTypesReport: Decodable, Sendable {
     /// The order service's setting `event.types`, and all types that clients can post. Only workers have the other members.
     var listed: [String]?
@@ -19,7 +19,7 @@ struct EventTypesReport: Decodable, Sendable {
 extension EventTypesReport {
     fileprivate static let path: String = "/event-types"
 
-    /// A service that was written for an earlier release may lack this path, or use it for something else.
+    /// A service in another language lacks this path, and any service may use it for something else.
     fileprivate init(_ response: HTTPResponse, from service: String) throws(CommandError) {
         guard [200, 404].contains(response.status) else { throw ServiceClient.error(response, from: service) }
         self = (try? EventTypesReport(snakeCaseJSON: response.body)) ?? EventTypesReport()

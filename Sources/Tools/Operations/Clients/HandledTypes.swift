@@ -27,7 +27,7 @@ extension HandledTypes {
     /// A standard service must handle every order, also those from before its first start.
     init(_ report: EventTypesReport, of service: String) {
         since = report.since ?? [:]
-        // Workers of release 1.0.0 do not have the route.
+        // A service in another language does not have the route.
         guard report.since == nil || StandardService.names.contains(service) else { return }
         for type in OrderEvents.builtInTypes where Self.needsReceipt(type, from: service) {
             since[type] = Self.beginning
@@ -36,7 +36,7 @@ extension HandledTypes {
 }
 
 extension HandledTypes {
-    /// The receipts that a worker of any release writes. Services that users add may ignore all but new orders.
+    /// The receipts that a service writes whatever its settings. Services that users add may ignore all but new orders.
     static func needsReceipt(_ type: String, from service: String) -> Bool {
         guard let types = StandardService(rawValue: service)?.eventTypes else { return type == Order.Created.eventType }
         return types.contains(type) && ![Order.Reserved.eventType, Order.Shipped.eventType].contains(type)

@@ -20,7 +20,7 @@ package struct Job: Codable, Sendable {
     /// The name of the rate limit that it waits for.
     package var rateLimit: String?
     package var canStop: Bool?
-    /// Whether its worker reads the receipt again before the next call. Nil if the worker is from a release before 1.7.0.
+    /// Whether its worker reads the receipt again before the next call.
     package var canCancel: Bool?
 
     // Only a retrying or scheduled job has these.

@@ -110,7 +110,7 @@ extension ServiceClient {
         let after = id.map { "&after=\($0.percentEncoded)" } ?? ""
         let path = "/events?limit=\(limit)\(newestFirst ? "&sort=desc" : "")\(after)\(query.parameters)"
         guard let page = try await jsonIfFound(path)?.object, let entries = page["events"]?.array else {
-            throw .unavailable("The order service has no /events. Is the service a different version?")
+            throw .unavailable("The order service does not list its events. If it is behind a proxy, let /events pass.")
         }
         var events: [LoggedEvent] = []
         for event in entries { events.append(try LoggedEvent(event)) }

@@ -3,29 +3,21 @@ import ServiceKit
 /// The record that a service has handled an event.
 struct Receipt: Decodable {
     /// In the order of the event ids.
-    struct Page: PagedResponse {
-        var receipts: [Receipt] = []
-        /// If only the ids were requested, a worker since 1.7.0 returns these instead of the receipts.
-        var eventIds: [String]?
+    struct Page: Decodable, PagedResponse {
+        var receipts: [Receipt]
         var next: String?
+    }
 
-        var ids: [String] { eventIds ?? receipts.map(\.eventId) }
+    /// A page with only the ids.
+    struct IDPage: Decodable {
+        var eventIds: [String]
+        var next: String?
     }
 
     var eventId: String
     /// `done` or `rejected`.
     var state: String
     var detail: String?
-}
-
-extension Receipt.Page: Decodable {
-    init(from decoder: any Decoder) throws {
-        enum Key: CodingKey { case receipts, eventIds, next }
-        let members = try decoder.container(keyedBy: Key.self)
-        eventIds = try members.decodeIfPresent([String].self, forKey: .eventIds)
-        next = try members.decodeIfPresent(String.self, forKey: .next)
-        if eventIds == nil { receipts = try members.decode([Receipt].self, forKey: .receipts) }
-    }
 }
 
 extension ServiceClient {
@@ -43,7 +35,7 @@ extension ServiceClient {
         at worker: WorkerAddress,
         after id: String,
         limit: Int
-    ) async throws -> Receipt.Page {
+    ) async throws -> Receipt.IDPage {
         try await get("/receipts?only=ids&limit=\(limit)&after=\(id.percentEncoded)", from: service, at: worker)
     }
 }

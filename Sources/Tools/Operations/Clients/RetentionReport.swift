@@ -10,9 +10,15 @@ struct RetentionReport: Decodable {
 }
 
 extension ServiceClient {
-    /// Nil if the program is from a release without the route.
+    /// Nil if the service lacks the route, as one in another language does.
     func retention(of service: String) async throws(CommandError) -> RetentionReport? {
-        guard let json = try await jsonIfFound(RetentionReport.path, from: service) else { return nil }
+        let json: JSONValue? =
+            if service == OrderEvents.orderService {
+                try await self.json(RetentionReport.path)
+            } else {
+                try await jsonIfFound(RetentionReport.path, from: service)
+            }
+        guard let json else { return nil }
         return (try? RetentionReport(snakeCaseJSON: json.bytes)) ?? RetentionReport()
     }
 

@@ -5,24 +5,22 @@ package struct RunningJobs: Sendable {
     struct Worker: Decodable, Sendable {
         var worker: String
         var jobs: [Job]
-        /// The subject that was requested; nil if the worker is from a release that cannot search.
-        var subject: String?
         var address: WorkerAddress?
-        /// Includes messages that are no jobs, because they cannot be decoded. Nil if the worker is from an earlier release.
-        var refusedDeadLetters: Int?
-        /// The ids of the events that wait for a handler, if they were requested. A worker before 1.7.0 reports neither member.
+        /// Includes messages that are no jobs, because they cannot be decoded.
+        var refusedDeadLetters: Int = 0
+        /// The ids of the events that wait for a handler, if they were requested.
         var prefetched: [String]?
-        var isConnected: Bool?
-        /// The number of prefetched events that have a handler, and the requested subject.
+        var isConnected: Bool = true
+        /// The number of prefetched events that have a handler, and the requested subject. A worker of 1.12.0 does not report it.
         var prefetchedJobs: Int?
-        /// The age of the newest event among its jobs. A worker before 1.8.0 reports none of these three members.
+        /// The age of the newest event among its jobs.
         var youngestAgeMs: Int64?
         /// The jobs whose server is unavailable, and the time since a call to it failed.
-        var stalledJobs: Int?
+        var stalledJobs: Int = 0
         var sinceLastFailureMs: Int64?
         /// Nil unless its `endpoint.mode` is `jobs`.
         var jobTimeoutMs: Int64?
-        /// Only in that mode, and not before 1.11.0; see `RecentCalls`.
+        /// Only in that mode; see `RecentCalls`.
         var timeoutsInARow: Int?
         var sinceLastSuccessMs: Int64?
         var failedJobs: [FailedJob]?
@@ -34,7 +32,7 @@ package struct RunningJobs: Sendable {
     }
 
     var workers: [Worker] = []
-    /// Whether a worker may be running, but has not responded with a list: it is frozen, or from an earlier release.
+    /// Whether a worker may be running, but has not responded with a list: it is frozen, or in another language.
     var isIncomplete: Bool = false
 
     package init() {}
@@ -48,10 +46,8 @@ package struct RunningJobs: Sendable {
     /// The event id of each message that the workers have listed.
     var held: [String] { jobs.map(\.id) + workers.flatMap { $0.prefetched ?? [] } }
 
-    var listsPrefetched: Bool { workers.allSatisfy { $0.prefetched != nil } }
-
     /// Whether each consumer of the service's queue has responded.
-    func covers(consumers: Int) -> Bool { !isIncomplete && workers.count { $0.isConnected != false } >= consumers }
+    func covers(consumers: Int) -> Bool { !isIncomplete && workers.count(where: \.isConnected) >= consumers }
 
     /// For example `the last call failed 3 min ago`; nil unless a server is unavailable.
     package var lastFailure: String? {
@@ -80,7 +76,7 @@ package struct RunningJobs: Sendable {
 
     /// Nil unless the service's dead-letter queue refuses failed events.
     package func waitForRoom(of service: String) -> String? {
-        let count: Int = workers.compactMap(\.refusedDeadLetters).reduce(0, +)
+        let count: Int = workers.map(\.refusedDeadLetters).reduce(0, +)
         guard count > 0 else { return nil }
         return "\(service) is waiting for room in \(service).dead, which refuses \(counted(count, "failed event")); "
             + "other events wait, too, when these occupy all handlers"

@@ -8,8 +8,6 @@ extension ServiceClient {
         var outcomes: [Journey.Entry]
         /// The number of all.
         var count: Int
-        /// The subject that was requested; nil if the order service is from a release that cannot search.
-        var subject: String?
     }
 
     private enum WorkerResponse {
@@ -90,8 +88,6 @@ extension ServiceClient {
         guard let response = try? await send(path, to: worker, body: body, timeout: Self.listTimeout) else {
             throw .unavailable("The worker of \(service) did not respond.")
         }
-        // A worker before 1.11.0 does not have the route.
-        guard response.status != 404 else { return nil }
         return try Self.decode(Timer.self, response, to: path, from: service).body
             .flatMap { try? JSONValue(Array($0.utf8)) }
     }

@@ -113,10 +113,7 @@ extension ServiceClient {
         guard reference.isOneLine(limit: String.maxIdentifierLength) else {
             return ListedOrder.Page(orders: [], next: nil)
         }
-        let page = try await orders([.reference: reference], withJourneys: withJourneys, limit: limit)
-        // An early release, which has no references, ignores the filter.
-        let matches: [ListedOrder] = page.orders.filter { $0.order.reference != nil }
-        return ListedOrder.Page(orders: matches, next: matches.isEmpty ? nil : page.next)
+        return try await orders([.reference: reference], withJourneys: withJourneys, limit: limit)
     }
 
     /// Reads a page of orders, newest first.

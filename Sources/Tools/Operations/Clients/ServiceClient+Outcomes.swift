@@ -23,25 +23,17 @@ extension ServiceClient {
         for batch in ids.batches(of: 1_000) {
             let body: [UInt8] = Array(try ["event_ids": batch].snakeCaseJSON().utf8)
             let response: HTTPResponse = try await send("POST", path, body: body)
-            if [404, 405].contains(response.status) {
-                // An order service before 1.7.0 needs one request per event.
-                for id in batch {
-                    outcomes[id] = try await eventWithJourney(id)?.journey.entries.last { $0.service == service }
-                }
-            } else {
-                let list: List = try Self.decode(List.self, response, to: path, from: OrderEvents.orderService)
-                for outcome in list.outcomes { outcomes[outcome.eventId ?? ""] = outcome }
-            }
+            let list: List = try Self.decode(List.self, response, to: path, from: OrderEvents.orderService)
+            for outcome in list.outcomes { outcomes[outcome.eventId ?? ""] = outcome }
         }
         return outcomes
     }
 
-    /// Whether the worker's outbox has outcomes that should have been confirmed by now; nil if its release does not report that.
-    func hasOverdueOutcomes(of service: String, at worker: WorkerAddress) async throws -> Bool? {
+    /// Whether the worker's outbox has outcomes that should have been confirmed by now.
+    func hasOverdueOutcomes(of service: String, at worker: WorkerAddress) async throws -> Bool {
         struct Outbox: Decodable { var hasOverdue: Bool }
         let path = "/live-jobs/outcomes"
         let response = try await send(path, to: worker, timeout: Self.timeout)
-        guard ![404, 405].contains(response.status) else { return nil }
         return try Self.decode(Outbox.self, response, to: path, from: service).hasOverdue
     }
 

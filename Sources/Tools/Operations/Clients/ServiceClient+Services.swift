@@ -6,8 +6,7 @@ extension ServiceClient {
     /// The services that workers have announced. A retired one has no record.
     func services(timeout: Duration) async throws(CommandError) -> [(name: String, record: ServiceRecord?)] {
         let response = try await send("GET", "/services", timeout: timeout)
-        // An order service of an earlier release does not have the route.
-        guard try await !isNotFound(response, from: OrderEvents.orderService) else { return [] }
+        if response.status == 404 { try await checkAddress(of: OrderEvents.orderService) }
         guard response.status == 200, let entries = (try? JSONValue(response.body))?.object?["services"]?.array else {
             throw Self.error(response, from: OrderEvents.orderService)
         }

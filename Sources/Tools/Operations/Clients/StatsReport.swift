@@ -69,10 +69,6 @@ extension ServiceClient {
         guard let json = try await jsonIfFound(path, from: StandardService.analytics.name) else {
             throw StatsReport.unreadable
         }
-        // A worker of release 1.0.0 ignores `until`.
-        if let until, json.object?["until"]?.string?.prefix(16) != until.text.prefix(16) {
-            throw StatsReport.unreadable
-        }
         return json
     }
 

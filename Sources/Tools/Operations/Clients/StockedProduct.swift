@@ -16,9 +16,6 @@ package struct StockedProduct: Codable, Sendable {
     /// What a count from the shelf has subtracted.
     package var reserved: Int64?
 
-    /// A worker of release 1.0.0 ignores the parameter `below`.
-    fileprivate func isBelow(_ limit: Int64?) -> Bool { limit.map { (stock ?? .max) < $0 } ?? true }
-
     /// The stock of an unlimited product is `null`, not missing.
     package func encode(to encoder: any Encoder) throws {
         var container = encoder.container(keyedBy: CodingKeys.self)
@@ -52,7 +49,7 @@ extension ServiceClient {
 
     /// The counted products with less stock.
     package func stock(below limit: Int64) async throws(CommandError) -> [StockedProduct] {
-        try await products("/stock?below=\(limit)").filter { $0.isBelow(limit) }
+        try await products("/stock?below=\(limit)")
     }
 
     /// Reads all products page by page, or the counted ones with less stock. There is at least one page.
@@ -66,9 +63,7 @@ extension ServiceClient {
         var after = ""
         while true {
             let page = try await products(path + after)
-            // A worker of release 1.0.0 always returns all products.
-            guard page.last?.sku.percentEncoded != after, try receive(page.filter { $0.isBelow(limit) }) else { return }
-            guard page.count == Self.stockPageSize, let last = page.last else { return }
+            guard try receive(page), page.count == Self.stockPageSize, let last = page.last else { return }
             after = last.sku.percentEncoded
         }
     }

@@ -10,7 +10,7 @@ package struct WaitingTimer: Decodable, Sendable {
 }
 
 extension ServiceClient {
-    /// Empty if no worker responds in time, or if the service is from a release without timers.
+    /// Empty if no worker responds in time, or if the service is in another language.
     package func timers(of service: String, subject: String, timeout: Duration) async -> [WaitingTimer] {
         struct List: Decodable { var timers: [WaitingTimer] }
         let path = "/timers?subject=\(subject.percentEncoded)"

@@ -18,7 +18,7 @@ enum ReplayActivity: Equatable {
         let isBusy = running.jobs.contains(where: makesProgress)
         if let job = own.first {
             // A job also waits for its server while other jobs use all connections.
-            let hasOutage = running.workers.contains { $0.stalledJobs ?? 0 > 0 }
+            let hasOutage = running.workers.contains { $0.stalledJobs > 0 }
             let needsConnection = job.waitsFor == CircuitBreaker.Wait.Cause.server.rawValue && isBusy && !hasOutage
             return needsConnection ? .behindOthers : .blocked(job.activity)
         }

@@ -37,7 +37,7 @@ package struct SystemEraser {
         let found = try await erasures.search(for: erasure)
         let mentions = Set(found.mentions).subtracting(found.orders).sorted()
         (report.orders, report.mentions) = (found.orders, mentions.count)
-        report.paidUnshipped = found.paidUnshipped ?? 0
+        report.paidUnshipped = found.paidUnshipped
         guard report.paidUnshipped == 0 || report.dryRun || isForced else {
             throw CommandError.negativeResult(
                 "Nothing was erased, because \(counted(report.paidUnshipped, "paid order")) of this customer would lose "
@@ -45,7 +45,7 @@ package struct SystemEraser {
                     + "With --dry-run, the command lists the customer's orders."
             )
         }
-        jobs = Set(found.jobs ?? []).subtracting(found.orderEvents ?? [])
+        jobs = Set(found.jobs).subtracting(found.orderEvents)
         let messages = MessageEraser(erasure, orders: found.orders, emails: found.emails)
         // Before the dead letters, because a queued event can become one.
         let waiting = try await countWaitingEvents(of: found.orders + mentions.filter { UUIDv7($0) != nil })
@@ -188,11 +188,7 @@ package struct SystemEraser {
     /// can use the same address, so it selects no orders or events.
     private mutating func eraseJobResults(withAddressesIn found: ErasureClient.Found) async throws {
         for batch in addresses(in: found).filter({ $0 != erasure.email }).batches(of: 1_000) {
-            do {
-                try await eraseJobResults(with: batch)
-            } catch let error as CommandError where ErasureClient.refusesOtherAddresses(error) {
-                for address in batch { try await eraseJobResults(with: [address]) }
-            }
+            try await eraseJobResults(with: batch)
         }
     }
 
@@ -220,8 +216,8 @@ package struct SystemEraser {
         for start in stride(from: 0, to: subjects.count, by: 100) {
             let changes = try await erasures.apply(erasure, to: subjects[start...].prefix(100), keeping: kept)
             report.events += changes.events
-            retries.formUnion(changes.retrying ?? [])
-            overdue += changes.overdue ?? []
+            retries.formUnion(changes.retrying)
+            overdue += changes.overdue
         }
         for (service, jobs) in Dictionary(grouping: overdue, by: \.service) {
             retries.formUnion(await unfinished(jobs, at: service))
@@ -241,7 +237,7 @@ package struct SystemEraser {
 
     private mutating func reportRetries() {
         let linked: Set<String> = Set(
-            retries.filter { $0.isLinked != false || failedJobs.contains($0.eventId) }.map(\.eventId)
+            retries.filter { $0.isLinked || failedJobs.contains($0.eventId) }.map(\.eventId)
         )
         report.waitingEvents += linked.count
         report.waitingFor = Set(report.waitingFor + retries.filter { linked.contains($0.eventId) }.map(\.service))
@@ -254,7 +250,7 @@ package struct SystemEraser {
             .sorted()
     }
 
-    /// The standard services need none of these routes, and a worker of an earlier release may lack them.
+    /// The standard services need none of these routes, and a service in another language lacks them.
     private mutating func erase(_ found: ErasureClient.Found, in service: String, _ record: ServiceRecord?) async throws
     {
         guard record.map({ $0.hasTimers || $0.hasErasure }) == true || !client.addresses(of: service).isEmpty else {
@@ -268,7 +264,7 @@ package struct SystemEraser {
             try await client.checkAddress(of: service)
             try await eraseReceipts(found, in: service)
         }
-        let ids = Set((found.allCustomerIds ?? []) + [erasure.customerID].compactMap(\.self))
+        let ids = Set(found.allCustomerIds + [erasure.customerID].compactMap(\.self))
         let emails = Set(found.emails.flatMap { [$0, $0.lowercased()] } + [erasure.email].compactMap(\.self))
         for start in stride(from: 0, to: max(found.orders.count, 1), by: 10_000) {
             let orders = found.orders[start...].prefix(10_000)
@@ -285,7 +281,7 @@ package struct SystemEraser {
         in services: [String],
         _ known: KnownServices
     ) async throws {
-        let batches = jobs.union(found.orderEvents ?? []).sorted().batches(of: 1_000)
+        let batches = jobs.union(found.orderEvents).sorted().batches(of: 1_000)
         for service in services where !Erasure.servicesWithImpersonalResults.contains(service) {
             // A service without a record has no receipts, but its first worker may still handle the queued events.
             let mayHaveReceipts: Bool = known.records[service] != nil || known.retired.contains(service)
@@ -303,7 +299,9 @@ package struct SystemEraser {
         var emails = addresses(in: found)
         repeat {
             guard try await erasures.eraseReceipts(of: events, emails: emails, in: service) else {
-                return report.notReached.append("The results in the receipts of \(service), which is an older version.")
+                return report.notReached.append(
+                    "The results in the receipts of \(service). Build it with the libraries of 2.0.0 or later, and erase again."
+                )
             }
             emails = []
             events = try await erasures.pendingReceipts(
@@ -334,7 +332,9 @@ package struct SystemEraser {
         try await client.checkLiveness(of: service)
         guard let isComplete = try await erasures.purge(service, customerIDs: customerIDs) else {
             if StandardService(rawValue: service) != nil { try await client.checkAddress(of: service) }
-            return report.notReached.append("Deleted rows in the files of \(service), which is an older version.")
+            return report.notReached.append(
+                "Deleted rows in the files of \(service), which lacks the routes of a Swift worker. Remove them yourself."
+            )
         }
         if !isComplete { reportLargeFile(of: service) }
     }

@@ -46,7 +46,7 @@ struct CancellationPlanner {
         try await findPartners()
         plan.report.count = plan.open.count
         plan.report.database = receipts.databaseLocation?.fullDescription
-        plan.report.describeTimers(due: plan.open.filter(\.isTimer).map(\.due), selectedBy: selection)
+        plan.report.describeTimers(due: plan.open.compactMap(\.due), selectedBy: selection)
         if case let count = plan.open.count(where: { waiting.contains($0.id) }), count > 0 {
             plan.report.notes.append(
                 "Selected jobs that wait in a worker for a server or a rate limit: \(count). An earlier call may have arrived. Once "

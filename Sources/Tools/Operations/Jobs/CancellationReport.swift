@@ -37,13 +37,11 @@ package struct CancellationReport: Encodable, Sendable {
         if !subjects.contains(masked) { subjects.append(masked) }
     }
 
-    /// - Parameter times: One per timer; nil if the worker does not report it.
-    mutating func describeTimers(due times: [Timestamp?], selectedBy selection: JobCancellation.Selection) {
-        guard !times.isEmpty else { return }
+    /// - Parameter times: One per timer.
+    mutating func describeTimers(due times: [Timestamp], selectedBy selection: JobCancellation.Selection) {
+        guard let first = times.min(), let last = times.max() else { return }
         let isAll = selection.id == nil && selection.subject == nil && selection.since == nil && selection.until == nil
         timers = (isAll ? "all " : "") + counted(times.count, "waiting timer")
-        let known: [Timestamp] = times.compactMap(\.self)
-        guard let first = known.min(), let last = known.max() else { return }
         timers? += first == last ? ", due at \(first.text)" : ", due from \(first.text) to \(last.text)"
     }
 

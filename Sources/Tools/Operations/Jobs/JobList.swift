@@ -163,8 +163,7 @@ package struct JobList: Sendable {
         let running: RunningJobs = await client.runningJobs(of: name, subject: subject)
         let workers: [RunningJobs.Worker] = running.workers
         if let wait = running.waitForRoom(of: name) { notes.append("\(wait).") }
-        jobs = workers.filter { $0.subject == subject }.flatMap(\.jobs).sorted { $0.id < $1.id }
-        if workers.contains(where: { $0.subject != subject }) { noteNoSearch(in: name, by: "a worker") }
+        jobs = running.jobs.sorted { $0.id < $1.id }
         let prefetched: Int = workers.compactMap(\.prefetchedJobs).reduce(0, +)
         if prefetched > 0 {
             notes.append("\(name): \(counted(prefetched, "job")) prefetched, and waiting in a worker.")
@@ -177,7 +176,7 @@ package struct JobList: Sendable {
         guard consumers > workers.count else { return }
         notes.append(
             "\(name): \(consumers - workers.count) of \(counted(consumers, "consumer")) not reached. Such a worker has "
-                + "no known address, does not respond, is from an earlier release, or is your own AMQP consumer."
+                + "no known address, does not respond, or is your own AMQP consumer."
         )
     }
 
@@ -195,10 +194,6 @@ package struct JobList: Sendable {
             notes.append("\(name): its retries are unknown. \(error)")
             return 0
         }
-        guard retries.subject == selection.subject else {
-            noteNoSearch(in: name, by: "the order service")
-            return 0
-        }
         jobs = retries.outcomes.map(Job.init(retrying:))
         if selection.subject == nil, let queued = service.retrying, queued != retries.count {
             notes.append(
@@ -212,19 +207,10 @@ package struct JobList: Sendable {
     private mutating func readTimers(of service: Service, _ selection: Selection, _ client: ServiceClient) async {
         let name: String = service.name
         do {
-            let stored: StoredJobs = try await client.scheduledJobs(
-                of: name,
-                subject: selection.subject,
-                limit: selection.end + 1
-            )
-            guard stored.subject == selection.subject else { return noteNoSearch(in: name, by: "a worker") }
-            jobs = stored.jobs
+            jobs = try await client.scheduledJobs(of: name, subject: selection.subject, limit: selection.end + 1).jobs
         } catch {
             guard service.hasTimers else { return }
-            let lacksRoute: Bool = error.cause == .refusedRequest(status: 404)
-            notes.append(
-                "\(name): its timers are unknown\(lacksRoute ? ", because they need a worker of 1.4.0 or later" : ""). \(error)"
-            )
+            notes.append("\(name): its timers are unknown. \(error)")
         }
         for (index, job) in jobs.enumerated() where job.isRepeating == true {
             do {
@@ -240,17 +226,11 @@ package struct JobList: Sendable {
             jobs += try await client.delayedEvents(of: service, subject: selection.subject, limit: selection.end + 1)
                 .map { $0.job(at: service) }
         } catch {
-            // This list has never needed the order service, so it does not count as a failure.
+            // The timers do not need the order service, so this does not count as a failure.
             notes.append("Delayed events are unknown. \(error)")
         }
         guard service == OrderEvents.orderService, !jobs.isEmpty else { return }
         notes.append("No service handles the delayed events that are listed under \(service).")
-    }
-
-    private mutating func noteNoSearch(in service: String, by program: String) {
-        notes.append(
-            "\(service): jobs may be missing, because \(program) is from a release that cannot search by subject."
-        )
     }
 }
 

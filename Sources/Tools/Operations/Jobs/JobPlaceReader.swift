@@ -74,7 +74,7 @@ struct JobPlaceReader {
             let page = try await askWorker {
                 try await client.receiptIDs(of: service, at: worker, after: after, limit: limit)
             }
-            record { $0.receipts.formUnion(page.ids) }
+            record { $0.receipts.formUnion(page.eventIds) }
             next = page.next
         }
         guard !open.isEmpty else { return }
@@ -94,7 +94,7 @@ struct JobPlaceReader {
         }
         if !running.covers(consumers: queue?.workers ?? 0) { hasUnknownWorker = true }
         record { $0.running.formUnion(running.held) }
-        return queue?.ready ?? 0 > 0 || (!running.listsPrefetched && !running.jobs.isEmpty)
+        return queue?.ready ?? 0 > 0
     }
 
     /// Finds the events of workers that cannot empty their outbox. If one full queue refuses such an event, the order service

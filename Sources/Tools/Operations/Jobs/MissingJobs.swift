@@ -58,11 +58,10 @@ final class MissingJobs {
     }
 
     private func typesWithoutReceipts(_ report: EventTypesReport) throws -> [String] {
-        guard report.withoutReceipts != nil || OrderEvents.shippedServices.contains(service) else {
-            let reason = "its worker does not say for which types it keeps receipts; build it again, or omit --missing"
-            throw JobPlaceReader.Unreadable(reason: reason)
-        }
-        return report.withoutReceipts ?? []
+        if let types = report.withoutReceipts { return types }
+        throw JobPlaceReader.Unreadable(
+            reason: "its worker lacks our route /event-types, which lists the types without receipts; omit --missing"
+        )
     }
 
     private func readFacts(about events: [LoggedEvent], at worker: WorkerAddress) async throws -> JobPlaceFacts {

@@ -32,7 +32,7 @@ enum TimerVerdict: Equatable {
     }
 
     private static let unlistedJobs: String =
-        "a worker does not list its jobs: it is frozen, has no known address, or was built before 1.7.0"
+        "a worker does not list its jobs: it is frozen, has no known address, or is your own AMQP consumer"
 
     /// - Parameters:
     ///   - open: The timers that were unfinished before and after the readings, and are not dead, discarded or edited.

@@ -55,7 +55,7 @@ struct TimerWatch {
             retryMessages: retryMessages,
             retrying: facts.retrying,
             held: running.held,
-            coversAllWorkers: running.listsPrefetched && running.covers(consumers: consumers),
+            coversAllWorkers: running.covers(consumers: consumers),
             unacknowledged: queues.hasStatistics ? queues.counts.values.map(\.held).reduce(0, +) : nil,
             betweenQueues: queues.counts.values.map(\.leaving).reduce(0, +)
         )

@@ -208,7 +208,7 @@ extension SystemLocation {
             location.workers.merge(up.workers.filter { $0.key != "analytics" || analyticsURL == nil }) { $1 }
             location.startedByHand = location.instances.filter(\.hasJoinedUp)
             location.processes = up.processes
-            location.scalableServices = up.scalableServices ?? []
+            location.scalableServices = up.scalableServices
             location.workerEnvironments = up.environments ?? [:]
             location.dashboard.source = .systemDirectory
         } else {

@@ -54,8 +54,6 @@ package struct UpFile: Codable, Equatable, Sendable {
     package var environments: [String: [String: String]]?
     /// By the name of the process.
     package var failures: [String: StartFailure]?
-    /// Nil if this version of `up` does not support `orderctl restart`.
-    package var restartsWorkers: Bool?
 
     package init(
         orderService: String,
@@ -74,7 +72,6 @@ package struct UpFile: Codable, Equatable, Sendable {
 
     enum CodingKeys: String, CodingKey {
         case orderService = "order_service"
-        case restartsWorkers = "restarts_workers"
         case rabbitmq, management, dashboard, key, processes, settings, environments, failures
     }
 
@@ -87,7 +84,7 @@ package struct UpFile: Codable, Equatable, Sendable {
     }
 
     /// The services whose workers `up` can start, sorted; nil if its version does not support `orderctl scale`.
-    package var scalableServices: [String]? { environments?.keys.sorted() }
+    package var scalableServices: [String] { environments?.keys.sorted() ?? [] }
 
     /// Whether `up` can start a `webhooks-worker`.
     package var hasEndpoint: Bool {

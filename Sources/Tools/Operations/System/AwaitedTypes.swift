@@ -15,7 +15,7 @@ package struct AwaitedTypes: Sendable {
         return reader.optional("event.types", "", parse: { $0.listElements }) ?? []
     }
 
-    /// The types of the worker with this admin address; nil if it does not respond. Earlier releases report none.
+    /// The types of the worker with this admin address; nil if it does not respond. One in another language reports none.
     package func ofWorker(at address: String) async -> [String]? {
         await reports(at: address)?.flatMap { $0.awaited ?? [] }.filter(Self.isListable)
     }

@@ -4,8 +4,7 @@ package import ServiceKit
 /// The one list of the workers' services, for all tools. It merges three sources:
 ///
 /// * The records that workers announce to the order service, which outlive them.
-/// * The queues `<service>.dead`, for workers of earlier releases and in other languages, if they have a binding to
-///   our exchanges.
+/// * The queues `<service>.dead`, for services in other languages, if they have a binding to our exchanges.
 /// * The settings and the folder of `orderctl up`, which are the only source of addresses.
 package struct KnownServices: Sendable {
     /// Sorted, and without the order service.

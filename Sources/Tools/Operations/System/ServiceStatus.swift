@@ -5,7 +5,7 @@ import ServiceKit
 /// A known service with its current numbers.
 package struct ServiceStatus: Encodable, Sendable {
     package let name: String
-    /// These are nil for a worker of an earlier release or in another language.
+    /// These are nil for a service in another language.
     package let version: String?
     package let types: [String]?
     package let hasTimers: Bool?

@@ -160,9 +160,6 @@ struct StockCommand: AsyncParsableCommand {
             let advice = add ?? 0 < 0 ? "" : " To create it, add --name."
             throw .negativeResult("Product \(sku) does not exist.\(advice)")
         }
-        guard !onHand || changed.reserved != nil else {
-            throw .negativeResult("The count was not entered: upgrade all inventory workers to use --on-hand.")
-        }
         return [changed]
     }
 }
