@@ -99,6 +99,18 @@ struct DashboardPageTests {
         #expect(try summary(order("canceled", reason), age: 1).statusReason == "Out of stock: \(stored)")
     }
 
+    @Test(
+        "canceled and superseded jobs are not shown as rejected",
+        arguments: [
+            ("Canceled by an operator", "canceled"), ("Superseded by the next run, because it is late", "superseded"),
+            ("Out of stock: 21", "rejected"),
+        ]
+    )
+    func rejectedJob(detail: String, word: String) throws {
+        let summary = try summary(order("accepted", journey: [entry("inventory", "rejected", detail)]), age: 1)
+        #expect([summary.results[0].word, summary.steps[0].word] == [word, word])
+    }
+
     @Test("included tax follows the total, and other tax is a part of the sum")
     func tax() throws {
         let included = try OrderLines(order("reserved", #""tax":1.9,"tax_included":true,"#)).sums
@@ -109,19 +121,37 @@ struct DashboardPageTests {
         #expect(rounded.map { "\($0.name) \($0.amount)" }.suffix(2) == ["Rounding -0.01", "Total 11.90"])
     }
 
-    @Test("the page of failures has neither the link to itself nor says that everything is working")
+    private func banners(_ findings: [Finding], on section: String = "") throws -> String {
+        let page = DashboardPages.Page(title: "", section: section, regions: [])
+        return try DashboardTemplates(directory: "/nonexistent")
+            .render("problems", Problems(.init(findings: findings), on: page, root: "./"))
+    }
+
+    @Test(
+        "a banner has the level, the cause and the remedy of its finding",
+        arguments: [(Finding.State.problem, "error"), (.warning, "warning"), (.unknown, "unknown")]
+    )
+    func level(state: Finding.State, word: String) throws {
+        let finding = Finding(check: "mail", state: state, detail: "is slow", remedy: "orderctl jobs list")
+        let html = try banners([.ok("workers", "3 ready"), finding])
+        #expect(html.contains("\(word):</span> mail: is slow") && html.contains("run: orderctl jobs list"))
+        #expect(!html.contains("Everything is working") && !html.contains("3 ready"))
+    }
+
+    @Test("a page leaves out the findings that it shows in another way, but does not say that everything is working")
     func banner() throws {
-        let templates = try DashboardTemplates(directory: "/nonexistent")
-        let state = SystemMonitor.State(services: [.init(name: "inventory", workers: 1, dead: 2)])
-        func banner(on section: String) -> String {
-            templates.render(
-                "problems",
-                Problems(state, on: .init(title: "", section: section, regions: []), root: "./")
-            )
-        }
-        #expect(banner(on: "load").contains("View failures"))
-        #expect(banner(on: "orders").allSatisfy { $0.isWhitespace })
-        #expect(banner(on: "failures").allSatisfy { $0.isWhitespace })
+        let dead = Finding.warning("queue mail.dead", "2 dead letters", "").about(.deadLetters)
+        #expect(try banners([dead], on: "load").contains("View failures"))
+        #expect(try banners([dead], on: "orders").allSatisfy { $0.isWhitespace })
+        #expect(try banners([dead], on: "failures").allSatisfy { $0.isWhitespace })
+        #expect(try banners([.problem("order service", "is down", "").about(.orders)], on: "orders").contains("down"))
+    }
+
+    @Test("problems come first, and a check shows at most five warnings")
+    func manyFindings() throws {
+        let warnings = (1...8).map { Finding.warning("fulfillment", "order \($0)", "") }
+        let html = try banners(warnings + [.problem("broker", "is down", "")])
+        #expect(html.contains(/(?s)is down.*order 5.*fulfillment: 3 more/) && !html.contains("order 6"))
     }
 
     @Test("a job that takes long is shown as running, also if its service has no handler for orders")
@@ -144,8 +174,6 @@ struct DashboardPageTests {
             oldest: .seconds(73)
         )
         #expect(summary(order, age: 100, service).results.map(\.word) == ["running"])
-        let problems = Problems(.init(services: [service]), on: .init(title: "", section: "", regions: []), root: "./")
-        #expect(problems.problems.map(\.text) == ["export: a job has been running for 72 s"])
     }
 
     @Test("each currency has its own sums and bars, and a day without orders has no bar")

@@ -54,19 +54,18 @@ struct DoctorTests {
         #expect(problems(facts { $0.overview.rabbitmqVersion = text }).isEmpty == isGood)
     }
 
-    @Test("alarms, partitions and nodes that are down are reported with the node")
+    @Test("alarms and partitions are reported with the node")
     func nodes() {
         let unhealthy = facts {
             $0.nodes[0].memAlarm = true
             $0.nodes[0].diskFreeAlarm = true
             $0.nodes[0].partitions = ["rabbit@two"]
-            $0.nodes.append(.init(name: "rabbit@two", running: false))
         }
         #expect(
             problems(unhealthy) == [
                 "node rabbit@one: memory alarm: publishing is blocked",
                 "node rabbit@one: disk alarm: publishing is blocked",
-                "node rabbit@one: network partition: no connection to rabbit@two", "node rabbit@two: is down",
+                "node rabbit@one: network partition: no connection to rabbit@two",
             ]
         )
     }
@@ -83,24 +82,8 @@ struct DoctorTests {
         )
         #expect(disk(free: 2_000_000_000).isEmpty && disk(free: "unknown").isEmpty)
         let skipped = findings(facts { $0.overview.disableStats = true }).filter { $0.state != .ok }
-        #expect(skipped.map(\.state) == [.warning] && skipped[0].detail.contains("statistics are disabled"))
+        #expect(skipped.map(\.state) == [.unknown] && skipped[0].detail.contains("statistics are disabled"))
         #expect(!findings(facts { $0.overview.disableStats = true }).contains { $0.check == "alarms" })
-    }
-
-    @Test("messages without a consumer are a problem, dead letters a warning, waiting retries neither")
-    func queues() {
-        let findings = [
-            ("inventory", 12, 0), ("notification", 12, 1), ("inventory.dead", 1, 0),
-            ("inventory.retry.5s", 7, 0),
-            ("loyalty.dead", 2, 0), ("analytics", 0, 0),
-        ]
-        .flatMap { Finding.depth(of: $0.0, messages: $0.1, consumers: $0.2) }
-        #expect(
-            findings.map { "\($0.state.rawValue) \($0.check): \($0.detail)" } == [
-                "problem queue inventory: 12 messages, but no consumer",
-                "warning queue inventory.dead: 1 dead letter", "warning queue loyalty.dead: 2 dead letters",
-            ]
-        )
     }
 
     @Test("permissions match names as the broker does: it searches, and an empty pattern permits nothing")

@@ -125,12 +125,12 @@ struct DashboardPages: Sendable {
     /// The update of an open page that is slow to render. If the order service hangs, its requests time out only after 15 s each.
     func regions(whileWaitingFor address: PageAddress) async -> [Region] {
         let state = await monitor.current()
-        guard state.orderServiceProblem != nil else { return [] }
+        guard state.isOrderServiceDown else { return [] }
         return [problems(ofOutdated: address, reason: "The order service does not respond.", state)]
     }
 
     private func problems(ofOutdated address: PageAddress, reason: String, _ state: SystemMonitor.State) -> Region {
-        let outdated = Problems.Problem("This page is not up to date. \(reason)", isError: false)
+        let outdated = Problems.Problem("This page is not up to date. \(reason)", .warning)
         let page = Page(title: "", section: address.path.first ?? "", regions: [], problems: [outdated])
         return region("problems", Problems(state, on: page, root: address.root))
     }

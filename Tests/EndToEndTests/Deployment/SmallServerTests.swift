@@ -44,7 +44,7 @@ struct SmallServerTests {
                     try await broker.setMemoryAlarm(false)
                     let findings = try decode([[String: String?]].self, doctor.output)
                     let skipped = try #require(findings.first { $0["check"] == "skipped" }, "\(doctor)")
-                    #expect(skipped["state"] == "warning" && "\(skipped)".contains("statistics are disabled"))
+                    #expect(skipped["state"] == "unknown" && "\(skipped)".contains("statistics are disabled"))
                     #expect(!findings.contains { $0["check"] == "alarms" }, "\(doctor)")
                     #expect(findings.contains { $0["check"] == "topology" && $0["state"] == "ok" }, "\(doctor)")
                 }

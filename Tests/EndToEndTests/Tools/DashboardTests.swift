@@ -132,7 +132,7 @@ struct DashboardTests {
 
     private func stopBroker(_ system: OrderSystem, _ browser: Browser) async throws {
         kill(try system.pid(of: "rabbitmq"), SIGKILL)
-        try await browser.shows("No connection to RabbitMQ")
+        try await browser.shows("no connection to RabbitMQ")
         try await browser.shows("Everything is working", within: .brokerStart)
     }
 

@@ -13,7 +13,7 @@ struct DatabaseOutageReportTests {
                 let service = try await shop.startReady("order-service", database)
                 for _ in 1...3 { try await shop.startReady("inventory-worker", database) }
                 let page = HTTPRequest("GET", try await shop.startDashboard().url)
-                let banner = #"error:</span> Orders are refused"#
+                let banner = /error:<.span> order service: not ready: database: .*orders are refused/
                 #expect(try await !shop.http.send(page).text.contains(banner))
                 try await server.restart {
                     #expect(try await shop.place(basket("1"), at: service.address()).status == 503)

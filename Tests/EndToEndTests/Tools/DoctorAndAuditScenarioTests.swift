@@ -8,9 +8,14 @@ struct DoctorAndAuditScenarioTests {
         try await Scenario.run("one_node")
     }
 
+    @Test("doctor and the dashboard give ten faults the same level and cause", .broker)
+    func sameFindings() async throws {
+        try await Scenario.run("same_findings", python: Scenario.pythonWithPackages)
+    }
+
     /// `Config/laboratory cluster` runs the other faults.
     @Test("on three nodes, the first is drained or down, and then the majority", .brokerInstalled, .tags(.onDisk))
     func cluster() async throws {
-        try await Scenario.run("cluster", "-k", "first_node", "-k", "no_leader")
+        try await Scenario.run("cluster", "-k", "first_node", "-k", "no_leader", "-k", "dead_leader")
     }
 }

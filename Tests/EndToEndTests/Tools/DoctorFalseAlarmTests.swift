@@ -84,7 +84,7 @@ struct DoctorFalseAlarmTests {
             }
             let warnings = try await shop.doctor().filter { $0.check == "events" && $0.state != "ok" }
             #expect(warnings.map(\.detail) == ["not checked: inventory, because it has more than 1,000 dead letters"])
-            #expect(warnings.first?.state == "warning")
+            #expect(warnings.first?.state == "unknown")
         }
     }
 
@@ -179,7 +179,7 @@ struct DoctorFalseAlarmTests {
         try await OrderSystem.run(OrderSystem.onlyJobs, environment: settings, in: directory) { system in
             try await eventually(within: .seconds(90), "all events are old enough") {
                 let findings = try DoctorFinding.aboutEvents(in: await system.orderctl("doctor", "--json"))
-                let alarms = findings.filter { $0.state != "ok" }
+                let alarms = findings.filter { !["ok", "unknown"].contains($0.state) }
                 let isCovered = findings.contains { $0.detail.contains("(5 may still be in its queues): 5 events") }
                 #expect(alarms.isEmpty)
                 #expect(!isCovered || Timestamp.now > start + .seconds(30), "since \(start.text): \(findings)")
@@ -212,7 +212,10 @@ struct DoctorFalseAlarmTests {
     /// Runs `doctor`, which must raise no alarm, and returns what it says about events.
     private func check(_ shop: Terminals, _ settings: [String: String] = [:]) async throws -> [String] {
         let findings = try DoctorFinding.aboutEvents(in: await shop.orderctl("doctor", "--json", settings: settings))
-        #expect(findings.allSatisfy { $0.state == "ok" }, "\(findings)")
+        #expect(
+            findings.allSatisfy { $0.state == ($0.detail.hasPrefix("not checked") ? "unknown" : "ok") },
+            "\(findings)"
+        )
         return findings.map(\.detail)
     }
 

@@ -18,23 +18,21 @@ struct FrozenWorkerTests {
         }
     }
 
-    @Test("the dashboard warns after a minute, and until the worker responds")
+    @Test("the dashboard names it until it responds")
     func banner() async throws {
         try await OrderSystem.run(["--inventory-workers", "2"]) { system in
             let page = HTTPRequest("GET", try #require(system.state().dashboard), timeout: .seconds(30))
             let pid = try system.pid(of: "inventory-worker-2")
             kill(pid, SIGSTOP)
             defer { kill(pid, SIGCONT) }
-            let start = ContinuousClock.now
             var text = ""
-            try await eventually(within: .seconds(90), every: .seconds(1), "the dashboard warns") {
+            try await eventually("the dashboard names it") {
                 text = try await system.http.send(page).text
-                return text.contains("it may be frozen")
+                return text.contains("inventory-worker-2 (process \(pid)) is frozen")
             }
-            #expect(start.duration(to: .now) > .seconds(60))
-            #expect(text.ranges(of: "inventory: every request").count == 1 && !text.contains("Everything is working"))
+            #expect(text.ranges(of: "inventory: no response").count == 1 && !text.contains("Everything is working"))
             kill(pid, SIGCONT)
-            try await eventually("the warning ends") { try await !system.http.send(page).text.contains("be frozen") }
+            try await eventually("the problem ends") { try await !system.http.send(page).text.contains("is frozen") }
         }
     }
 }

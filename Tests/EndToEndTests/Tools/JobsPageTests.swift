@@ -146,7 +146,7 @@ struct JobsPageTests {
                 try await browser.click("View jobs")
                 try await open("jobs?service=jobs&state=retrying", of: office.system, in: browser)
                 try await browser.shows("Retrying: 151")
-                try await browser.shows("jobs: 151 jobs wait for a retry")
+                try await browser.shows("wait in retry queues: jobs 151")
                 var listed = try await browser.texts(of: ".job-id")
                 for page in 2...4 {
                     try await browser.click("Next page")
@@ -261,7 +261,7 @@ struct JobsPageTests {
                 try await browser.shows("The message becomes a dead letter again")
                 try await look(at: "restore", in: browser)
                 try await browser.click("Restore the message")
-                try await browser.shows("jobs: 1 dead letter")
+                try await browser.shows("jobs.dead: 1 dead letter")
             }
         }
     }

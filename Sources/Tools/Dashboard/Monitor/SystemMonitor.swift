@@ -12,8 +12,8 @@ actor SystemMonitor {
         let name: String
         /// Whether the broker has responded that there is no such queue.
         var isQueueMissing = false
-        /// Why one of its queues could not be counted.
-        var outage: String?
+        /// Whether one of its queues could not be counted.
+        var hasOutage = false
         /// Whether `waiting` and `workers` are known.
         var isCounted: Bool = false
         /// The types of events that it handles, if it has announced them.
@@ -26,13 +26,10 @@ actor SystemMonitor {
         var waiting = 0
         var workers = 0
         var retrying = 0
-        var hasLongRetries: Bool = false
         var dead = 0
         var metrics = MetricSamples()
         /// The number of workers that `metrics` covers. The address of a worker that was started by hand is unknown.
         var measuredWorkers: Int = 0
-        /// The base URLs of the workers that have not responded in time.
-        var timedOut: [String] = []
         /// Events handled per second, by all workers.
         var rate = 0.0
         /// The age of the oldest event that a worker holds.
@@ -48,24 +45,17 @@ actor SystemMonitor {
         /// Nil while the system is starting or unreachable.
         var location: SystemLocation?
         var problem: String?
-        var brokerProblem: String?
-        var offlineNodes: [String] = []
+        var findings: [Finding] = []
+        var isBrokerDown = false
         /// Whether the management API of a cluster has responded before, and now times out.
         var isManagementSilent: Bool = false
-        var orderServiceProblem: String?
-        /// Why the order service, which responds, refuses orders.
-        var causeOfRefusedOrders: String?
+        var isOrderServiceDown = false
         var orders = MetricSamples()
         var orderRate = 0.0
         /// In seconds.
         var responseTime: Double?
         var services: [Service] = []
-        /// The base URLs of the frozen workers.
-        var frozenWorkers: Set<String> = []
         var load: LoadHistory = LoadHistory()
-        var missingEvents: MissingEventsReport = MissingEventsReport()
-        var settingDifferences: [SettingDifference] = []
-        var unhandledTypes: [Finding] = []
 
         var outbox: Int { Int(orders.sum("outbox_pending")) }
     }
@@ -76,18 +66,14 @@ actor SystemMonitor {
     let http = HTTPClient(connections: 8)
     /// For health checks. With `http`, they could time out while they wait behind the requests to a frozen worker.
     private let probes: HTTPClient = HTTPClient(connections: 16)
-    private var workerTimeouts: WorkerTimeouts = WorkerTimeouts()
     private var broker: BrokerAdmin?
     /// The last state that was read, however old it is.
     private(set) var state = State()
     /// States of the last seconds, from which the rates are calculated.
     private var history: [State] = []
     private var reading: Task<State, Never>?
-    private var services: (names: [String], at: ContinuousClock.Instant) = ([], .now - .seconds(60))
-    /// All queues, if the management API is available. Asking for a missing queue would close the channel.
-    private var queues: Set<String> = []
+    private var known: (services: KnownServices?, at: ContinuousClock.Instant) = (nil, .now - .seconds(60))
     private var isCluster: Bool = false
-    private var records: [String: ServiceRecord] = [:]
     private var differences: (all: [SettingDifference], at: ContinuousClock.Instant) = ([], .now - .seconds(60))
     private var unhandledTypes: (all: [Finding], at: ContinuousClock.Instant) = ([], .now - .seconds(60))
     private var failures: [String: (groups: [FailureGroup], count: Int, at: ContinuousClock.Instant)] = [:]
@@ -143,7 +129,6 @@ actor SystemMonitor {
     private func read() async -> State {
         var new = State()
         new.load = await recorder.history
-        new.missingEvents = await missingEvents.report
         let location: SystemLocation
         do {
             location = try await locate()
@@ -152,50 +137,69 @@ actor SystemMonitor {
             return new
         }
         new.location = location
-        let broker = await connectedBroker()
-        if broker == nil {
-            new.brokerProblem = if case .waiting(let error) = self.broker?.status { "\(error)" } else { "no response" }
-        }
-        let client = ServiceClient(location, http: http)
-        async let orders = metrics(of: OrderEvents.orderService, client)
-        async let refusal = ServiceClient(location, http: probes).causeOfRefusedOrders(timeout: .seconds(2))
-        let api: ManagementAPI = ManagementAPI(location, isOptional: true)
-        let reader: QueueReader? = if let broker { await QueueReader(broker, api, withStatistics: true) } else { nil }
-        (new.offlineNodes, new.isManagementSilent) = (reader?.offlineNodes ?? [], api.isSilent && isCluster)
-        if reader?.isCluster == true { isCluster = true }
+        let client = ServiceClient(location, http: probes)
+        async let orderService = client.healthOfInstances(of: OrderEvents.orderService, timeout: .seconds(2))
+        var facts = HealthFacts(at: location)
+        let api = ManagementAPI(location, isOptional: true)
+        let reader = await queueReader(api, &facts)
+        new.isManagementSilent = api.isSilent && isCluster
         // While a node is frozen, the list would delay the page by a minute.
-        let names: [String] = new.isManagementSilent ? services.names : await serviceNames(location)
-        new.services = await withTaskGroup(of: Service.self) { group in
-            for name in names {
-                group.addTask { await self.service(name, client, reader) }
-            }
-            var services: [Service] = []
-            for await service in group { services.append(service) }
-            return services.sorted { $0.name < $1.name }
+        if !new.isManagementSilent { await updateKnownServices(location) }
+        let known = self.known.services
+        let names =
+            (known?.names ?? []) + [OrderEvents.orderService].filter { known?.queues.contains("\($0).dead") == true }
+        async let services = client.healthFacts(of: names, timeout: .seconds(2))
+        if let reader { facts.queues = await queues(of: names, reader) }
+        facts.orderService.instances = await orderService
+        facts.services = await services
+        await facts.readLongRetries(client)
+        facts.serviceListError = known?.errors.records
+        facts.neverStarted = known?.neverStarted ?? []
+        let expected = Set(location.services + StandardService.names + [OrderEvents.orderService])
+        facts.expectedQueues = Set(expected.subtracting(facts.neverStarted).flatMap { [$0, "\($0).dead"] })
+        facts.missingEvents = await missingEvents.report
+        facts.unhandledTypes = unhandledTypes.all
+        if facts.queues.values.contains(where: { $0.workers ?? 0 > 1 }) {
+            facts.settingDifferences = await settingDifferences(api)
         }
-        if new.services.contains(where: { $0.workers > 1 }) { new.settingDifferences = await settingDifferences(api) }
-        for samples in await orders { new.orders.add(samples) }
-        if await orders.isEmpty { new.orderServiceProblem = "no response at \(location.orderService)" }
-        new.causeOfRefusedOrders = await refusal
-        new.unhandledTypes = unhandledTypes.all.filter { $0.state != .ok }
-        new.frozenWorkers = workerTimeouts.record(new.services.flatMap(\.timedOut), at: .now)
+
+        new.findings = facts.findings.merged
+        new.isBrokerDown = reader == nil
+        new.isOrderServiceDown = !facts.orderService.responds
+        new.orders = facts.orderService.metrics
+        new.services = (facts.services + [facts.orderService]).filter { names.contains($0.name) }
+            .sorted { $0.name < $1.name }.map { Service($0, facts, record: known?.records[$0.name]) }
         addRates(to: &new)
         return new
     }
 
-    /// The known services, and the order service if it has queues.
-    private func serviceNames(_ location: SystemLocation) async -> [String] {
-        if services.at.duration(to: .now) > .seconds(5) {
-            let client = ServiceClient(location, http: http)
-            let known: KnownServices = await KnownServices(client, timeout: .seconds(2))
-            (queues, records) = (known.queues, known.records)
-            services = (known.names + [OrderEvents.orderService].filter { queues.contains("\($0).dead") }, .now)
-            // This can search the events of a whole day.
-            if unhandledTypes.at.duration(to: .now) > .seconds(15) {
-                unhandledTypes = (await UnhandledTypes(client, timeout: .seconds(2)).findings(known), .now)
-            }
+    /// Adds the state of the broker to the facts. Returns nil without a connection.
+    private func queueReader(_ api: ManagementAPI, _ facts: inout HealthFacts) async -> QueueReader? {
+        guard let broker = await connectedBroker() else {
+            facts.brokerError = RabbitMQError(.deadlineExceeded, during: .connect, "no response")
+            if case .waiting(let error) = self.broker?.status { facts.brokerError = error }
+            return nil
         }
-        return services.names
+        let reader = await QueueReader(broker, api, withStatistics: true)
+        if reader.isCluster { isCluster = true }
+        facts.offlineNodes = reader.offlineNodes
+        if api.isSilent {
+            facts.management = isCluster ? .failed(.unavailable("does not respond; a node may be frozen")) : .slow
+        } else if let error = reader.error {
+            facts.management = .failed(error)
+        }
+        return reader
+    }
+
+    private func updateKnownServices(_ location: SystemLocation) async {
+        guard known.at.duration(to: .now) > .seconds(5) else { return }
+        let client = ServiceClient(location, http: http)
+        let services = await KnownServices(client, timeout: .seconds(2))
+        known = (services, .now)
+        // This can search the events of a whole day.
+        if unhandledTypes.at.duration(to: .now) > .seconds(15) {
+            unhandledTypes = (await UnhandledTypes(client, timeout: .seconds(2)).findings(services), .now)
+        }
     }
 
     private func settingDifferences(_ api: ManagementAPI) async -> [SettingDifference] {
@@ -237,58 +241,35 @@ actor SystemMonitor {
         return nil
     }
 
-    private func service(_ name: String, _ client: ServiceClient, _ reader: QueueReader?) async -> Service {
-        var service = Service(name: name, types: records[name]?.types)
-        async let running: RunningJobs =
-            name == OrderEvents.orderService
-            ? RunningJobs() : client.runningJobs(of: name, withPrefetched: true, within: .seconds(2))
-        async let timedOut: [String] =
-            name == OrderEvents.orderService
-            ? [] : ServiceClient(client.location, http: probes).workersThatTimeOut(of: name, after: .seconds(2))
-        service.hasTimers = records[name]?.hasTimers ?? !client.addresses(of: name).isEmpty
-        service.isQueueMissing = reader != nil && !queues.isEmpty && !queues.contains(name)
-        do {
-            if let reader, !service.isQueueMissing, let counts = try await reader.counts(of: name, within: .seconds(4))
-            {
-                (service.waiting, service.workers) = (counts.ready, counts.workers)
-                (service.unacknowledged, service.isCounted) = (counts.unacknowledged, true)
-                var lengths: [String: Int] = [:]
-                for queue in queues where queue.hasPrefix("\(name).retry.") {
-                    lengths[queue] = try await reader.counts(of: queue, within: .seconds(4))?.ready
-                }
-                service.retrying = lengths.values.reduce(0, +)
-                service.hasLongRetries = await LongRetries.exist(at: name, lengths: lengths, client)
-                service.dead = try await deadLetterCount(of: name, reader)
-            }
-            service.isCounted = reader != nil
-        } catch {
-            service.outage = "\(name): \(error)"
+    private func queues(of services: [String], _ reader: QueueReader) async -> [String: HealthFacts.Queue] {
+        await withTaskGroup(of: [String: HealthFacts.Queue].self) { group in
+            for service in services { group.addTask { await self.queues(of: service, reader) } }
+            var queues: [String: HealthFacts.Queue] = [:]
+            for await own in group { queues.merge(own) { $1 } }
+            return queues
         }
-        for samples in await metrics(of: name, client) {
-            service.metrics.add(samples)
-            service.measuredWorkers += 1
-        }
-        service.running = await running
-        service.timedOut = await timedOut
-        if let age = service.metrics.max("worker_oldest_event_seconds"), age > 0 { service.oldest = .seconds(age) }
-        return service
     }
 
-    /// The metrics of each instance that responds.
-    private func metrics(of service: String, _ client: ServiceClient) async -> [MetricSamples] {
-        var instances: [MetricSamples] = []
-        for address in client.addresses(of: service) {
-            if let samples = await client.metrics(at: address, timeout: .seconds(2)) { instances.append(samples) }
+    private func queues(of service: String, _ reader: QueueReader) async -> [String: HealthFacts.Queue] {
+        // Asking for a missing queue would close the channel. The list is empty without the management API.
+        let listed = known.services?.queues ?? []
+        guard listed.isEmpty || listed.contains(service) else { return [service: .missing] }
+        var queues: [String: HealthFacts.Queue] = [:]
+        for name in [service] + listed.filter({ $0.hasPrefix("\(service).retry.") }) {
+            queues[name] = await reader.health(of: name, within: .seconds(4))
+            // Each further queue could take as long.
+            guard queues[name]?.isKnown == true, queues[service] != .missing else { return queues }
         }
-        return instances
+        queues["\(service).dead"] = await deadLetters(of: service, reader)
+        return queues
     }
 
     // MARK: - Dead letters
 
-    private func deadLetterCount(of service: String, _ reader: QueueReader) async throws -> Int {
+    private func deadLetters(of service: String, _ reader: QueueReader) async -> HealthFacts.Queue {
         // While the messages are being read, the queue is empty.
-        if readingFailures[service] != nil, let known = failures[service] { return known.count }
-        return try await reader.counts(of: "\(service).dead", within: .seconds(4))?.ready ?? 0
+        if readingFailures[service] != nil, let known = failures[service] { return .counted(ready: known.count) }
+        return await reader.health(of: "\(service).dead", within: .seconds(4))
     }
 
     /// The dead letters of a service by cause. They are read again if their number has changed, or after 30 s.
@@ -299,7 +280,7 @@ actor SystemMonitor {
             throw CommandError.unavailable("No connection to the broker.")
         }
         // The count only shows whether the messages must be read again.
-        let count: Int? = try? await deadLetterCount(of: service, QueueReader(broker))
+        let count = await deadLetters(of: service, QueueReader(broker)).ready
         if let known = failures[service], known.count == count, known.at.duration(to: .now) < .seconds(30) {
             return known.groups
         }
@@ -335,6 +316,23 @@ actor SystemMonitor {
 }
 
 extension SystemMonitor.Service {
+    fileprivate init(_ service: HealthFacts.Service, _ facts: HealthFacts, record: ServiceRecord?) {
+        self.init(name: service.name, types: record?.types, running: service.running, metrics: service.metrics)
+        hasTimers = record?.hasTimers ?? !service.instances.isEmpty
+        isQueueMissing = facts.queues[name] == .missing
+        hasOutage = facts.queues.contains {
+            $0.key.split(separator: ".").first == service.name[...] && !$0.value.isKnown
+        }
+        isCounted = facts.queues[name]?.isKnown == true
+        waiting = facts.queues[name]?.ready ?? 0
+        workers = facts.queues[name]?.workers ?? 0
+        if case .counted(_, _, let count) = facts.queues[name] { unacknowledged = count }
+        retrying = facts.retrying(at: name)
+        dead = facts.queues["\(name).dead"]?.ready ?? 0
+        measuredWorkers = service.instances.count { $0.metrics != nil }
+        if let age = metrics.max("worker_oldest_event_seconds"), age > 0 { oldest = .seconds(age) }
+    }
+
     /// The number of events that its workers have handled since they started.
     fileprivate var handled: Double {
         metrics.sum("worker_events_total", where: "outcome=\"done\"")

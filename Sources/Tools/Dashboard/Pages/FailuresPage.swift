@@ -36,7 +36,7 @@ extension DashboardPages {
             )
         }
         // A queue without a leader appears to be empty, and only the management API shows that it has none.
-        let isKnown: Bool = !state.isManagementSilent && state.services.allSatisfy { $0.isCounted && $0.outage == nil }
+        let isKnown: Bool = !state.isManagementSilent && state.services.allSatisfy { $0.isCounted && !$0.hasOutage }
         return FailureList(services: services, isEmpty: services.isEmpty && isKnown, root: root)
     }
 }

@@ -34,7 +34,7 @@ extension DashboardPages {
         if let problem = summary.problem {
             var banner = Problems.Problem(
                 summary.isStuck ? "This order is stuck: \(problem)" : problem,
-                isError: summary.isStuck
+                summary.isStuck ? .problem : .warning
             )
             banner.target = summary.linkToProblem
             page.problems = [banner]

@@ -16,7 +16,7 @@ extension DashboardPages {
         guard text?.contains("@") == true else { return [] }
         let command: String = try await location().installation.adapted("orderctl orders --email <address>")
         let hint = "This search does not cover the email addresses of orders. For those, run: \(command)"
-        return [Problems.Problem(hint, isError: false)]
+        return [Problems.Problem(hint, .warning)]
     }
 
     func orders(

@@ -42,7 +42,7 @@ extension DashboardPages {
             title: "Shop",
             section: "shop",
             regions: regions,
-            problems: problems.map { .init($0, isError: false) }
+            problems: problems.map { .init($0, .warning) }
         )
     }
 

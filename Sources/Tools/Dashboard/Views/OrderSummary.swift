@@ -192,7 +192,7 @@ struct OrderSummary {
     }
 
     private static func delayOfInventory(age: Duration, _ state: SystemMonitor.State) -> String? {
-        let hasNoWorker = state.services.contains { $0.name == "inventory" && $0.workers == 0 && $0.outage == nil }
+        let hasNoWorker = state.services.contains { $0.name == "inventory" && $0.workers == 0 && !$0.hasOutage }
         return age > normalDelay || hasNoWorker ? "inventory has neither reserved nor rejected it" : nil
     }
 
@@ -205,7 +205,7 @@ struct OrderSummary {
     ) -> Bool {
         // Outcomes, metrics and the broker's statistics lag.
         let lag = Duration.seconds(10)
-        if age < lag || state.brokerProblem != nil || service.outage != nil { return true }
+        if age < lag || state.isBrokerDown || service.hasOutage { return true }
         if let oldest = service.oldest { return age < oldest + lag }
         let unacknowledged = service.measuredWorkers > 0 ? 0 : state.load.latest(of: service.name)?.backlog ?? 0
         guard service.waiting + unacknowledged > 0 else { return false }
@@ -234,10 +234,11 @@ struct OrderSummary {
         of entry: Journey.Entry?,
         _ repairs: RepairHistory?
     ) -> (symbol: String, word: String) {
-        switch entry?.state {
-        case .deadLettered where entry?.isDiscarded(repairs) == true: ("–", "discarded")
+        guard let entry else { return ("…", "waiting") }
+        return switch entry.state {
+        case .deadLettered where entry.isDiscarded(repairs): ("–", "discarded")
         case .done: ("✓", "done")
-        case .rejected: ("–", "rejected")
+        case .rejected: ("–", entry.stateText)
         case .retrying: ("↻", "will be retried")
         case .deadLettered: ("✗", "failed")
         case .skipped: ("·", "skipped")

@@ -9,6 +9,29 @@ package struct Finding: Codable, Equatable, Sendable {
         case warning
         /// Something does not work, or will fail.
         case problem
+        /// A fact could not be read.
+        case unknown
+
+        package var symbol: String {
+            switch self {
+            case .ok: "✓"
+            case .warning: "!"
+            case .problem: "✗"
+            case .unknown: "?"
+            }
+        }
+    }
+
+    /// What a finding is about, for the readers that treat some findings differently.
+    package enum Topic: Equatable, Sendable {
+        /// Orders or posted events are not accepted.
+        case orders
+        case deadLetters
+        case jobs(of: String)
+        /// The check for missing events has left something out.
+        case coverage
+        /// The announcement of a worker has not arrived yet.
+        case announcement
     }
 
     private enum CodingKeys: CodingKey {
@@ -23,6 +46,7 @@ package struct Finding: Codable, Equatable, Sendable {
     package var remedy: String?
     /// The name and address of the one process that was examined, if any.
     package var instance: String?
+    package var topic: Topic?
 
     static func ok(_ check: String, _ detail: String) -> Finding {
         Finding(check: check, state: .ok, detail: detail)
@@ -35,105 +59,26 @@ package struct Finding: Codable, Equatable, Sendable {
     static func problem(_ check: String, _ detail: String, _ remedy: String) -> Finding {
         Finding(check: check, state: .problem, detail: detail, remedy: remedy)
     }
+
+    static func unknown(_ check: String, _ detail: String, _ remedy: String?) -> Finding {
+        Finding(check: check, state: .unknown, detail: detail, remedy: remedy)
+    }
+
+    func about(_ topic: Topic?) -> Finding {
+        var finding = self
+        finding.topic = topic
+        return finding
+    }
 }
 
 extension Finding {
     /// Names the checks for which the login lacks a tag.
     static func skipped(_ checks: String, user: String) -> Finding {
-        .warning(
+        .unknown(
             "skipped",
             "\(user) lacks the tag administrator, so these were not checked: \(checks)",
             "export RABBITMQ_URL=$(orderctl broker url)  # or use another login with that tag"
         )
-    }
-
-    /// Messages without a consumer are a problem, and dead letters are a warning. Messages in retry queues are normal.
-    static func depth(of queue: String, messages: Int, consumers: Int) -> [Finding] {
-        guard messages > 0 else { return [] }
-        if queue.hasSuffix(".dead") {
-            return [
-                .warning(
-                    "queue \(queue)",
-                    counted(messages, "dead letter"),
-                    "orderctl dead-letters list \(queue.dropLast(".dead".count))"
-                )
-            ]
-        }
-        guard !queue.contains(".retry."), consumers == 0 else { return [] }
-        let detail = "\(counted(messages, "message")), but no consumer"
-        let remedy = "orderctl up  # starts the workers; if one is running, its log shows why it does not consume"
-        return [.problem("queue \(queue)", detail, remedy)]
-    }
-
-    static func missingWorker(of service: String, waiting: Int, isScalable: Bool, mayRetire: Bool) -> Finding {
-        let start: String = isScalable ? "orderctl scale \(service)=1" : "orderctl services  # start a worker"
-        let separator: String = isScalable ? "  # " : ", "
-        let retire = "or remove the service: orderctl services retire \(service.shellQuoted)"
-        return Finding(
-            check: "queue \(service)",
-            state: waiting > 0 ? .problem : .warning,
-            detail: waiting > 0
-                ? "\(counted(waiting, "message")), but no consumer" : "no worker is running, so it has no consumer",
-            remedy: mayRetire ? start + separator + retire : start
-        )
-    }
-
-    /// The broker closes the connection of a frozen worker when its heartbeats stop. A machine that is off times out, too.
-    static func frozenWorker(of service: String, at address: String, waiting: Int) -> Finding {
-        Finding(
-            check: "queue \(service)",
-            state: waiting > 0 ? .problem : .warning,
-            detail: "\(counted(waiting, "message")), but no consumer; the worker at \(address) may be frozen or down",
-            remedy: "orderctl doctor  # after you have started or restarted that worker"
-        )
-    }
-
-    /// For a worker that is running but not consuming, for example because the broker refuses its login.
-    static func idleWorker(of service: String, at address: String, waiting: Int) -> Finding {
-        Finding(
-            check: "queue \(service)",
-            state: waiting > 0 ? .problem : .warning,
-            detail: "\(counted(waiting, "message")), but no consumer, although a worker is running",
-            remedy: "curl \(address)/health/ready  # shows why the worker does not consume"
-        )
-    }
-
-    /// Names the largest event that an instance cannot publish because of its size.
-    static func oversizedEvents(in metrics: MetricSamples, of instance: String, check: String) -> [Finding] {
-        let count = Int(metrics.sum("outbox_oversized"))
-        return metrics.values(of: "outbox_oversized_event_bytes", by: "event").filter { $0.value > 0 }
-            .map { event, size in
-                .problem(
-                    check,
-                    "the broker's max_message_size keeps \(counted(count, "event")) in the outbox of \(instance); "
-                        + "the largest is \(event), with \(Int(size)) bytes",
-                    "orderctl doctor  # after you have raised max_message_size in rabbitmq.conf and restarted the broker"
-                )
-            }
-    }
-
-    static func heldOutbox(in metrics: MetricSamples, of instance: String, check: String) -> [Finding] {
-        guard let seconds = metrics.max("outbox_hold_remaining_seconds"), seconds > 0 else { return [] }
-        let detail: String =
-            "\(instance) holds its outbox, because the queue order-service or the exchange orders.events was gone; "
-            + "orders are accepted, and their events wait. The hold ends in \(Int(seconds.rounded(.up))) s, or earlier "
-            + "if all workers have reconnected"
-        return [.warning(check, detail, "orderctl audit  # after the hold, because the broker may have lost its data")]
-    }
-
-    static func payments(in metrics: MetricSamples) -> [Finding] {
-        let checks: [(metric: String, status: OrderPayment.Status, text: String)] = [
-            ("orders_refund_due", .refundDue, "a refund is due"),
-            ("orders_partially_paid", .partial, "the payment is still partial after an hour"),
-        ]
-        return checks.compactMap { metric, status, text in
-            guard case let count = Int(metrics.sum(metric)), count > 0 else { return nil }
-            return .warning(
-                "payments",
-                "\(text) for \(counted(count, "order"))",
-                "orderctl orders --payment \(status.rawValue)"
-            )
-        }
     }
 
     /// Compares a server's clock, as the `Date` of its HTTP response shows it, with the local clock.
@@ -155,5 +100,38 @@ extension Finding {
 extension [Finding] {
     mutating func problem(_ check: String, _ detail: String, _ remedy: String) {
         append(.problem(check, detail, remedy))
+    }
+
+    /// Replaces the equal findings of a service's workers with the first one, which then states their number.
+    package var merged: [Finding] {
+        var groups: [[Finding]] = []
+        for finding in self {
+            if let index = groups.firstIndex(where: { $0[0].hasSameCause(as: finding) }) {
+                groups[index].append(finding)
+            } else {
+                groups.append([finding])
+            }
+        }
+        return groups.map { group in
+            var finding: Finding = group[0]
+            guard group.count > 1, let instance = finding.instance else { return finding }
+            let workers = "\(group.count) workers"
+            let namesInstance: Bool = finding.detail.contains(instance)
+            finding.detail =
+                namesInstance ? finding.detail.replacing(instance, with: workers) : "\(finding.detail) (\(workers))"
+            return finding
+        }
+    }
+}
+
+extension Finding {
+    fileprivate func hasSameCause(as other: Finding) -> Bool {
+        guard let cause, instance != other.instance else { return false }
+        return check == other.check && state == other.state && cause == other.cause
+    }
+
+    /// The detail without the worker's name and the age of its error; nil if the finding is not about one process.
+    private var cause: String? {
+        instance.map { detail.replacing($0, with: "").replacing(/[0-9]+ s ago/, with: "") }
     }
 }

@@ -22,21 +22,15 @@ extension HTTPResponse {
     package var failingChecks: String { failures.map { "\($0): \($1)" }.joined(separator: "; ") }
 
     /// The same reasons, with each outage as `smtp is unavailable: …`. The original text says that events wait, even if none does.
-    var causes: (outages: [String], others: [String]) {
-        var outages: [String] = []
-        var others: [String] = []
-        for (check, reason) in failures {
-            if let error = reason.wholeMatch(of: /events wait: (.*)/)?.1 {
-                outages.append("\(check) is unavailable: \(error)")
-            } else if let list = reason.wholeMatch(of: /messages are waiting for unavailable transports: (.*)/)?.1 {
-                outages.append(
-                    String(list).replacing(/(?:^|; )(?:smtp|webhook|file)(?=: )/) { "\($0.output) is unavailable" }
-                )
-            } else {
-                others.append("\(check): \(reason)")
+    var causes: [String] {
+        guard !failures.isEmpty else { return ["status \(status)"] }
+        return failures.map { check, reason in
+            if let error = reason.wholeMatch(of: /events wait: (.*)/)?.1 { return "\(check) is unavailable: \(error)" }
+            guard let list = reason.wholeMatch(of: /messages are waiting for unavailable transports: (.*)/)?.1 else {
+                return "\(check): \(reason)"
             }
+            return String(list).replacing(/(?:^|; )(?:smtp|webhook|file)(?=: )/) { "\($0.output) is unavailable" }
         }
-        return (outages, others)
     }
 
     private var failures: [(check: String, reason: String)] {

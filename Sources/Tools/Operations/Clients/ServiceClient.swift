@@ -75,7 +75,7 @@ package struct ServiceClient: Sendable {
         return json
     }
 
-    /// Nil if the object does not exist, or if the program is from a release without the route.
+    /// Nil if the object does not exist, or if the service is in another language and lacks the route.
     func jsonIfFound(
         _ path: String,
         from service: String = OrderEvents.orderService
@@ -192,27 +192,10 @@ package struct ServiceClient: Sendable {
 
     /// The metrics of one instance; nil if it does not respond, or refuses the request.
     package func metrics(at address: String, timeout: Duration) async -> MetricSamples? {
-        let response = await response(to: "/metrics", at: address, timeout: timeout)
+        let response = try? await send(
+            HTTPRequest("GET", "\(address)/metrics", headers: authorization, timeout: timeout)
+        )
         return response.flatMap { $0.status == 200 ? MetricSamples($0.text) : nil }
-    }
-
-    /// Whether one instance responds, with any status.
-    func isRunning(at address: String, timeout: Duration) async -> Bool {
-        await response(to: "/health/live", at: address, timeout: timeout) != nil
-    }
-
-    /// Why the order service refuses new orders; nil if it accepts them, or if that is unknown.
-    package func causeOfRefusedOrders(timeout: Duration) async -> String? {
-        let response = await response(to: "/health/accepting", at: location.orderService, timeout: timeout)
-        for check in ["database", "outbox"] {
-            if let result = response?.result(ofCheck: check), result != "ok" { return "\(check): \(result)" }
-        }
-        return nil
-    }
-
-    /// Sends a GET request to one instance; nil if it does not respond.
-    private func response(to path: String, at address: String, timeout: Duration) async -> HTTPResponse? {
-        try? await send(HTTPRequest("GET", address + path, headers: authorization, timeout: timeout))
     }
 
     private func send(_ request: HTTPRequest) async throws(HTTPClientError) -> HTTPResponse {

@@ -10,14 +10,11 @@ extension AwaitedTypes {
         let deadline: ContinuousClock.Instant = .now + .seconds(10)
         while true {
             let findings: [Finding] = await findings(for: services, records: [:])
-            guard findings.contains(where: { $0.remedy == Self.remedyForAnnouncement }), .now < deadline,
+            guard findings.contains(where: { $0.topic == .announcement }), .now < deadline,
                 (try? await Task.sleep(for: .milliseconds(200))) != nil
             else { return findings }
         }
     }
-
-    private static let remedyForAnnouncement: String =
-        "orderctl doctor  # after the worker and the order service have connected to the broker"
 
     func findings(for services: [String], records: [String: ServiceRecord]) async -> [Finding] {
         var awaited: [String: Set<String>] = records.mapValues { Set($0.awaited) }
@@ -39,7 +36,7 @@ extension AwaitedTypes {
             // Another check reports an order service that does not respond.
             guard error.cause != .unavailable else { return [] }
             let detail = "not compared with the workers' types: \(error)"
-            return [.warning("event.types", detail, "export ORDER_SERVICE_KEY=…  # a key with the scope admin")]
+            return [.unknown("event.types", detail, "export ORDER_SERVICE_KEY=…  # a key with the scope admin")]
         }
         var findings: [Finding] = []
         for service in httpServices.sorted() {
@@ -48,7 +45,8 @@ extension AwaitedTypes {
             let missing: [String] = announced.subtracting((report.accepted ?? []) + (report.listed ?? [])).sorted()
             guard !missing.isEmpty else { continue }
             let detail = "waits for \(missing.joined(separator: ", ")), which the order service does not accept yet"
-            findings.append(.warning(service, detail, Self.remedyForAnnouncement))
+            let remedy = "orderctl doctor  # after the worker and the order service have connected to the broker"
+            findings.append(.warning(service, detail, remedy).about(.announcement))
         }
         return findings + unlisted(awaited, listed: report.listed ?? [])
     }

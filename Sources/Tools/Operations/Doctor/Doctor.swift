@@ -6,6 +6,8 @@ import ServiceKit
 import SystemPackage
 
 /// Examines the services and the broker of a system, and changes nothing.
+///
+/// It applies the rules in `HealthRules.swift`, as the dashboard does, and adds the checks that are too slow for a page.
 package struct Doctor {
     private let location: SystemLocation
     private let client: ServiceClient
@@ -33,26 +35,56 @@ package struct Doctor {
         let known: KnownServices = await KnownServices(client, timeout: .seconds(5))
         let check = MissingEventsCheck(location)
         async let events = check.newestEvents(known)
-        let (ofBroker, consumers, queues) = await broker(known)
-        var findings: [Finding] = await ProgramChecks(client: client, queues: queues).findings(for: known.addressed)
+        var health = HealthFacts(at: location)
+        health.serviceListError = known.errors.records
+        health.neverStarted = known.neverStarted
+        let (ofBroker, consumers) = await broker(known, &health)
+        await readServices(known, &health)
+        var findings = health.orderService.instances.flatMap(\.clock)
         findings += await ambiguousPayments() + undecidedOrders(known)
         // Without its database, the order service cannot list the announced types. Other checks report the outage.
         if known.errors.records?.cause != .unavailable {
             findings += await AwaitedTypes(at: location).findings(for: known.addressed, records: known.records)
         }
-        findings += await UnhandledTypes(client, timeout: .seconds(5)).findings(known)
-        findings += await check.run(known, on: events).doctorFindings
-        findings += ofBroker + newHTTPServices(known) + SettingsFileChecks(location: location).findings
-        findings += SettingDifference.all(among: consumers)
-            .map {
-                .warning($0.service, $0.text, "orderctl doctor  # after you have started them with the same settings")
-            }
+        health.unhandledTypes = await UnhandledTypes(client, timeout: .seconds(5)).findings(known)
+        health.missingEvents = await check.run(known, on: events)
+        health.settingDifferences = SettingDifference.all(among: consumers)
+        let shared = health.findings
+        // The comparison of the topology also finds missing queues.
+        findings = shared + findings + ofBroker.filter { !shared.contains($0) }
+        findings += newHTTPServices(known) + SettingsFileChecks(location: location).findings
         findings += await SharedFileChecks(client: client, records: known.records).findings(for: consumers)
         for index in findings.indices { findings[index].remedy = findings[index].remedy.map(adapted) }
         return findings
     }
 
-    /// ``ProgramChecks`` reports an order service that does not respond or refuses the key.
+    private func readServices(_ known: KnownServices, _ health: inout HealthFacts) async {
+        // A request must not wait behind those to a frozen worker.
+        let client = ServiceClient(location, connections: 16).waitingForRateLimit()
+        health.orderService.instances = await client.healthOfInstances(
+            of: OrderEvents.orderService,
+            timeout: .seconds(5)
+        )
+        health.services = await client.healthFacts(of: known.names, timeout: .seconds(5))
+        await health.readLongRetries(client)
+        for (index, service) in health.services.enumerated() where health.hasAlarmingRetries(service) {
+            health.services[index].commonError = await commonError(of: service.name)
+        }
+    }
+
+    private func commonError(of service: String) async -> String {
+        let causes = try? await RetryGroups(of: [service], limit: RetryGroups.quickLimit, client)
+        let scope = causes?.notes.isEmpty == false ? " of the next \(RetryGroups.quickLimit)" : ""
+        // A group has one type of event, but an outage fails all types.
+        let groups = Dictionary(grouping: causes?.groups ?? []) { FailureGroup.generalized($0.example).cause }
+        let totals: [(count: Int, example: String)] = groups.values.map {
+            ($0.map(\.count).reduce(0, +), $0[0].example)
+        }
+        guard let common = totals.max(by: { $0 < $1 }) else { return "their errors are unknown" }
+        return "the most common error (\(common.count)\(scope)): \(common.example)"
+    }
+
+    /// Other rules report an order service that does not respond or refuses the key.
     private func ambiguousPayments() async -> [Finding] {
         ((try? await client.referencesOfAmbiguousPayments()) ?? [])
             .map { reference in
@@ -86,66 +118,50 @@ package struct Doctor {
             .map { .warning($0, "has a settings file, but is not set up yet", remedy) }
     }
 
+    /// Adds the broker's part to `health`, and returns the findings of the checks that only `doctor` has.
     private func broker(
-        _ known: KnownServices
-    ) async -> ([Finding], [BrokerFacts.Consumer], [String: QueueReader.Counts]) {
+        _ known: KnownServices,
+        _ health: inout HealthFacts
+    ) async -> ([Finding], [BrokerFacts.Consumer]) {
         let endpoint = location.broker.endpoints[0]
         let refusal = await LoginChecks.refusal(of: location.broker)
-        var findings: [Finding] = []
         var facts: BrokerFacts?
         do {
             facts = try await BrokerFacts.read(location)
         } catch {
-            if error == .lavinMQ {
-                return (
-                    [
-                        .problem(
-                            "broker version",
-                            error.message,
-                            "export RABBITMQ_URL=…  # the URL of a RabbitMQ broker"
-                        )
-                    ], [], [:]
-                )
-            } else if let refusal, refusal.advice != .giveUp, error.cause != .refusedLogin {
-                // The broker does not respond either, so the plugin is not the cause.
-                let remedy: String = LoginChecks.remedy(for: refusal, at: endpoint)
-                findings = [.problem("management API", "is unavailable, too", remedy)]
-            } else if error.cause != .refusedLogin {
-                let remedy = "rabbitmq-plugins enable rabbitmq_management  # or set MANAGEMENT_URL"
-                findings = [.problem("management API", error.message, remedy)]
-            } else if refusal == nil {
-                // The broker accepts the password, so the login has no tag for the management API.
-                findings = [.skipped("everything that needs the management API", user: endpoint.user)]
+            guard error != .lavinMQ else {
+                let remedy = "export RABBITMQ_URL=…  # the URL of a RabbitMQ broker"
+                return ([.problem("broker version", error.message, remedy)], [])
             }
+            health.management = .failed(error)
         }
-        var queues: QueueChecks = QueueChecks(location: location, topology: topology, services: known, facts: facts)
+        var queues = QueueChecks(location: location, topology: topology, services: known, facts: facts)
         if refusal == nil { await queues.run() }
+        health.brokerError = refusal
+        health.queues = queues.queues
+        health.expectedQueues = queues.expected
+        // Only a login with a tag can list the nodes, but that list also has those without queues.
+        let nodes = facts?.nodes ?? []
+        health.offlineNodes = nodes.isEmpty ? queues.offlineNodes : nodes.filter { !$0.running }.map(\.name)
+        var findings = queues.findings
         if let facts = queues.facts {
             let own: [String] = ProgramFolder.own.builtServices() + known.records.keys + [OrderEvents.orderService]
-            let checks: BrokerChecks = BrokerChecks(
+            let checks = BrokerChecks(
                 facts: facts,
                 topology: topology,
                 user: endpoint.user,
                 virtualHost: endpoint.virtualHost,
                 ownServices: Set(own)
             )
-            findings = checks.findings + queues.ofOthers + facts.clock
+            findings += checks.findings + facts.clock
         }
-        let consumers: [BrokerFacts.Consumer] = facts?.consumers ?? []
-        if let refusal {
-            let remedy = LoginChecks.remedy(for: refusal, at: endpoint)
-            return ([.problem("broker", "\(endpoint): \(refusal)", remedy)] + findings, consumers, [:])
-        }
+        guard refusal == nil else { return (findings, facts?.consumers ?? []) }
         if let logins = logins() {
-            findings += await LoginChecks.findings(
-                of: topology.queues.map(\.name),
-                at: location.broker,
-                with: logins
-            )
+            findings += await LoginChecks.findings(of: topology.queues.map(\.name), at: location.broker, with: logins)
         }
-        let closed: [Finding] = await closedNodes(facts)
-            .filter { node in !findings.contains { $0.check == node.check } }
-        return (queues.findings + closed + findings, consumers, queues.counts)
+        let reported = findings.map(\.check) + health.offlineNodes.map { "node \($0)" }
+        let closed = await closedNodes(facts).filter { !reported.contains($0.check) }
+        return (closed + findings, facts?.consumers ?? [])
     }
 
     /// Tries each node of the URL, because the API of RabbitMQ 3.10 does not show that one is drained.
@@ -178,22 +194,9 @@ package struct Doctor {
     /// Adapts the commands to the services, the virtual host and the node that are examined, so that they can be
     /// pasted.
     private func adapted(_ remedy: String) -> String {
-        var remedy = remedy.replacing("orderctl topology apply", with: applyCommand)
-        let host = location.broker.endpoints[0].virtualHost
-        if host != "/" {
-            for command in [
-                "set_permissions", "set_policy", "clear_policy", "clear_operator_policy", "clear_vhost_limits",
-                "restart_vhost", "delete_queue",
-            ] {
-                remedy = remedy.replacing(
-                    "rabbitmqctl \(command)",
-                    with: "rabbitmqctl \(command) -p \(host.shellQuoted)"
-                )
-            }
-        }
-        guard location.installation == .other else { return location.installation.adapted(remedy) }
+        let remedy = location.adapted(remedy.replacing("orderctl topology apply", with: applyCommand))
         // The installed `rabbitmqctl` does not find the node of `up`, which has its own cookie and ports.
-        guard usesBrokerOfUp, logins() != nil else { return remedy }
+        guard location.installation == .other, usesBrokerOfUp, logins() != nil else { return remedy }
         return remedy.replacing("rabbitmqctl ", with: "\(directory.appending("rabbitmq/rabbitmqctl")) ")
     }
 }

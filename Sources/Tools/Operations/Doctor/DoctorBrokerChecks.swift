@@ -40,7 +40,7 @@ struct BrokerChecks {
         let remedy: String =
             "rabbitmqctl status  # shows alarms; or remove management.disable_stats and "
             + "management_agent.disable_metrics_collector from the broker's configuration"
-        return alarms.filter { $0.state != .ok } + [.warning("skipped", detail, remedy)]
+        return alarms.filter { $0.state != .ok } + [.unknown("skipped", detail, remedy)]
     }
 
     private var version: Finding {
@@ -66,12 +66,7 @@ struct BrokerChecks {
         let findings = facts.nodes.flatMap { node -> [Finding] in
             let check = "node \(node.name)"
             var findings: [Finding] = []
-            if !node.running {
-                let remedy =
-                    "sudo systemctl start rabbitmq-server  # on that host; restart the node if it is already running. "
-                    + "If it is gone for good: rabbitmqctl forget_cluster_node"
-                findings.problem(check, "is down", "\(remedy) \(node.name)")
-            } else if node.beingDrained == true {
+            if node.running, node.beingDrained == true {
                 findings.append(
                     .warning(check, "is drained for maintenance", "rabbitmq-upgrade revive  # on that host")
                 )
@@ -100,7 +95,8 @@ struct BrokerChecks {
             }
             return findings
         }
-        return findings.isEmpty ? [.ok("alarms", "none")] : findings
+        // The alarms of a node that is down are unknown.
+        return findings.isEmpty && facts.nodes.allSatisfy(\.running) ? [.ok("alarms", "none")] : findings
     }
 
     private var missingVirtualHost: Finding {

@@ -71,7 +71,7 @@ struct PolicyChecks {
                     else { return nil }
                     let detail = "\(kind) \(policy.name) sets \(key) to \(value): \(effect)"
                     let remedy = Self.remedy(command, policy.name)
-                    if effect == Self.refusal, !isFull(queue, key, value) {
+                    if key.hasPrefix("max-length"), refusesWhenFull(queue), !isFull(queue, key, value) {
                         let limits: [String] = ["max-length", "max-length-bytes"]
                             .compactMap { key in policy.definition[key].map { "\(key) to \($0)" } }
                         return .warning(
@@ -88,7 +88,9 @@ struct PolicyChecks {
         }
     }
 
-    private static let refusal: String = "a full queue refuses messages, and publishers wait until it has room"
+    private func refusesWhenFull(_ queue: BrokerObjects.Queue) -> Bool {
+        queue.effectivePolicyDefinition?["overflow"] ?? queue.arguments["x-overflow"] == "reject-publish"
+    }
 
     private func isFull(_ queue: BrokerObjects.Queue, _ key: String, _ limit: FieldValue) -> Bool {
         (key == "max-length" ? queue.messages : queue.messageBytes) ?? 0 >= limit.integer ?? .max
@@ -117,9 +119,8 @@ struct PolicyChecks {
             return "messages \(result) after \(value) redeliveries"
         case "max-length", "max-length-bytes":
             guard isLower(value, than: queue, key) else { return nil }
-            let overflow = queue.effectivePolicyDefinition?["overflow"] ?? queue.arguments["x-overflow"]
-            return overflow == "reject-publish"
-                ? Self.refusal
+            return refusesWhenFull(queue)
+                ? "a full queue refuses messages, and publishers wait until it has room"
                 : "the oldest messages \(outcome) when the queue is full"
         case "overflow":
             // A dead-letter queue has no length limit. A policy that sets one is reported separately.

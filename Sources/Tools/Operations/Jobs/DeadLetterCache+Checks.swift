@@ -17,11 +17,9 @@ extension DeadLetterCache {
 }
 
 extension DeadLetterQueue {
-    static let tooManyToCheck: String = "it has more than 1,000 dead letters"
-
     /// Throws if reading would take long, or could reach a delivery limit.
     func refuseCostlyCheck(count: Int) throws(JobPlaceReader.Unreadable) {
-        if count > 1_000 { throw .init(reason: Self.tooManyToCheck) }
+        if count > 1_000 { throw .init(reason: "it has more than 1,000 dead letters") }
         if hasUnknownLimit { throw .init(reason: "the delivery limit of its dead letters is unknown") }
     }
 }

@@ -10,14 +10,14 @@ package struct HTTPServices: Sendable {
         "broker", "dashboard", "database", "management", "operator", "order-service", "orderctl", "orders",
         "postgresql", "rabbitmq",
     ]
-    private static let possibleWebhook: String = "endpoint.mode is not jobs. For a webhook endpoint, that is correct."
 
     /// Sorted.
     package private(set) var names: [String] = []
-    /// One warning for each file that looks like the settings of an HTTP service, but does not define one.
-    package private(set) var warnings: [String] = []
-    /// The warnings without `possibleWebhook`, which may need no action.
-    package var problems: [String] { warnings.filter { !$0.hasSuffix(Self.possibleWebhook) } }
+    /// One for each file that looks like the settings of an HTTP service, but is not read or has an error.
+    package private(set) var problems: [String] = []
+    /// One for each file that defines no HTTP service, but may belong to a webhook endpoint.
+    private var possibleWebhooks: [String] = []
+    package var warnings: [String] { problems + possibleWebhooks }
 
     /// The services in the configuration directory of this process.
     package static var current: HTTPServices {
@@ -38,31 +38,33 @@ package struct HTTPServices: Sendable {
                 // only after reading an endpoint from that file.
                 guard name == ProgramFolder.webhooks else { continue }
                 if match.2 != "yaml" {
-                    warnings.append("\(configuration.appending(file)) is not read: its name must end in .yaml.")
+                    problems.append("\(configuration.appending(file)) is not read: its name must end in .yaml.")
                 } else if let problem = reader.fileProblem {
-                    warnings.append("the settings of webhooks-worker are not read: \(problem)")
+                    problems.append("the settings of webhooks-worker are not read: \(problem)")
                 }
                 continue
             }
             let prefix = "\(configuration.appending(file)) defines no HTTP service"
             if match.2 != "yaml" {
-                warnings.append("\(prefix): its name must end in .yaml.")
+                problems.append("\(prefix): its name must end in .yaml.")
             } else if let problem = reader.fileProblem {
-                warnings.append("\(prefix): \(problem)")
+                problems.append("\(prefix): \(problem)")
             } else if EndpointMode(reading: &reader) != .jobs {
                 if let problem = reader.problems.first {
-                    warnings.append("\(prefix): \(problem)")
+                    problems.append("\(prefix): \(problem)")
                     continue
                 }
                 // A file without `endpoint.url` gets no warning, because it can belong to a user's own worker.
                 guard reader.isSet("endpoint.url") else { continue }
-                warnings.append("\(prefix): \(Self.possibleWebhook)")
+                possibleWebhooks.append(
+                    "\(prefix): endpoint.mode is not jobs. For a webhook endpoint, that is correct."
+                )
             } else if !name.isServiceName {
-                warnings.append(
+                problems.append(
                     "\(prefix): the name must begin with a letter, and have at most 63 lowercase letters, digits or hyphens."
                 )
             } else if Self.reservedNames.contains(name) {
-                warnings.append("\(prefix): the name \(name) is reserved.")
+                problems.append("\(prefix): the name \(name) is reserved.")
             } else {
                 names.append(name)
             }

@@ -1,4 +1,6 @@
+import BrokerNode
 import FoundationEssentials
+import RabbitMQ
 import ServiceKit
 
 /// How the system is installed, which determines the commands that its operator can paste into a shell.
@@ -59,6 +61,14 @@ package enum Installation: Sendable {
 
 extension SystemLocation {
     package var installation: Installation { Installation.current == .debianPackage && isUp ? .other : .current }
+
+    /// Adapts a command line to the virtual host and the installation, so that it can be pasted.
+    package func adapted(_ line: String) -> String {
+        let host = broker.endpoints[0].virtualHost
+        let commands =
+            /rabbitmqctl (set_permissions|set_policy|clear_(operator_)?policy|clear_vhost_limits|restart_vhost|delete_queue)/
+        return installation.adapted(host == "/" ? line : line.replacing(commands) { "\($0.0) -p \(host.shellQuoted)" })
+    }
 
     /// The command that adds a worker to the running ones.
     func commandToAddWorker(of service: String, running: Int) -> String {

@@ -78,7 +78,8 @@ package struct ServiceLoad: Sendable {
         return wait.shortText
     }
 
-    /// The youngest job came from the head of the queue, whereas the oldest can be a retry. Workers before 1.8.0 report only the oldest.
+    /// The youngest job came from the head of the queue, whereas the oldest can be a retry.
+    /// The metric has only the oldest, and applies if no worker lists its jobs.
     private var age: Duration? {
         running.workers.compactMap(\.youngestAgeMs).min().map { .milliseconds($0) }
             ?? metrics.max("worker_oldest_event_seconds").map { .seconds($0) }
@@ -112,15 +113,10 @@ package struct ServiceLoad: Sendable {
             + unavailableServers.joined(separator: " or ")
     }
 
-    /// What is known about an outage during which no event waits.
-    package var lastFailure: String { running.lastFailure ?? "the last call failed" }
-
     private var stalledJobs: Int {
         guard !unavailableServers.isEmpty else { return 0 }
         if unavailableServers.contains("database") { return running.jobs.count }
-        return running.workers.reduce(0) { sum, worker in
-            sum + (worker.stalledJobs ?? worker.jobs.count { $0.waitsFor == CircuitBreaker.Wait.Cause.server.rawValue })
-        }
+        return running.workers.map(\.stalledJobs).reduce(0, +)
     }
 
     /// A service can have other jobs that still pass, such as text messages while the mail server is down.
