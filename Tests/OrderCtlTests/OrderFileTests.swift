@@ -31,18 +31,13 @@ struct OrderFileTests {
         return keys
     }
 
-    @Test("all encodings and line breaks give the same lines", arguments: ["\n", "\r\n", "\r"], ["", "\u{FEFF}"])
-    func encodings(lineBreak: String, mark: String) throws {
-        // In UTF-16, one byte of 上 is that of a line feed.
+    @Test("line breaks and a byte order mark are removed", arguments: ["\n", "\r\n", "\r"], ["", "\u{FEFF}"])
+    func lineBreaks(lineBreak: String, mark: String) throws {
         let expected = ["12345678", "", "上😀", "é"]
         for end in ["", lineBreak] {
             let text = mark + expected.joined(separator: lineBreak) + end
-            let pairs = text.utf16.map { [UInt8($0 >> 8), UInt8($0 & 0xFF)] }
-            let files: [[UInt8]] = [Array(text.utf8), pairs.flatMap { $0 }, pairs.flatMap { $0.reversed() }]
-            for bytes in files {
-                for chunk in [1, 3, 100] {
-                    #expect(try lines(bytes, chunk: chunk) == expected.map { .text(Array($0.utf8)) })
-                }
+            for chunk in [1, 3, 100] {
+                #expect(try lines(Array(text.utf8), chunk: chunk) == expected.map { .text(Array($0.utf8)) })
             }
         }
     }
@@ -51,7 +46,7 @@ struct OrderFileTests {
     func badLines() throws {
         let bytes = Array("123456789\naéééééééééééé\n".utf8) + [0xE9, 0x0A, 0x31]
         #expect(try lines(bytes) == [.tooLong, .tooLong, .invalidEncoding, .text([0x31])])
-        #expect(try lines([0xFF, 0xFE, 0x31, 0, 0x0A, 0, 0x31]) == [.text([0x31]), .invalidEncoding])
+        #expect(try lines([0xFF, 0xFE, 0x31, 0, 0x0A, 0, 0x31, 0]) == [.invalidEncoding, .invalidEncoding])
         #expect(try lines([]).isEmpty)
         #expect(try keys("", " \t", "{", "[{}]", "7") == ["bad 3", "bad 4", "bad 5"])
     }

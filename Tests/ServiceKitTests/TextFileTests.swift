@@ -19,35 +19,26 @@ struct TextFileTests {
         return SettingsFile(directory: directory.text(of: "."), program: "shop")
     }
 
-    @Test("UTF-8 and UTF-16 are read with and without a byte order mark", arguments: ["", "\u{FEFF}"])
+    @Test("UTF-8 is read with and without a byte order mark", arguments: ["", "\u{FEFF}"])
     func unicode(mark: String) throws {
-        let text = mark + "name: Tür 🚪\r\n"
-        let little = text.utf16.flatMap { [UInt8($0 & 0xFF), UInt8($0 >> 8)] }
-        let big = text.utf16.flatMap { [UInt8($0 >> 8), UInt8($0 & 0xFF)] }
-        for bytes in [Array(text.utf8), little, big] {
-            let file = try settings(bytes)
-            #expect(file.text(for: "name") == "Tür 🚪")
-            #expect(file.warnings.isEmpty)
-        }
-    }
-
-    @Test("Windows-1252 is read with a warning")
-    func windows() throws {
-        let file = try TextFile(decoding: [0x61, 0x0A, 0xFC, 0x20, 0x80, 0x92, 0x9F])
-        #expect(file.text == "a\nü €’Ÿ")
-        #expect(file.warning?.line == 2)
+        let file = try settings((mark + "name: Tür 🚪\r\n").utf8)
+        #expect(file.text(for: "name") == "Tür 🚪")
+        #expect(file.warnings.isEmpty)
     }
 
     @Test(
-        "other content is refused with the cause",
+        "other content is refused, with the first invalid line if it is text",
         arguments: [
-            ([0x50, 0x4B, 3, 4], "workbook"), ([0xFF, 0xFE, 0, 0, 0x61, 0, 0, 0], "is not text"),
-            ([0xFF, 0xFE, 0x61], "UTF-16"), ([0x0A, 0x81], "line 2: has an unknown encoding"),
-            ([0xC3, 0xBC, 0x0A, 0xFC], "line 2: is not UTF-8, unlike"),
+            // Windows-1250, and UTF-8 with a line in Windows-1252.
+            ([0x61, 0x0D, 0x0A, 0xA3, 0xF3, 0x64, 0x9F], " line 2"), ([0xC3, 0xBC, 0x0A, 0x0A, 0xFC], " line 3"),
+            // UTF-16 with and without a byte order mark, and a workbook.
+            ([0xFF, 0xFE, 0x61, 0], ""), ([0x61, 0, 0x3A, 0], ""), ([0x50, 0x4B, 3, 4, 0x14, 0], ""),
         ] as [([UInt8], String)]
     )
-    func refused(bytes: [UInt8], cause: String) throws {
-        #expect(try settings(bytes).problem?.contains(cause) == true)
+    func refused(bytes: [UInt8], line: String) throws {
+        let problem = try #require(try settings(bytes).problem)
+        #expect(problem.hasSuffix("is not UTF-8 text; save the file as UTF-8"))
+        #expect(problem.contains("shop.yaml\(line)") && problem.contains(" line ") == !line.isEmpty, "\(problem)")
     }
 
     @Test("a file that would not fit into memory is refused, and so is an endless device")

@@ -1,7 +1,7 @@
 public import ServiceKit
 
 extension String {
-    /// Reads a file of at most 16 MiB in any encoding that `TextFile` detects.
+    /// Reads a UTF-8 file of at most 16 MiB.
     ///
     /// - Parameter setting: The setting that names the file, for the error.
     public init(path: String, setting: String) throws(StartError) {

@@ -120,7 +120,7 @@ public struct Table<Value: Sendable>: Sendable {
             let header = try TableHeader.find(layout, in: &reader)
             let presentColumns = header.presentColumns
             (columns, columnAdvice) = (header.used, header.ignored.isEmpty ? nil : header.advice)
-            warnings = ([file.warning] + header.warnings).compactMap { $0?.message(for: path) }
+            warnings = header.warnings.map { $0.message(for: path) }
             while case let line = reader.line, let record = try reader.next(skippingErrors: skipsBadRows) {
                 // Files that were joined repeat the header.
                 if case .success(let fields) = record, fields.allSatisfy(\.isEmpty) || fields == header.fields {
@@ -173,7 +173,7 @@ public struct Table<Value: Sendable>: Sendable {
 extension TextFile {
     package init(table path: String, setting: String) throws(SettingsError) {
         do {
-            self = try TextFile(path: path, maxMiB: 256)
+            self = try TextFile(path: path, maxMiB: 256, format: "CSV UTF-8")
         } catch {
             throw SettingsError(problems: ["\(setting): \(error.message(for: path))"])
         }

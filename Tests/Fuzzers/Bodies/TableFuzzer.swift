@@ -1,7 +1,7 @@
 @testable import DataFiles
 @testable import ServiceKit
 
-/// A catalog or customer file in any encoding.
+/// A catalog or customer file.
 enum TableFuzzer {
     private static let layout: TableLayout = TableLayout(
         key: ["sku"],
@@ -16,9 +16,6 @@ enum TableFuzzer {
             try require(file.text.utf8.elementsEqual(file.utf8), "the decoded text is not UTF-8")
             let table = try read(file)
             for row in table.values { try require(table[row[0]] == row, "a row is not found by its key") }
-            let utf16: [UInt8] = [0xFF, 0xFE] + file.text.utf16.flatMap { [UInt8($0 & 0xFF), UInt8($0 >> 8)] }
-            let again = try? read(TextFile(decoding: utf16))
-            try require(again?.values == table.values || file.utf8.contains(0), "other rows in UTF-16")
         } catch let error as FileProblem {
             try requireOneLine(error.rule, "the rule")
         } catch let error as SettingsError {

@@ -28,6 +28,16 @@ struct CatalogRuleTests {
         }
     }
 
+    @Test("a catalog in Windows-1250 is refused with its line and the name of Excel's format")
+    func otherEncoding() throws {
+        let directory = try TemporaryDirectory()
+        let path = directory.text(of: "a.csv")
+        try Data(Array("sku,name\nA,".utf8) + [0xA3, 0xF3, 0x64, 0x9F]).write(to: URL(filePath: path))
+        let error = #expect(throws: SettingsError.self) { try CatalogFile(path: path, setting: "--import") }
+        #expect(error?.problems == ["--import: \(path) line 2: is not UTF-8 text; save the file as CSV UTF-8"])
+        withExtendedLifetime(directory) {}
+    }
+
     @Test(
         "each kind of export has its result",
         arguments: [

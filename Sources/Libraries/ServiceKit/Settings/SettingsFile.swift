@@ -26,9 +26,7 @@ struct SettingsFile: Sendable {
         }
         guard FileManager.default.fileExists(atPath: path) else { return }
         do {
-            let file = try TextFile(path: path, maxMiB: 4)
-            if let warning = file.warning { warnings.append(warning.message(for: path)) }
-            values = try Self.values(in: file.text)
+            values = try Self.values(in: TextFile(path: path, maxMiB: 4).text)
         } catch {
             problem = error.message(for: path)
         }

@@ -25,7 +25,7 @@ package struct OrderFile {
         while let line = try lines.next() {
             switch line {
             case .tooLong: return .invalid(reason: "The line is longer than 1 MiB.")
-            case .invalidEncoding: return .invalid(reason: "The line is not UTF-8 or UTF-16. Save the file as UTF-8.")
+            case .invalidEncoding: return .invalid(reason: "The line is not UTF-8. Save the file as UTF-8.")
             case .text(let bytes):
                 if bytes.contains(where: { $0 != 0x20 && $0 != 0x09 }) { return entry(for: bytes) }
             }
