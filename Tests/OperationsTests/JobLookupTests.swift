@@ -60,4 +60,21 @@ struct JobLookupTests {
         let text = facts.state == .unknown ? "\(reason.code): \(reason.message)" : facts.state.rawValue
         #expect(text == expected)
     }
+
+    @Test(
+        "a canceled or superseded job is named so, and stays rejected in JSON",
+        arguments: [
+            (JobState.rejected, "Canceled by an operator", "canceled"),
+            (.rejected, "Superseded by the next run, because the handler was unreachable", "superseded"),
+            (.rejected, "Out of stock: 21", "rejected"), (.done, "Canceled by an operator", "done"),
+        ]
+    )
+    func stateText(state: JobState, detail: String, expected: String) throws {
+        var outcome = Self.outcome(state)
+        outcome.detail = detail
+        #expect(JobLookup(lastOutcome: outcome, stored: Self.nothing).stateText == expected)
+        let receipt = StoredJobs(jobs: [], state: state, detail: detail)
+        #expect(JobLookup(lastOutcome: Self.outcome(.deadLettered), stored: receipt).stateText == expected)
+        #expect(try !outcome.snakeCaseJSON().contains(/canceled|superseded/))
+    }
 }

@@ -11,6 +11,18 @@ import Testing
 struct EventsTests {
     private let now = Timestamp(milliseconds: 1_767_323_045_678)
 
+    @Test(
+        "a journey names canceled and superseded jobs",
+        arguments: [
+            ("Canceled by an operator", "canceled"), ("Superseded by the next run, because it is late", "superseded"),
+            ("Out of stock: 21", "rejected"),
+        ]
+    )
+    func journeyState(detail: String, word: String) {
+        let entry = Journey.Entry(service: "shop", state: .rejected, attempt: 1, at: now, detail: detail)
+        for text in [Journey(entries: [entry]).text, entry.line] { #expect(text.contains("  \(word)  ")) }
+    }
+
     @Test("a time is absolute, or a duration before now")
     func times() throws {
         let options = try EventOptions.parse([

@@ -38,6 +38,7 @@ class Delays(JobsTest):
             self.assertIn("canceled already", self.command("jobs", "cancel", "invoice", "--id", canceled).stderr)
             self.dashboard("jobs", f"action=cancel&service=invoice&id={on_page}".encode())
             self.assertEqual([self.state(canceled), self.state(on_page)], ["rejected"] * 2)
+            self.assertIn(">canceled</b>", self.dashboard(f"jobs?service=invoice&id={on_page}"))
             for action in ["run", "fail"]:
                 self.assertIn("was canceled", self.command("jobs", action, "invoice", "--id", canceled).stderr)
             self.system.orderctl("jobs", "run", "invoice", "--id", early)

@@ -2,19 +2,19 @@ import OrderEvents
 
 /// An event that a service sends to itself regularly.
 ///
-/// Each instance stores the next occurrence as an ordinary timer. Its time and id follow from the clock, so all instances
+/// Each instance stores the next run as an ordinary timer. Its time and id follow from the clock, so all instances
 /// store the same row, and need no leader.
 ///
-/// An instance cannot distinguish an earlier schedule from that of another running instance, and removes the occurrences of
+/// An instance cannot distinguish an earlier schedule from that of another running instance, and removes the runs of
 /// both. So each instance stores its own again shortly before it is due, when no other one removes it.
 package struct RepeatingTimer: Sendable {
     static let keyPrefix: String = "repeating timer at "
-    /// How long before its time an occurrence is stored again. It allows for a slow database, and for clocks that differ.
+    /// How long before its time a run is stored again. It allows for a slow database, and for clocks that differ.
     static let leadTime: Duration = .seconds(30)
 
     let type: String
     let event: any EventPayload
-    /// The first occurrence after a time.
+    /// The first run after a time.
     let next: @Sendable (Timestamp) -> Timestamp
 
     /// - Parameter type: By default, that of the event.
@@ -24,8 +24,8 @@ package struct RepeatingTimer: Sendable {
         self.next = next
     }
 
-    /// Whether the event is a regular occurrence that has not ended. An extra run and a replayed dead letter are not.
-    static func isOccurrence(_ id: String, in tx: Transaction) throws -> Bool {
+    /// Whether the event is a regular run that has not ended. An extra run and a replayed dead letter are not.
+    static func isRegularRun(_ id: String, in tx: Transaction) throws -> Bool {
         try tx.queryOne(sql: "SELECT 1 FROM event_timers WHERE id = \(id) AND key LIKE \(keyPrefix + "%")") != nil
     }
 
@@ -35,7 +35,7 @@ package struct RepeatingTimer: Sendable {
         )
     }
 
-    /// Whether a later occurrence is due, or has ended. The clock alone does not show that, because downtime skips some.
+    /// Whether a later run is due, or has ended. The clock alone does not show that, because downtime skips some.
     func hasSuccessor(of due: Timestamp, in tx: Transaction) throws -> Bool {
         let later: SQLStatement = """
             SELECT 1 FROM event_timers WHERE type = \(type) AND key LIKE \(Self.keyPrefix + "%")
@@ -45,7 +45,7 @@ package struct RepeatingTimer: Sendable {
             || !EventReceipts.results(of: [id(at: next(due)).description], in: tx).isEmpty
     }
 
-    /// Also removes the waiting occurrence of another schedule, unless it is due soon.
+    /// Also removes the waiting run of another schedule, unless it is due soon.
     ///
     /// - Parameter skipped: The milliseconds by which a test has advanced the time.
     func storeNext(after now: Timestamp, skipped: Int64 = 0, in tx: Transaction) throws {
@@ -59,7 +59,7 @@ package struct RepeatingTimer: Sendable {
         try insert(time, due: time.milliseconds - skipped, in: tx)
     }
 
-    /// Does nothing once the occurrence is due: it may have fired, and a dead letter leaves neither a row nor a receipt.
+    /// Does nothing once the run is due: it may have fired, and a dead letter leaves neither a row nor a receipt.
     func storeAgain(_ time: Timestamp, in tx: Transaction) throws {
         guard try EventReceipts.results(of: [id(at: time).description], in: tx).isEmpty, time > .now else { return }
         try insert(time, due: time.milliseconds, in: tx)

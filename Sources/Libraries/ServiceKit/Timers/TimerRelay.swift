@@ -62,7 +62,7 @@ struct TimerRelay: Sendable {
             var (hasMore, congested): (Bool, [CircuitBreaker]) = (false, [])
             do {
                 let now = Timestamp.now
-                try await storeOccurrences(at: now, previous: storedAt)
+                try await storeRuns(at: now, previous: storedAt)
                 storedAt = now
                 // The health checks report a broker that is unavailable.
                 for (type, _) in due where publisher.status.isOpen {
@@ -80,8 +80,8 @@ struct TimerRelay: Sendable {
         }
     }
 
-    /// Writes only if an occurrence has passed, or has come within its lead time, since the previous successful call.
-    private func storeOccurrences(at now: Timestamp, previous: Timestamp?) async throws {
+    /// Writes only if a run has become due, or has come within its lead time, since the previous successful call.
+    private func storeRuns(at now: Timestamp, previous: Timestamp?) async throws {
         for timer in repeating {
             let time: Timestamp = timer.next(now)
             guard let previous, timer.next(previous) == time else {

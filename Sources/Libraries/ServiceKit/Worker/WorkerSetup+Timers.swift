@@ -3,7 +3,7 @@ public import OrderEvents
 extension WorkerSetup {
     /// Sends an event to this service at each multiple of an interval since 1970, once for all instances.
     ///
-    /// It is handled like any other timer. After downtime, the first missed occurrence is sent; later ones are skipped.
+    /// It is handled like any other timer. After downtime, the first missed run is sent; later ones are skipped.
     ///
     /// - Parameters:
     ///   - event: A type can have one schedule.

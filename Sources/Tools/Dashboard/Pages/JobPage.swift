@@ -127,7 +127,7 @@ struct JobSummary {
             details.subject.map { $0.isEmpty ? "none" : PersonalData.withoutAddresses($0) }
             ?? (job == nil ? "unknown" : "none")
         subjectLink = PageAddress.subject(details.subject, of: details.type)
-        state = details.state.rawValue
+        state = details.stateText
         isDeadLettered = details.state == .deadLettered
         let attempts: String = details.results.last?.knownAttempt.map { "\($0)" } ?? "unknown"
         cells =

@@ -100,7 +100,7 @@ extension SubjectHistory.Event {
         results = event.results.map {
             SubjectHistory.Result(
                 service: $0.service,
-                state: $0.state.rawValue,
+                state: $0.stateText,
                 detail: $0.detail.map(PersonalData.withoutAddresses)
             )
         }

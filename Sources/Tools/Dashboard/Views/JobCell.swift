@@ -29,7 +29,7 @@ struct JobCell {
         case .retrying: return [attempt, due, JobCell(label: "Error", text: job.error ?? "")]
         default:
             let last: String? = job.lastResult.map { result in
-                "\(result.state.rawValue), \(result.at.localText)" + (result.detail.map { ": \($0)" } ?? "")
+                "\(result.stateText), \(result.at.localText)" + (result.detail.map { ": \($0)" } ?? "")
             }
             return [
                 attempt, due, JobCell(label: "Last result", text: last ?? ""),

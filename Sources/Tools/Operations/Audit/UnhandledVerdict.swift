@@ -65,7 +65,7 @@ struct UnhandledVerdict {
     }
 
     private static func detail(_ event: LoggedEvent, _ last: Journey.Entry?) -> String {
-        let reported: String = last.map { "; last reported as \($0.state.rawValue): \($0.detail ?? "-")" } ?? ""
+        let reported: String = last.map { "; last reported as \($0.stateText): \($0.detail ?? "-")" } ?? ""
         let name: String = UUIDv7(event.subject) == nil ? "\(event.type) \(event.id)" : event.type
         return "\(name) was published, but there is no receipt and no message in a queue\(reported)"
     }

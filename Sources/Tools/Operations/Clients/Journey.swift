@@ -17,6 +17,7 @@ package struct Journey: Sendable {
         package var subject: String?
 
         package var knownAttempt: Int? { attempt > 0 ? attempt : nil }
+        package var stateText: String { state.text(detail: detail) }
         package var isFailure: Bool { state == .retrying || state == .deadLettered }
     }
 

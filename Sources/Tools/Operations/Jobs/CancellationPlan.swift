@@ -11,6 +11,7 @@ struct CancellationPlan {
         /// If the job can send an order confirmation, the id of the order's `order.created`.
         var confirmation: String?
         var isTimer: Bool = false
+        /// Only a timer has it.
         var due: Timestamp?
     }
 
@@ -45,7 +46,7 @@ struct CancellationPlan {
     }
 
     static func canceledAlready(_ id: String, at service: String) -> CommandError {
-        .negativeResult("Job \(id) of \(service) is rejected, because it was canceled already.")
+        .negativeResult("Job \(id) of \(service) was canceled already.")
     }
 
     /// Throws if jobs of this type cannot be canceled.
@@ -71,7 +72,7 @@ struct CancellationPlan {
         now: Timestamp
     ) throws(CommandError) {
         guard selection.since != nil, selection.until == nil else { return }
-        let count = timers.count { $0.due.map { $0 > now } ?? true }
+        let count = timers.compactMap(\.due).count { $0 > now }
         guard count > 0 else { return }
         throw .usage(
             "Nothing was canceled: the time of a timer is the one at which it is due, so --since also selects "
@@ -91,7 +92,7 @@ struct CancellationPlan {
             case .absent: nil
             case .done: error(id, "is done")
             case .rejected: error(id, "is rejected")
-            case .canceled: error(id, "is rejected, because it was canceled already")
+            case .canceled: error(id, "was canceled already")
             case .expired: error(id, "is older than the receipts that data.retention has kept, so it no longer runs")
             }
         if receipt == .canceled, let job { canceledEarlier = [job] }

@@ -194,7 +194,7 @@ package struct JobActions: Sendable {
         switch lookup.state {
         case .running: throw refusal("is running on \(lookup.running?.job.worker ?? "a worker")")
         case .deadLettered: throw refusal("is dead-lettered, unless it was replayed, edited or discarded since")
-        case .scheduled, .due, .done, .rejected, .skipped: throw refusal("is \(lookup.state.rawValue)")
+        case .scheduled, .due, .done, .rejected, .skipped: throw refusal("is \(lookup.stateText)")
         case .retrying:
             guard !isDryRun else { return }
             let found: Set<String> = try await RetryQueues.withLock(of: service, at: client.location) {
@@ -203,7 +203,7 @@ package struct JobActions: Sendable {
             guard !found.isEmpty else { throw refusal("has left its retry queue, so it is queued or running") }
         case .replayed, .unknown:
             if lookup.outcomeError == nil, await client.isCanceledEvent(id) {
-                throw refusal("is rejected, because it was canceled")
+                throw refusal("was canceled")
             }
             let error: CommandError = lookup.reasonForUnknownState(of: "Job \(id) of \(service)")
             guard !isDryRun else { throw error.adding(rule) }

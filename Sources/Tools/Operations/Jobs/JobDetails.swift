@@ -5,6 +5,7 @@ package import ServiceKit
 package struct JobDetails: Sendable {
     package let service: String
     package private(set) var state: JobState = .unknown
+    package private(set) var stateText: String = JobState.unknown.rawValue
     /// Without personal data. Nil unless it is running, retrying or scheduled.
     package private(set) var job: Job?
     package private(set) var type: String?
@@ -65,6 +66,7 @@ package struct JobDetails: Sendable {
             )
         }
         state = isCanceledEvent ? .rejected : lookup.state
+        stateText = isCanceledEvent ? "canceled" : lookup.stateText
         if isCanceledEvent { notes.append("This delayed event was canceled.") }
         job = lookup.job?.masked
         if state == .scheduled, let worker = lookup.worker {

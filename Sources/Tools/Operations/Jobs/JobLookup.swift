@@ -28,6 +28,8 @@ struct JobLookup {
         return last
     }
 
+    var stateText: String { state.text(detail: stored?.state == nil ? lastOutcome?.detail : stored?.detail) }
+
     /// The outcome of the last attempt, if the next one is not due yet.
     var retry: Journey.Entry? {
         guard let lastOutcome, lastOutcome.state == .retrying, lastOutcome.nextAt ?? time > time else { return nil }

@@ -114,7 +114,7 @@ struct EventsCommand: AsyncParsableCommand {
             guard journey.entries.isEmpty else { return journey }
             if let job = search.jobs.first {
                 throw .negativeResult(
-                    "Event \(id) is \(job.state.rawValue) at \(job.service), and no result is known; see `\(Installation.current.orderctl) jobs list`."
+                    "Event \(id) is \(job.stateText) at \(job.service), and no result is known; see `\(Installation.current.orderctl) jobs list`."
                 )
             }
             let error: CommandError = .negativeResult("Event \(id) does not exist, or is older than event.retention.")

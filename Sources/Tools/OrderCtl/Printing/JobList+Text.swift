@@ -14,7 +14,7 @@ extension JobList {
         var table = Table(["SERVICE", "ID", "TYPE", "SUBJECT", "ATTEMPT"] + headings)
         for job in jobs {
             let last: String? = job.lastResult.map { result in
-                "\(result.state.rawValue) at \(result.at.text)" + (result.detail.map { ": \($0)" } ?? "")
+                "\(result.stateText) at \(result.at.text)" + (result.detail.map { ": \($0)" } ?? "")
             }
             let cells: [String?] =
                 switch state {

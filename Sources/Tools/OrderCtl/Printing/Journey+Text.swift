@@ -10,7 +10,7 @@ extension Journey {
             table.add(
                 entry.at.text,
                 entry.service,
-                entry.state.rawValue,
+                entry.stateText,
                 entry.knownAttempt.map { "\($0)" } ?? "-",
                 entry.eventType ?? "-",
                 entry.knownNextAt?.text ?? "-",
@@ -26,7 +26,7 @@ extension Journey.Entry {
         let next = knownNextAt.map { ", next attempt at \($0.text)" } ?? ""
         let detail = detail.map { ": \($0)" } ?? ""
         let text =
-            "\(at.text)  \(service)  \(state.rawValue)  \(eventType ?? "-")  attempt \(attempt)\(next)\(detail)"
+            "\(at.text)  \(service)  \(stateText)  \(eventType ?? "-")  attempt \(attempt)\(next)\(detail)"
         return LogText.escaped(text)
     }
 }

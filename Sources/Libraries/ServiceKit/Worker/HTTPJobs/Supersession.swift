@@ -9,6 +9,9 @@ import Synchronization
 ///
 /// Retries, replays and extra runs are never superseded.
 package final class Supersession: Sendable {
+    /// Begins the detail of the receipt, whose state is `rejected`.
+    package static let detail = "Superseded by the next run"
+
     private let timers: [RepeatingTimer]
     private let breaker: CircuitBreaker
     private let database: Database
@@ -41,9 +44,9 @@ package final class Supersession: Sendable {
             let reason = reasonToSupersede(event, due: due)
         else { return nil }
         let isSuperseded: Bool? = try? await database.read(timeout: .seconds(5)) {
-            try RepeatingTimer.isOccurrence(event.id, in: $0) && timer.hasSuccessor(of: due, in: $0)
+            try RepeatingTimer.isRegularRun(event.id, in: $0) && timer.hasSuccessor(of: due, in: $0)
         }
-        return isSuperseded == true ? .rejected("Superseded by the next run, because \(reason)") : nil
+        return isSuperseded == true ? .rejected("\(Self.detail), because \(reason)") : nil
     }
 
     private func reasonToSupersede(_ event: EventEnvelope, due: Timestamp) -> String? {
