@@ -13,6 +13,7 @@ import unittest
 import urllib.parse
 from pathlib import Path
 
+import pika
 from harness.basics import ROOT, eventually, http, process, run
 from harness.nodes import Cluster
 from harness.scenario import BASELINE, ShopTest
@@ -155,6 +156,32 @@ class Guide(ShopTest):
         self.assertIn("missing-3", self.succeeds("dead-letters", "list", "inventory"))
         self.assertIn("CLEAN: 0 missing", self.succeeds("audit"))
         self.assertIn("is complete", self.backup().stdout)
+
+    def test_consumer_of_a_dead_leader_is_not_counted(self):
+        """A service in another language, which has no queue to compare databases, reconnects to another node."""
+        urls = self.urls.split(",")
+        # The leader is on the node that declares the queue.
+        run(self.programs / "orderctl", "topology", "apply", "python", "--rabbitmq-url", urls[2], cwd=ROOT)
+
+        def consume(url):
+            connection = pika.BlockingConnection(pika.URLParameters(url))
+            connection.channel().basic_consume("python", lambda *_: None)
+            return connection
+
+        def workers():
+            services = json.loads(self.command("services", "--json").stdout)
+            return {service["name"]: service.get("workers") for service in services}["python"]
+
+        lost = consume(urls[2])
+        self.assertEqual(workers(), 1)
+        self.nodes[2].kill()
+        with consume(urls[1]):
+            counted = eventually("a worker is counted", workers)
+        del lost
+        self.nodes[2].start()
+        self.nodes[2].await_start()
+        eventually("it is retired", lambda: self.command("services", "retire", "python", "--force").returncode, 0)
+        self.assertEqual(counted, 1)
 
     def test_replaced_node(self):
         old = self.nodes.pop()

@@ -9,7 +9,7 @@ package struct QueueReader: Sendable {
     package struct Counts: Sendable {
         /// The messages that no consumer holds.
         package let ready: Int
-        /// Includes those of nodes that are down, so this is the number to check before deleting anything.
+        /// May include those of nodes that are down, so this is the number to check before deleting anything.
         package let consumers: Int
         /// The consumers that can receive messages.
         package let workers: Int
@@ -120,11 +120,13 @@ package struct QueueReader: Sendable {
         do throws(RabbitMQError) {
             guard let status = try await broker.queue(queue, within: timeout) else { return nil }
             let reported: Entry? = statistics[queue]
-            let consumers: Int = await consumers(of: queue, counted: status.consumers)
+            // RabbitMQ 4 keeps an exclusive queue until its node returns.
+            let comparing = Self.workers(of: queue, among: entries.values.filter { $0.outage == nil }.map(\.name))
+            let workers = await workers(of: queue, counted: status.consumers, comparing: comparing)
             return Counts(
                 ready: status.messages,
-                consumers: consumers,
-                workers: min(consumers, entry?.offline.isEmpty == false ? reported?.consumers ?? .max : .max),
+                consumers: comparing > 0 ? workers : status.consumers,
+                workers: workers,
                 unacknowledged: status.consumers == 0 ? 0 : reported?.messagesUnacknowledged,
                 total: reported?.messages,
                 held: reported?.messagesUnacknowledged ?? 0,
@@ -136,19 +138,23 @@ package struct QueueReader: Sendable {
         }
     }
 
-    /// A worker that changes its prefetch subscribes again, and the queue also counts the old subscription until its jobs have
-    /// finished. The management API's list has only current subscriptions, but lags by seconds. The queues with which the
-    /// workers compare their databases are up to date, but other consumers have none.
-    private func consumers(of queue: String, counted: Int) async -> Int {
+    /// Corrects the number of consumers that AMQP has counted.
+    ///
+    /// That number includes the consumers of a node that is down, and a worker's old subscription after a change of its prefetch,
+    /// until its jobs have finished. The management API's list has neither, but shows a new consumer only after seconds, and those
+    /// of other users only with the tag `monitoring`. The queue's statistics are missing for seconds after its leader has failed.
+    ///
+    /// - Parameter comparing: The workers that compare their databases. This number is up to date, but lacks other consumers.
+    private func workers(of queue: String, counted: Int, comparing: Int) async -> Int {
         struct Consumer: Decodable {
             struct Queue: Decodable { var name: String }
             var queue: Queue
         }
-        let workers: Int = Self.workers(of: queue, among: entries.keys)
-        guard (1..<max(1, counted)).contains(workers), let api,
+        guard counted > comparing, comparing > 0 || !offlineNodes.isEmpty, let api,
             let listed: [Consumer] = try? await api.list("consumers/\(api.virtualHost)")
         else { return counted }
-        return min(counted, max(workers, listed.count { $0.queue.name == queue }))
+        let known = comparing > 0 ? comparing : statistics[queue]?.consumers ?? 0
+        return min(counted, max(known, listed.count { $0.queue.name == queue }))
     }
 
     /// The number of workers that compare their databases.
