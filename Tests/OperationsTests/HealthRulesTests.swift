@@ -31,7 +31,7 @@ struct HealthRulesTests {
 
     private func findings(_ change: (inout HealthFacts) -> Void) -> [Finding] {
         var reader = SettingsReader(of: "orderctl", environment: [:])
-        var facts = HealthFacts(at: SystemLocation(reading: &reader))
+        var facts = HealthFacts(location: SystemLocation(reading: &reader))
         facts.orderService.instances = [.init(address: "http://orders", metrics: MetricSamples())]
         facts.services = [.init(name: "mail", instances: [.init(address: "http://mail", metrics: MetricSamples())])]
         facts.queues = ["mail": .counted(ready: 12, workers: 1), "mail.dead": .counted(ready: 0)]

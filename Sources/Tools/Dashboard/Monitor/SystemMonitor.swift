@@ -137,24 +137,29 @@ actor SystemMonitor {
             return new
         }
         new.location = location
-        let client = ServiceClient(location, http: probes)
-        async let orderService = client.healthOfInstances(of: OrderEvents.orderService, timeout: .seconds(2))
-        var facts = HealthFacts(at: location)
         let api = ManagementAPI(location, isOptional: true)
-        let reader = await queueReader(api, &facts)
+        let broker = await connectedBroker()
+        let reader: QueueReader? = if let broker { await QueueReader(broker, api, withStatistics: true) } else { nil }
+        if reader?.isCluster == true { isCluster = true }
         new.isManagementSilent = api.isSilent && isCluster
         // While a node is frozen, the list would delay the page by a minute.
         if !new.isManagementSilent { await updateKnownServices(location) }
         let known = self.known.services
         let names =
             (known?.names ?? []) + [OrderEvents.orderService].filter { known?.queues.contains("\($0).dead") == true }
-        async let services = client.healthFacts(of: names, timeout: .seconds(2))
-        if let reader { facts.queues = await queues(of: names, reader) }
-        facts.orderService.instances = await orderService
-        facts.services = await services
-        await facts.readLongRetries(client)
-        facts.serviceListError = known?.errors.records
-        facts.neverStarted = known?.neverStarted ?? []
+        let client = ServiceClient(location, http: probes)
+        async let queues = self.queues(of: names, reader)
+        var facts = await HealthFacts(known, client, timeout: .seconds(2))
+        await facts.add(queues, client)
+        facts.offlineNodes = reader?.offlineNodes ?? []
+        if broker == nil {
+            facts.brokerError = RabbitMQError(.deadlineExceeded, during: .connect, "no response")
+            if case .waiting(let error) = self.broker?.status { facts.brokerError = error }
+        } else if api.isSilent {
+            facts.management = isCluster ? .failed(.unavailable("does not respond; a node may be frozen")) : .slow
+        } else if let error = reader?.error {
+            facts.management = .failed(error)
+        }
         let expected = Set(location.services + StandardService.names + [OrderEvents.orderService])
         facts.expectedQueues = Set(expected.subtracting(facts.neverStarted).flatMap { [$0, "\($0).dead"] })
         facts.missingEvents = await missingEvents.report
@@ -171,24 +176,6 @@ actor SystemMonitor {
             .sorted { $0.name < $1.name }.map { Service($0, facts, record: known?.records[$0.name]) }
         addRates(to: &new)
         return new
-    }
-
-    /// Adds the state of the broker to the facts. Returns nil without a connection.
-    private func queueReader(_ api: ManagementAPI, _ facts: inout HealthFacts) async -> QueueReader? {
-        guard let broker = await connectedBroker() else {
-            facts.brokerError = RabbitMQError(.deadlineExceeded, during: .connect, "no response")
-            if case .waiting(let error) = self.broker?.status { facts.brokerError = error }
-            return nil
-        }
-        let reader = await QueueReader(broker, api, withStatistics: true)
-        if reader.isCluster { isCluster = true }
-        facts.offlineNodes = reader.offlineNodes
-        if api.isSilent {
-            facts.management = isCluster ? .failed(.unavailable("does not respond; a node may be frozen")) : .slow
-        } else if let error = reader.error {
-            facts.management = .failed(error)
-        }
-        return reader
     }
 
     private func updateKnownServices(_ location: SystemLocation) async {
@@ -241,8 +228,9 @@ actor SystemMonitor {
         return nil
     }
 
-    private func queues(of services: [String], _ reader: QueueReader) async -> [String: HealthFacts.Queue] {
-        await withTaskGroup(of: [String: HealthFacts.Queue].self) { group in
+    private func queues(of services: [String], _ reader: QueueReader?) async -> [String: HealthFacts.Queue] {
+        guard let reader else { return [:] }
+        return await withTaskGroup(of: [String: HealthFacts.Queue].self) { group in
             for service in services { group.addTask { await self.queues(of: service, reader) } }
             var queues: [String: HealthFacts.Queue] = [:]
             for await own in group { queues.merge(own) { $1 } }

@@ -64,14 +64,17 @@ package struct Finding: Codable, Equatable, Sendable {
         Finding(check: check, state: .unknown, detail: detail, remedy: remedy)
     }
 
+    /// Its words without the name of the process and the age of its error; nil if it is not about one process.
+    fileprivate var cause: String? {
+        instance.map { "\(state) \(check) \(detail.replacing($0, with: "").replacing(/[0-9]+ s ago/, with: ""))" }
+    }
+
     func about(_ topic: Topic?) -> Finding {
         var finding = self
         finding.topic = topic
         return finding
     }
-}
 
-extension Finding {
     /// Names the checks for which the login lacks a tag.
     static func skipped(_ checks: String, user: String) -> Finding {
         .unknown(
@@ -106,32 +109,20 @@ extension [Finding] {
     package var merged: [Finding] {
         var groups: [[Finding]] = []
         for finding in self {
-            if let index = groups.firstIndex(where: { $0[0].hasSameCause(as: finding) }) {
+            if let index = groups.firstIndex(where: { finding.cause != nil && $0[0].cause == finding.cause }) {
                 groups[index].append(finding)
             } else {
                 groups.append([finding])
             }
         }
         return groups.map { group in
-            var finding: Finding = group[0]
+            var finding = group[0]
             guard group.count > 1, let instance = finding.instance else { return finding }
             let workers = "\(group.count) workers"
-            let namesInstance: Bool = finding.detail.contains(instance)
+            let detail = finding.detail
             finding.detail =
-                namesInstance ? finding.detail.replacing(instance, with: workers) : "\(finding.detail) (\(workers))"
+                detail.contains(instance) ? detail.replacing(instance, with: workers) : "\(detail) (\(workers))"
             return finding
         }
-    }
-}
-
-extension Finding {
-    fileprivate func hasSameCause(as other: Finding) -> Bool {
-        guard let cause, instance != other.instance else { return false }
-        return check == other.check && state == other.state && cause == other.cause
-    }
-
-    /// The detail without the worker's name and the age of its error; nil if the finding is not about one process.
-    private var cause: String? {
-        instance.map { detail.replacing($0, with: "").replacing(/[0-9]+ s ago/, with: "") }
     }
 }

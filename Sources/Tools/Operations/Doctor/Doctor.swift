@@ -26,7 +26,8 @@ package struct Doctor {
     ) {
         self.location = location
         self.topology = topology
-        client = ServiceClient(location).waitingForRateLimit()
+        // A request must not wait behind those to a frozen worker.
+        client = ServiceClient(location, connections: 16).waitingForRateLimit()
         (self.usesBrokerOfUp, self.applyCommand) = (usesBrokerOfUp, applyCommand)
         self.directory = UpDirectory.choose(directory, environment: ProcessInfo.processInfo.environment)
     }
@@ -35,11 +36,11 @@ package struct Doctor {
         let known: KnownServices = await KnownServices(client, timeout: .seconds(5))
         let check = MissingEventsCheck(location)
         async let events = check.newestEvents(known)
-        var health = HealthFacts(at: location)
-        health.serviceListError = known.errors.records
-        health.neverStarted = known.neverStarted
+        var health = await HealthFacts(known, client, timeout: .seconds(5))
         let (ofBroker, consumers) = await broker(known, &health)
-        await readServices(known, &health)
+        for (index, service) in health.services.enumerated() where health.hasAlarmingRetries(service) {
+            health.services[index].commonError = await commonError(of: service.name)
+        }
         var findings = health.orderService.instances.flatMap(\.clock)
         findings += await ambiguousPayments() + undecidedOrders(known)
         // Without its database, the order service cannot list the announced types. Other checks report the outage.
@@ -56,20 +57,6 @@ package struct Doctor {
         findings += await SharedFileChecks(client: client, records: known.records).findings(for: consumers)
         for index in findings.indices { findings[index].remedy = findings[index].remedy.map(adapted) }
         return findings
-    }
-
-    private func readServices(_ known: KnownServices, _ health: inout HealthFacts) async {
-        // A request must not wait behind those to a frozen worker.
-        let client = ServiceClient(location, connections: 16).waitingForRateLimit()
-        health.orderService.instances = await client.healthOfInstances(
-            of: OrderEvents.orderService,
-            timeout: .seconds(5)
-        )
-        health.services = await client.healthFacts(of: known.names, timeout: .seconds(5))
-        await health.readLongRetries(client)
-        for (index, service) in health.services.enumerated() where health.hasAlarmingRetries(service) {
-            health.services[index].commonError = await commonError(of: service.name)
-        }
     }
 
     private func commonError(of service: String) async -> String {
@@ -138,7 +125,7 @@ package struct Doctor {
         var queues = QueueChecks(location: location, topology: topology, services: known, facts: facts)
         if refusal == nil { await queues.run() }
         health.brokerError = refusal
-        health.queues = queues.queues
+        await health.add(queues.queues, client)
         health.expectedQueues = queues.expected
         // Only a login with a tag can list the nodes, but that list also has those without queues.
         let nodes = facts?.nodes ?? []

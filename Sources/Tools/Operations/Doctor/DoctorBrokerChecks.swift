@@ -67,9 +67,8 @@ struct BrokerChecks {
             let check = "node \(node.name)"
             var findings: [Finding] = []
             if node.running, node.beingDrained == true {
-                findings.append(
-                    .warning(check, "is drained for maintenance", "rabbitmq-upgrade revive  # on that host")
-                )
+                let remedy = "rabbitmq-upgrade revive  # on that host"
+                findings.append(.warning(check, "is drained for maintenance", remedy))
             }
             if node.memAlarm == true {
                 let remedy =

@@ -66,9 +66,9 @@ package struct HealthFacts: Sendable {
     /// The services of the workers.
     package var services: [Service] = []
     /// Why the order service has not listed the services.
-    package var serviceListError: CommandError?
+    var serviceListError: CommandError?
     /// See ``KnownServices/neverStarted``.
-    package var neverStarted: Set<String> = []
+    package internal(set) var neverStarted: Set<String> = []
     /// Why there is no connection to the broker.
     package var brokerError: RabbitMQError?
     package var management = Management.available
@@ -81,10 +81,6 @@ package struct HealthFacts: Sendable {
     package var unhandledTypes: [Finding] = []
     package var settingDifferences: [SettingDifference] = []
 
-    package init(at location: SystemLocation) {
-        self.location = location
-    }
-
     /// The number of messages in the retry queues of a service.
     package func retrying(at service: String) -> Int {
         queues.filter { $0.key.hasPrefix("\(service).retry.") }.compactMap(\.value.ready).reduce(0, +)
@@ -94,8 +90,29 @@ package struct HealthFacts: Sendable {
 // MARK: - Reading
 
 extension HealthFacts {
-    /// Call it after ``services`` and ``queues`` are set.
-    package mutating func readLongRetries(_ client: ServiceClient) async {
+    /// Reads the order service and the workers. The caller adds the other facts.
+    package init(_ known: KnownServices?, _ client: ServiceClient, timeout: Duration) async {
+        self.init(location: client.location)
+        serviceListError = known?.errors.records
+        neverStarted = known?.neverStarted ?? []
+        async let instances = client.instances(of: OrderEvents.orderService, timeout: timeout)
+        services = await withTaskGroup(of: Service.self) { group in
+            for name in known?.names ?? [] {
+                group.addTask {
+                    async let running = client.runningJobs(of: name, withPrefetched: true, within: timeout)
+                    async let timedOut = client.workersThatTimeOut(of: name, after: timeout)
+                    let instances = await client.instances(of: name, timeout: timeout)
+                    return await Service(name: name, instances: instances, running: running, timedOut: timedOut)
+                }
+            }
+            return await group.reduce(into: []) { $0.append($1) }.sorted { $0.name < $1.name }
+        }
+        orderService.instances = await instances
+    }
+
+    /// Adds the queues, and reads whether their retries are long.
+    package mutating func add(_ queues: [String: Queue], _ client: ServiceClient) async {
+        self.queues = queues
         let lengths = queues.compactMapValues(\.ready)
         for index in services.indices {
             services[index].hasLongRetries = await LongRetries.exist(at: services[index].name, lengths: lengths, client)
@@ -104,27 +121,7 @@ extension HealthFacts {
 }
 
 extension ServiceClient {
-    /// The facts of the workers' services, sorted by name.
-    package func healthFacts(of services: [String], timeout: Duration) async -> [HealthFacts.Service] {
-        await withTaskGroup(of: HealthFacts.Service.self) { group in
-            for name in services where name != OrderEvents.orderService {
-                group.addTask {
-                    async let running = runningJobs(of: name, withPrefetched: true, within: timeout)
-                    async let timedOut = workersThatTimeOut(of: name, after: timeout)
-                    let instances = await healthOfInstances(of: name, timeout: timeout)
-                    return await HealthFacts.Service(
-                        name: name,
-                        instances: instances,
-                        running: running,
-                        timedOut: timedOut
-                    )
-                }
-            }
-            return await group.reduce(into: []) { $0.append($1) }.sorted { $0.name < $1.name }
-        }
-    }
-
-    package func healthOfInstances(of service: String, timeout: Duration) async -> [HealthFacts.Instance] {
+    fileprivate func instances(of service: String, timeout: Duration) async -> [HealthFacts.Instance] {
         await withTaskGroup(of: HealthFacts.Instance.self) { group in
             for address in addresses(of: service) { group.addTask { await health(at: address, timeout: timeout) } }
             return await group.reduce(into: []) { $0.append($1) }.sorted { $0.address < $1.address }

@@ -40,7 +40,8 @@ extension HealthFacts {
 
     private func findings(of instance: Instance, in service: Service) -> [Finding] {
         let program = Program(service: service.name, address: instance.address, location: location)
-        let unavailableServers = instance.metrics?.labels("transport", of: "circuit_breaker_open") ?? []
+        let metrics = instance.metrics ?? MetricSamples()
+        let unavailableServers = metrics.labels("transport", of: "circuit_breaker_open")
         var findings: [Finding] = []
         switch instance.readiness {
         case .noResponse:
@@ -50,8 +51,7 @@ extension HealthFacts {
             // A service can leave a server out of its health checks.
             findings += unavailableServers.map { .warning(program.check, "\($0) is unavailable", program.outageRemedy) }
         case .notReady(var causes, let hasDatabase):
-            let isFull =
-                instance.metrics?.max("outbox_pending") ?? 0 >= instance.metrics?.max("outbox_limit") ?? .infinity
+            let isFull = metrics.sum("outbox_pending") >= metrics.max("outbox_limit") ?? .infinity
             let refusesOrders = program.isOrderService && (isFull || !hasDatabase)
             var remedy = "orderctl doctor  # after you have removed the cause; see \(program.log)"
             if refusesOrders {
@@ -63,10 +63,9 @@ extension HealthFacts {
             let detail = "not ready: \(causes.joined(separator: "; "))"
             findings.append(.problem(program.check, detail, remedy).about(refusesOrders ? .orders : nil))
         }
-        if let metrics = instance.metrics {
-            findings += databaseErrors(metrics, program) + unsentEvents(metrics, program)
-            findings += refusedRequests(metrics, program) + payments(metrics)
-        } else {
+        findings += databaseErrors(metrics, program) + unsentEvents(metrics, program)
+        findings += refusedRequests(metrics, program) + payments(metrics)
+        if instance.metrics == nil {
             let detail = "cannot read the metrics of \(program.name), so its database errors and timers are unknown"
             let remedy = "curl \(instance.address)/metrics  # if it requires a key, set ORDER_SERVICE_KEY"
             findings.append(.unknown(program.check, detail, remedy))
@@ -206,11 +205,8 @@ extension HealthFacts {
         case .failed(let error):
             if let brokerError, brokerError.advice != .giveUp {
                 // The broker does not respond either, so the plugin is not the cause.
-                findings.problem(
-                    "management API",
-                    "is unavailable, too",
-                    LoginChecks.remedy(for: brokerError, at: endpoint)
-                )
+                let remedy = LoginChecks.remedy(for: brokerError, at: endpoint)
+                findings.problem("management API", "is unavailable, too", remedy)
             } else {
                 let remedy = "rabbitmq-plugins enable rabbitmq_management  # or set MANAGEMENT_URL"
                 findings.problem("management API", error.message, remedy)
