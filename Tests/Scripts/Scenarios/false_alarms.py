@@ -2,7 +2,6 @@
 
 import datetime
 import itertools
-import json
 import statistics
 import unittest
 import uuid
