@@ -26,13 +26,22 @@ struct TextFileTests {
         #expect(file.warnings.isEmpty)
     }
 
+    @Test("UTF-16 with a byte order mark is read in both byte orders")
+    func utf16() throws {
+        let pairs = "\u{FEFF}name: Łódź 🚪\r\n".utf16.map { [UInt8($0 >> 8), UInt8($0 & 0xFF)] }
+        for bytes in [pairs.flatMap { $0 }, pairs.flatMap { $0.reversed() }] {
+            #expect(try settings(bytes).text(for: "name") == "Łódź 🚪")
+        }
+    }
+
     @Test(
         "other content is refused, with the first invalid line if it is text",
         arguments: [
             // Windows-1250, and UTF-8 with a line in Windows-1252.
             ([0x61, 0x0D, 0x0A, 0xA3, 0xF3, 0x64, 0x9F], " line 2"), ([0xC3, 0xBC, 0x0A, 0x0A, 0xFC], " line 3"),
-            // UTF-16 with and without a byte order mark, and a workbook.
-            ([0xFF, 0xFE, 0x61, 0], ""), ([0x61, 0, 0x3A, 0], ""), ([0x50, 0x4B, 3, 4, 0x14, 0], ""),
+            // UTF-16 that is cut off, UTF-16 without a byte order mark, UTF-32, and a workbook.
+            ([0xFF, 0xFE, 0x61], ""), ([0x61, 0, 0x3A, 0], ""), ([0xFF, 0xFE, 0, 0, 0x61, 0, 0, 0], ""),
+            ([0x50, 0x4B, 3, 4, 0x14, 0], ""),
         ] as [([UInt8], String)]
     )
     func refused(bytes: [UInt8], line: String) throws {

@@ -1,7 +1,9 @@
+import FoundationEssentials
 import Glibc
 import SystemPackage
 
-/// The content of a file in UTF-8. Other encodings are refused, because a wrong guess would garble names.
+/// The content of a file in UTF-8, or in UTF-16 with a byte order mark. Other encodings are refused, because a wrong guess
+/// would garble names.
 package struct TextFile: Sendable {
     /// Valid UTF-8, without a byte order mark.
     package let utf8: [UInt8]
@@ -34,6 +36,12 @@ package struct TextFile: Sendable {
     package init(decoding content: consuming [UInt8], format: String = "UTF-8") throws(FileProblem) {
         var bytes = consume content
         let rule = "is not UTF-8 text; save the file as \(format)"
+        if bytes.starts(with: [0xFF, 0xFE]) || bytes.starts(with: [0xFE, 0xFF]) {
+            guard bytes.count.isMultiple(of: 2), let text = String(bytes: bytes, encoding: .utf16) else {
+                throw FileProblem(rule)
+            }
+            bytes = Array(text.utf8)
+        }
         // NUL is valid UTF-8, but no text has it.
         guard !bytes.prefix(4_096).contains(0) else { throw FileProblem(rule) }
         do throws(UTF8.ValidationError) {
