@@ -73,7 +73,7 @@ public struct OrderServiceClient: Sendable {
                 serviceStartedAt: fields["service_started_at"]?.string.flatMap { Timestamp($0) }
             )
         } catch {
-            throw ServerUnavailable("order.service.url is not an order service of 1.2.0 or later", usesAttempt: false)
+            throw ServerUnavailable("order.service.url is not the address of an order service", usesAttempt: false)
         }
     }
 
