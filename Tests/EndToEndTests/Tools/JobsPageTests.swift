@@ -261,7 +261,7 @@ struct JobsPageTests {
                 try await browser.shows("The message becomes a dead letter again")
                 try await look(at: "restore", in: browser)
                 try await browser.click("Restore the message")
-                try await browser.shows("jobs.dead: 1 dead letter")
+                try await browser.shows("jobs: 1 dead letter")
             }
         }
     }
