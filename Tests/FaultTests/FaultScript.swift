@@ -115,7 +115,9 @@ extension FaultRun {
             try await system.setPassword(system.virtualHost)
             try await acceptSomeOrders()
         case .workersCrash: try await crashWorkers()
-        case .copiesCrash: try await crashBetweenCopies()
+        case .copiesCrash:
+            try await crashBetweenCopies()
+            try await crashBeforeConfirm()
         case .orderServiceCrashes: try await crashOrderService()
         case .everythingRestarted: try await restartEverything()
         }
@@ -229,14 +231,43 @@ extension FaultRun {
             try await acceptSomeOrders()
             let starts = inventory.starts
             try inventory.crash(at: point)
-            let order = Self.unknownProductOrder.body
-            let response = try await system.place(order, key: "unknown-\(point)", at: system.orderService.url)
-            unknownProductOrders.insert(try response.accepted())
+            try await orderUnknownProduct()
             try await eventually(within: .seconds(60), "inventory crashes at \(point)") {
                 inventory.starts > starts
             }
             try await inventory.waitUntilReady()
         }
+    }
+
+    /// Kills inventory while the broker refuses a dead letter. An ack before the confirm would lose that event.
+    ///
+    /// A crash point cannot show this, because the broker usually stores a copy that was written just before the crash.
+    private mutating func crashBeforeConfirm() async throws {
+        let inventory = system.program(of: "inventory")
+        // Otherwise, the broker could refuse the second copy of an event that the previous crash has repeated.
+        try await load.pause { [system, unknownProductOrders] in
+            try await system.waitUntilIdle(deadLetters: unknownProductOrders.count)
+        }
+        let policy = "policies/\(system.virtualHost)/full"
+        let limit = #"{"max-length":1,"overflow":"reject-publish"}"#
+        try await system.manage("PUT", policy, #"{"pattern":"^inventory.dead$","definition":\#(limit)}"#)
+        // A quorum queue accepts a few messages beyond its limit.
+        while !inventory.hasLogged("refused by the broker") {
+            try #require(unknownProductOrders.count < 50, "the full queue refuses no dead letter")
+            try await orderUnknownProduct()
+            try await load.accept(20)
+        }
+        let starts = inventory.starts
+        inventory.send(SIGKILL)
+        try await eventually("inventory is started again") { inventory.starts >= starts + inventory.urls.count }
+        try await system.manage("DELETE", policy)
+        try await inventory.waitUntilReady()
+    }
+
+    private mutating func orderUnknownProduct() async throws {
+        let key = "unknown-\(unknownProductOrders.count)"
+        let response = try await system.place(Self.unknownProductOrder.body, key: key, at: system.orderService.url)
+        unknownProductOrders.insert(try response.accepted())
     }
 
     /// Kills or stops all programs and the broker in random order.

@@ -217,6 +217,11 @@ final class RestartedProgram: Sendable {
         for program in state.withLock({ $0.running }).values { program.process.send(signal) }
     }
 
+    /// Whether a running instance has logged the text.
+    func hasLogged(_ text: String) -> Bool {
+        state.withLock { $0.running }.values.contains { ($0.lines + $0.errorLines).contains { $0.contains(text) } }
+    }
+
     /// Ends the instance that next reaches the crash point.
     func crash(at point: String) throws {
         try Data().write(to: URL(filePath: "\(crashPoints)/\(point)"))
