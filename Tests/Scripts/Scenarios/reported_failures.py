@@ -11,31 +11,37 @@ from harness.basics import OPENER, TIMEOUT, eventually, http, process
 from harness.jobs import JobsTest
 
 INCOMPLETE = "Cannot write to standard output: No space left on device"
+WARNING = f"Warning: {INCOMPLETE}"
 HEALTHY = "Everything is working"
 
 
 class Commands(JobsTest):
-    def test_a_full_disk_fails_a_command_only_if_its_output_is_its_result(self):
-        submit = ["submit", "--user=1", "--product=2", "--quantity=1", "--price=1"]
-        with self.handler("uvicorn"), self.up(), open("/dev/full", "w") as full:
+    def on_a_full_disk(self, *arguments):
+        with open("/dev/full", "w") as full:
+            return self.command(*arguments, stdout=full)
+
+    def test_a_full_disk_fails_a_command_whose_output_is_its_result_but_a_closed_pipe_does_not(self):
+        with self.handler("uvicorn"), self.up():
             self.start_standard_workers()
-            self.check(self.job(status=422), "dead-lettered")
-            for code, arguments in [
-                (70, ["dead-letters", "export", "invoice"]),
-                (70, ["dead-letters", "discard", "invoice", "--all", "--dry-run"]),
-                (70, ["stock", "--json"]),
-                (70, ["stock", "--csv"]),
-                (70, ["key", "--name=shop"]),
-                (70, ["doctor"]),
-                (70, ["show", self.place(), "--follow"]),
-                (0, submit),
-                (0, ["stock", "2", "--add=1"]),
-                (0, ["dead-letters", "discard", "invoice", "--all"]),
+            self.check(job := self.job(status=422), "dead-lettered")
+            self.await_status(order := self.place(customer_id="7"), "reserved")
+            for arguments in [
+                ["dead-letters", "export", "invoice"],
+                ["dead-letters", "discard", "invoice", "--all", "--dry-run"],
+                ["dead-letters", "replay", "invoice", "--dry-run"],
+                ["events", "replay", "--to", "analytics", "--dry-run"],
+                ["erase", "--customer=7", "--dry-run"],
+                ["stock", "--json"],
+                ["stock", "--csv"],
+                ["scale"],
+                ["key", "--name=shop"],
+                ["doctor"],
+                ["show", order, "--follow"],
             ]:
                 with self.subTest(arguments):
-                    result = self.command(*arguments, stdout=full)
-                    self.assertEqual((result.returncode, result.stderr.count(INCOMPLETE)), (code, 1), result.stderr)
-            self.assertEqual((len(self.system.report("orders")), self.dead_letters("invoice")), (2, "[]"))
+                    result = self.on_a_full_disk(*arguments)
+                    self.assertEqual((result.returncode, result.stderr.count(INCOMPLETE)), (70, 1), result.stderr)
+            self.assertIn(job, self.dead_letters("invoice"))
 
             reader, writer = os.pipe()
             os.close(reader)
@@ -43,11 +49,45 @@ class Commands(JobsTest):
                 result = self.command("stock", "--json", stdout=closed)
             self.assertEqual((result.returncode, result.stderr), (0, ""))
 
-    def test_up_keeps_running_on_a_full_disk(self):
+    def test_a_command_that_changes_something_does_so_on_a_full_disk_and_warns(self):
+        def change(*arguments, read, expected):
+            with self.subTest(arguments):
+                self.assertNotEqual(read(), expected)
+                result = self.on_a_full_disk(*arguments)
+                self.assertEqual((result.returncode, result.stderr.count(WARNING)), (0, 1), result.stderr)
+                eventually("the change", read, expected, timeout=30)
+
+        def delivered():
+            return sum(row["delivered"] for row in self.system.get("/stock", "inventory"))
+
+        def has_analytics():
+            return any("analytics" in each["name"] for each in self.system.state["processes"])
+
+        with self.handler("uvicorn"), self.up():
+            self.start_standard_workers()
+            self.check(job := self.job(status=422), "dead-lettered")
+            self.await_status(order := self.place(), "reserved")
+            submit = ["submit", "--user=1", "--product=2", "--quantity=1", "--price=1"]
+            change(*submit, read=lambda: len(self.system.report("orders")), expected=2)
+            change("cancel", order, read=lambda: self.order(order)["status"], expected="canceled")
+            change("stock", "2", "--add=1", read=delivered, expected=delivered() + 1)
+            change("dead-letters", "replay", "invoice", read=lambda: len(self.calls(id=job)), expected=2)
+            eventually("it has failed again", lambda: job in self.dead_letters("invoice"))
+            discard = ["dead-letters", "discard", "invoice", "--all"]
+            change(*discard, read=lambda: self.dead_letters("invoice"), expected="[]")
+            change("backup", self.folder / "backup", read=(self.folder / "backup").exists, expected=True)
+            change("scale", "analytics=0", read=has_analytics, expected=False)
+
+    def test_up_keeps_running_on_a_full_disk_and_warns_when_it_ends(self):
+        log = self.system.directory / "up.log"
         up = f"exec {self.system.programs}/orderctl up --json --directory {self.system.directory} >/dev/full"
-        with process(["sh", "-c", up], "Listening", self.system.settings, self.system.checkout):
+        with process(["sh", "-c", up], "Listening", self.system.settings, self.system.checkout, log):
             eventually("it is ready", lambda: self.system.state, ignoring=OSError)
             self.await_status(self.place(), "reserved")
+            # The programs would also work without `up`, but only `up` starts one again.
+            os.kill(self.worker_pid("inventory"), signal.SIGKILL)
+            self.await_status(self.place(), "reserved")
+        self.assertEqual(self.log().count(WARNING), 1)
 
     def test_the_last_lines_of_up_name_a_file_that_it_cannot_read(self):
         (self.folder / "mail-worker.yaml").write_text("endpoint:\n\tmode: jobs\n")
@@ -99,7 +139,7 @@ class Dashboard(JobsTest):
                 eventually("no problem", lambda banners=banners: "problems" not in next(banners), pause=0)
                 os.kill(pid := self.worker_pid("order-service"), signal.SIGSTOP)
                 try:
-                    shown = "order service is unavailable"
+                    shown = "order service: no response"
                     eventually("the problem", lambda b=banners, s=shown: s in next(b), timeout=14, pause=0)
                     self.assertIn("This page is not up to date", next(banners))
                 finally:
@@ -120,25 +160,44 @@ class Dashboard(JobsTest):
 
 class Warnings(JobsTest):
     def test_timers_and_delayed_events_that_cannot_be_read(self):
-        with self.up():
-            for service, subject in [("invoice", "due timers"), ("order-service", "delayed events")]:
+        subjects = {"invoice": "due timers", "order-service": "delayed events"}
+        warnings = ["invoice: its timers cannot be read", "order service: its delayed events cannot be read"]
+
+        def in_doctor():
+            findings = json.loads(self.command("doctor", "--json").stdout)
+            return str([f"{each['check']}: {each['detail']}" for each in findings if each["state"] == "warning"])
+
+        def shown(read):
+            text = read()
+            return [warning for warning in warnings if warning in text]
+
+        with self.handler("uvicorn"), self.up():
+            self.start_standard_workers()
+            for service in subjects:
                 self.assertEqual(self.metric("timers_unreadable_seconds", service), 0)
                 self.system.execute(service, "ALTER TABLE event_timers RENAME TO unreadable;")
-                eventually("it grows", lambda service=service: self.metric("timers_unreadable_seconds", service) > 2)
+            eventually("the dashboard warns", lambda: shown(self.dashboard), warnings)
+            eventually("doctor warns", lambda: shown(in_doctor), warnings, timeout=30)
+            for service, subject in subjects.items():
+                self.assertGreater(self.metric("timers_unreadable_seconds", service), 60)
                 self.assertEqual(self.log().count(f"Reading {subject} failed"), 1)
                 self.assertNotRegex(self.system.get("/metrics", service), "(?im) nan$")
                 self.system.execute(service, "ALTER TABLE unreadable RENAME TO event_timers;")
                 eventually("it ends", lambda service=service: self.metric("timers_unreadable_seconds", service), 0)
+            eventually("the dashboard's warning ends", lambda: HEALTHY in self.dashboard())
+            self.assertEqual(shown(in_doctor), [])
 
     def test_a_payment_with_a_key_that_lacks_the_scope(self):
         def pay(key):
             headers = {"Authorization": f"Bearer {key}", "Idempotency-Key": "a"}
-            return http("POST", self.system.state["order_service"] + "/events", {}, headers).status
+            payment = {"type": "payment.completed", "subject": order, "data": {"amount": 49}}
+            return http("POST", self.system.state["order_service"] + "/events", payment, headers).status
 
         set_clock = self.use_movable_clock()
         created = self.system.report("key", "--name=checkout")
-        self.system.settings["HTTP_KEYS"] = created["entry"]
+        self.system.settings |= {"HTTP_KEYS": created["entry"], "EVENT_TYPES": "payment.completed"}
         with self.up():
+            order = self.place()
             self.assertEqual((pay("unknown"), self.findings("posted events")), (401, []))
             self.assertEqual(pay(created["key"]), 403)
             eventually("the log has the key's name", lambda: "key_name=checkout" in self.log(), timeout=10)
@@ -148,6 +207,9 @@ class Warnings(JobsTest):
             eventually("the dashboard warns", lambda: "got the status 403" in self.dashboard())
             set_clock(31 * 60)
             self.assertEqual(self.findings("posted events"), [])
+            eventually("the dashboard's warning ends", lambda: "got the status 403" not in self.dashboard())
+            # The scope was the only reason for the refusal.
+            self.assertEqual((pay(self.system.state["key"]), self.order(order)["payment"]["status"]), (201, "paid"))
 
     def test_a_job_that_waits_an_hour_for_its_retry_until_it_is_canceled(self):
         def states():
@@ -156,6 +218,7 @@ class Warnings(JobsTest):
         with self.handler("uvicorn"), self.up(delays="59m,1h"):
             self.start_standard_workers()
             job = self.job(status=500)
+            eventually("the first attempt fails", lambda: self.state(job), "retrying")
             eventually("a shorter wait is normal", states, ["ok"])
             self.system.orderctl("jobs", "run", "invoice", "--all")
             eventually("doctor warns", states, ["warning"], timeout=30)
