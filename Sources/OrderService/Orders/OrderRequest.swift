@@ -69,7 +69,7 @@ extension OrderDraft {
         switch name {
         case "items", "lines", "line_items": return .init(name, "cannot be combined with product_id\(remedy)")
         case "discount", "shipping", "tax":
-            guard value.mayBeAmount else { return nil }
+            guard value.mayBeAmount() else { return nil }
             return .init(name, "must be 0 in an order with product_id\(remedy)")
         case "total":
             let sum: String = order.total.decimalText(in: order.currency)
@@ -300,23 +300,25 @@ extension JSONValue {
     }
 
     /// False for zero, a name or an address, such as the `shipping` of some shops.
-    fileprivate var mayBeAmount: Bool {
+    /// - Parameter name: That of the enclosing member, if the value is nested.
+    fileprivate func mayBeAmount(named name: String? = nil) -> Bool {
         switch self {
-        case .string(let text), .number(let text): text.contains { $0.isNumber && $0 != "0" }
-        case .array(let elements): elements.contains(where: \.mayBeAmount)
-        case .object(let object):
-            // The other strings are names, streets and postal codes.
-            object.members.contains { name, value in
-                let isAboutMoney: Bool = Self.wordsForMoney.contains { name.lowercased().contains($0) }
-                return (value.string == nil || isAboutMoney) && value.mayBeAmount
-            }
-        case .bool, .null: false
+        case .string(let text), .number(let text):
+            guard text.contains(where: { $0.isNumber && $0 != "0" }) else { return false }
+            guard let name else { return true }
+            // A street has more letters than a currency's code.
+            return text.count(where: \.isLetter) <= 3 && !Self.isLabel(name)
+        case .array(let elements): return elements.contains { $0.mayBeAmount(named: name) }
+        case .object(let object): return object.members.contains { $0.value.mayBeAmount(named: $0.name) }
+        case .bool, .null: return false
         }
     }
 
-    private static let wordsForMoney: [String] = [
-        "amount", "cost", "fee", "percent", "price", "rate", "total", "value",
-    ]
+    /// Whether a member with this name has digits that are not an amount, such as `method_id` or `postal_code`.
+    private static func isLabel(_ name: String) -> Bool {
+        name == "id" || name.hasSuffix("_id") || name.hasSuffix("Id")
+            || ["address", "code", "line", "number", "phone", "zip"].contains { name.lowercased().contains($0) }
+    }
 
     var depth: Int {
         guard let children = array ?? object?.members.map(\.value) else { return 0 }
