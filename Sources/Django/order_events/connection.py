@@ -1,11 +1,13 @@
-"""Keeps the database connection from one job to the next, although CONN_MAX_AGE is 0."""
+"""Keeps a connection to PostgreSQL from one job to the next, although CONN_MAX_AGE is 0."""
 
 import threading
 import time
+from collections.abc import Callable
 from typing import Any
 
 from django.core.signals import request_started
 from django.db import connections
+from django.db.backends.signals import connection_created
 from django.dispatch import receiver
 from django.http import HttpRequest
 
@@ -14,21 +16,39 @@ from .models import database
 MAX_AGE_SECONDS = 60
 # When the kept connection expires. Only the main thread has one.
 kept_until: float | None = None
+# Whether a task has run a statement, and so may have left a setting, a lock or a temporary table in the session.
+needs_reset = False
 
 
-def keep_after(request: HttpRequest, has_succeeded: bool) -> None:
-    """A failed task may have left a lock or a setting in its session, so its connection is not kept."""
-    global kept_until
+def note_use(execute: Callable[..., object], *arguments: object) -> object:
+    """Wraps the statements of a task."""
+    global needs_reset
+    needs_reset = True
+    return execute(*arguments)
+
+
+def keep_after(request: HttpRequest) -> None:
+    global kept_until, needs_reset
     # A thread or a greenlet that serves only one request would never close its connection.
     if request.META.get("wsgi.multithread", True) or threading.current_thread() is not threading.main_thread():
         return
     connection = connections[database()]
-    if connection.settings_dict["CONN_MAX_AGE"] != 0 or connection.settings_dict["OPTIONS"].get("pool"):
+    options = connection.settings_dict
+    if connection.vendor != "postgresql" or options["CONN_MAX_AGE"] != 0 or options["OPTIONS"].get("pool"):
         return
-    if not has_succeeded:
-        connection.close_at = 0
-    elif connection.close_at != kept_until:
+    if connection.connection is None or connection.in_atomic_block:
+        return
+    if connection.close_at != kept_until:
         connection.close_at = kept_until = time.monotonic() + MAX_AGE_SECONDS
+    if needs_reset:
+        needs_reset = False
+        try:
+            with connection.cursor() as cursor:
+                cursor.execute("DISCARD ALL")
+            connection.init_connection_state()
+            connection_created.send(type(connection), connection=connection)
+        except Exception:
+            connection.close_at = 0
 
 
 @receiver(request_started)

@@ -2,6 +2,7 @@
 
 import inspect
 import logging
+import math
 import time
 import traceback
 from collections.abc import Awaitable, Callable
@@ -12,8 +13,9 @@ from asgiref.sync import async_to_sync
 from django.db import Error, connections
 
 from .compat import Task, TaskContext, TaskResultStatus, signals
-from .models import Row, database, encode, find
-from .retries import Policy, policy_of
+from .connection import note_use
+from .models import Row, database, encode, rows
+from .retries import PermanentError, Policy, policy_of
 
 logger = logging.getLogger("order_events")
 Value = TypeVar("Value")
@@ -43,7 +45,11 @@ def run(row: Row, job: Job) -> Failure | None:
     task = None
     try:
         task = row.task()
-        value = call(task, row, job)
+        # The job also counts attempts that have not reached the task, and the row those before a replay.
+        if min(job.attempt, len(row.worker_ids)) > (policy_of(task.func).attempts or math.inf):
+            raise PermanentError("the last attempt has ended without a result, for example by a crash or a timeout")
+        with connections[database()].execute_wrapper(note_use):
+            value = call(task, row, job)
     except BaseException as error:  # Also `sys.exit()` in a task, and the cancellation of a coroutine.
         return fail(row, job, task, error)
     try:
@@ -81,7 +87,8 @@ def fail(row: Row, job: Job, task: "Task[..., Any] | None", error: BaseException
     if store(row, lambda: row.fail(details, is_final)):
         if task and is_final:
             signals.task_finished.send_robust(type(task.get_backend()), task_result=row.result(task))
-    elif (current := find(row.id)) and current.status == TaskResultStatus.SUCCESSFUL:  # By an overlapping attempt.
+    elif store(row, rows().filter(id=row.id, status=TaskResultStatus.SUCCESSFUL).exists, seconds=0):
+        # An overlapping attempt has succeeded.
         return None
     return Failure(error, gives_up, policy.after)
 

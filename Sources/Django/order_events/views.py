@@ -32,7 +32,7 @@ def handle(request: HttpRequest, alias: str = "default") -> HttpResponse:
     except WebhookVerificationError as error:
         return JsonResponse({"detail": f"Invalid signature: {error}"}, status=401)
     response = respond(job, backend)
-    connection.keep_after(request, has_succeeded=response.status_code < 300)
+    connection.keep_after(request)
     return response
 
 

@@ -253,7 +253,7 @@ class Connections(DjangoTest):
         self.await_row(task, status="SUCCESSFUL", return_value='"outage"')
         self.expect_emails("outage", 1)
 
-    def test_jobs_share_a_connection_but_pages_do_not(self):
+    def test_jobs_share_a_connection_without_its_state_but_pages_do_not(self):
         # Each page closes the connection, so no page may ask for the results before all jobs have run.
         tasks = self.shop.python("print(*[report_session.enqueue().id for _ in range(3)]); email.enqueue('sessions 0')")
         self.expect_emails("sessions", 1)

@@ -656,6 +656,23 @@ class Retries(Case):
         ends = [self.attempt(result, ConnectionResetError(), attempt=number) for number in [1, 2, 3] * 2]
         self.assertEqual((ends, finished), ([(500, "READY"), (500, "READY"), (422, "FAILED")] * 2, ["FAILED"] * 2))
 
+    def test_a_killed_attempt_counts_but_one_that_has_not_reached_the_task_does_not(self):
+        for starts, expected in [(3, (422, "FAILED", 1)), (0, (204, "SUCCESSFUL", 0))]:
+            result, plans[:] = limited.enqueue(), [lambda: None]
+            rows().filter(id=result.id).update(status="RUNNING", worker_ids=["killed"] * starts)
+            status = self.run_job(result, attempt=4).status_code
+            self.assertEqual((status, limited.get_result(result.id).status, len(plans)), expected)
+
+    def test_a_permanent_failure_is_reported_while_the_database_is_down(self):
+        def fail_with_the_database():
+            outage.enter_context(mock.patch("order_events.running.patiently", lambda statement, _: statement()))
+            outage.enter_context(connection.execute_wrapper(lambda *_: throw(OperationalError())))
+            raise KeyError
+
+        plans.append(fail_with_the_database)
+        with contextlib.ExitStack() as outage:
+            self.assertEqual(self.run_job(limited.enqueue()).status_code, 422)
+
     def test_another_exception_ends_it_but_an_exit_does_not(self):
         self.assertEqual(self.attempt(limited.enqueue(), KeyError()), (422, "FAILED"))
         self.assertEqual(self.attempt(limited.enqueue(), SystemExit(1)), (500, "READY"))

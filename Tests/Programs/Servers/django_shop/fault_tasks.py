@@ -61,6 +61,12 @@ def held(name):
 
 @task
 def report_session():
+    """Fails if it finds what an earlier task has left in its session."""
+    with connection.cursor() as cursor:
+        cursor.execute("CREATE TEMPORARY TABLE scratch ()")
+        cursor.execute("SHOW TIME ZONE")
+        assert cursor.fetchone()[0] == connection.timezone_name
+        cursor.execute("SET TIME ZONE 'America/Lima'")
     return session_id()
 
 
