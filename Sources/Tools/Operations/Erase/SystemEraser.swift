@@ -297,8 +297,9 @@ package struct SystemEraser {
     /// Includes the events of earlier erasures that have not reached this service.
     private mutating func eraseReceipts(_ found: ErasureClient.Found, in service: String) async throws {
         guard !Erasure.servicesWithImpersonalResults.contains(service) else { return }
-        // An event that is still queued gets its receipt later, so the next run needs its id again.
-        let isFinal: Bool = await WaitingEvents(client: client).hasEmptyQueues(service)
+        // An event that is still queued, or at a frozen worker, gets its receipt later, so the next run needs its id again.
+        let hasSilentWorker: Bool = await client.runningJobs(of: service).isIncomplete
+        let isFinal: Bool = await WaitingEvents(client: client).hasEmptyQueues(service) && !hasSilentWorker
         var events = try await erasures.pendingReceipts(of: service)
         var emails = addresses(in: found)
         repeat {

@@ -28,13 +28,13 @@ struct WaitingEvents {
         return open
     }
 
-    /// False if the queues cannot be counted or a worker does not respond, because there may then be events.
+    /// False if the queues cannot be counted, because they may then have events.
     func hasEmptyQueues(_ service: String) async -> Bool {
         guard let queues = try? await ServiceQueues.count(of: service, client.location) else { return false }
         guard queues.waiting == 0, queues.skipped.isEmpty else { return false }
         // The broker's count of unacked messages is a few seconds old.
-        let running: RunningJobs = await client.runningJobs(of: service)
-        return !running.isIncomplete && running.workers.allSatisfy { $0.jobs.isEmpty && $0.prefetchedJobs ?? 0 == 0 }
+        return await client.runningJobs(of: service).workers
+            .allSatisfy { $0.jobs.isEmpty && $0.prefetchedJobs ?? 0 == 0 }
     }
 
     /// Those of the services that have never registered or reported, so that waiting for them is useless.
