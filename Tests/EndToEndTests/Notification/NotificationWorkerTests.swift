@@ -126,7 +126,8 @@ struct NotificationWorkerTests {
                     #expect(
                         Set(letters.compactMap(\.error)) == [
                             "the mail server refused a recipient (550 5.1.1)",
-                            "no email address: neither the order nor the customer directory has one",
+                            "no email address: neither the order nor the customer directory has one, "
+                                + "and text messages are not set up",
                         ]
                     )
                     #expect(try python.events("mail").count == 1)
