@@ -8,7 +8,7 @@ struct KeyAdviceTests {
         "key names the files of the installation and the other clients, and ends with a check",
         arguments: [
             ("ORDER_EVENTS_CONTAINER", ["file .env", "FULFILLMENT_KEY", "docker compose up --detach"]),
-            ("ORDER_EVENTS_DEBIAN", ["order-service.env", "remove the entry open", "fulfillment.env", "Prometheus"]),
+            ("ORDER_EVENTS_DEBIAN", ["order-service.env", "entry local or open", "fulfillment.env", "Prometheus"]),
         ]
     )
     func newKey(variable: String, texts: [String]) async throws {
