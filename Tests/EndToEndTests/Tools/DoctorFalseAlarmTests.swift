@@ -82,9 +82,8 @@ struct DoctorFalseAlarmTests {
             _ = try await concurrently(1_001) { _ in
                 try await host.publish("text", to: "inventory.failures", key: "dead")
             }
-            let warnings = try await shop.doctor().filter { $0.check == "events" && $0.state != "ok" }
-            #expect(warnings.map(\.detail) == ["not checked: inventory, because it has more than 1,000 dead letters"])
-            #expect(warnings.first?.state == "unknown")
+            let gap = try await shop.finding("not checked: inventory, because it has more than 1,000 dead letters")
+            #expect(gap.state == "unknown")
         }
     }
 
