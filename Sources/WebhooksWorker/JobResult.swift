@@ -88,7 +88,7 @@ extension JobResult.Timer {
         guard let key = timer["key"]?.timerKey, Timers.isValidKey(key) else {
             throw InvalidValue("\(path).key must be an integer, or a string with one line of 1 to 255 bytes")
         }
-        guard !Timers.isReservedKey(key) else { throw InvalidValue("\(path).key is reserved for repeating timers") }
+        guard !Timers.isReservedKey(key) else { throw InvalidValue("\(path).key is reserved for periodic jobs") }
         self.key = key
         due = try Self.time(of: timer, path: path, at: now)
         data = (timer.nonNull("data") ?? .object(JSONObject())).bytes

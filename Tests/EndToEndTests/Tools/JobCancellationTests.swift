@@ -159,7 +159,7 @@ struct JobCancellationTests {
             try await refuses("jobs", "--id", done, because: "is done", in: system)
             try await refuses("jobs", "--id", dead, because: "is dead-lettered", in: system)
             try await refuses("jobs", "--id", "7", because: "not among the stored timers and events", in: system)
-            try await refuses("jobs", "--type", "jobs.report", "--yes", because: "repeating timer", in: system)
+            try await refuses("jobs", "--type", "jobs.report", "--yes", because: "periodic job", in: system)
             try await refuses(
                 "jobs",
                 "--type",

@@ -14,7 +14,7 @@ extension WorkerSetup {
 
     private func schedule(_ event: some EventPayload, as type: String?, every interval: Duration) {
         guard (.seconds(1)...Timers.maxDelay).contains(interval) else {
-            return mistakes.append("the interval of a repeating timer must be 1 second to 3,650 days")
+            return mistakes.append("the interval of a periodic job must be 1 second to 3,650 days")
         }
         let step: Int64 = interval.milliseconds
         let timer = RepeatingTimer(event: event, type: type) {
@@ -60,7 +60,7 @@ extension WorkerSetup {
             mistakes.append("\(timer.type) has two schedules")
         }
         if (try? timer.event.json().count) ?? .max > Timers.maxBodySize {
-            mistakes.append("the repeating timer \(timer.type) must be encodable as at most 256 KiB of JSON")
+            mistakes.append("the periodic job \(timer.type) must be encodable as at most 256 KiB of JSON")
         }
         repeatingTimers.append(timer)
         // AMQP limits the name of a client property to 255 bytes.

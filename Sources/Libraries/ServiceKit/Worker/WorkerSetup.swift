@@ -381,7 +381,7 @@ public final class WorkerSetup {
             throw StartError(.failure, "two handlers are registered for \(type); combine them into one")
         }
         for timer in repeatingTimers where types.isDisjoint(with: [timer.type, EventEnvelope.anyType]) {
-            throw StartError(.failure, "the repeating timer \(timer.type) has no handler")
+            throw StartError(.failure, "the periodic job \(timer.type) has no handler")
         }
     }
 

@@ -32,7 +32,7 @@ struct CancellationPlanner {
             let record: ServiceRecord? = await KnownServices(client, timeout: .seconds(5)).records[service]
             let origin = record?.isJobsMode == true ? "the setting endpoint.schedule" : "the code"
             throw CommandError.negativeResult(
-                "\(timer.type) is a repeating timer, which cannot be canceled, because \(origin) of \(service) sets it."
+                "\(timer.type) is a periodic job, which cannot be canceled, because \(origin) of \(service) sets it."
             )
         }
         let timers: [Candidate] = stored.timers.map {

@@ -87,7 +87,7 @@ struct JobsCommand: AsyncParsableCommand {
         static let configuration: CommandConfiguration = CommandConfiguration(
             abstract: "Runs a retrying or scheduled job now.",
             discussion: """
-                The handler of a timer acts as if its time had come; --dry-run shows how early that is. A repeating timer gets an \
+                The handler of a timer acts as if its time had come; --dry-run shows how early that is. A periodic job gets an \
                 extra run with a new id, so the regular one still happens.
                 """
         )
