@@ -157,7 +157,8 @@ package struct UpPlan: Sendable {
         for service in services {
             var variables = environment(of: service)
             // A user's program may not know the entry `local`. No proxy can find its port, which changes with each start.
-            let isOurs: Bool = (OrderEvents.shippedServices + httpServices).contains(service)
+            let isShipped: Bool = OrderEvents.shippedServices.contains(service) && folder.added[service] == nil
+            let isOurs: Bool = isShipped || httpServices.contains(service)
             variables["HTTP_KEYS"] = keys(of: "\(service)-worker", variables, default: isOurs ? .local : .open)
             workerEnvironments[service] = variables
         }
