@@ -306,18 +306,18 @@ extension JSONValue {
         case .string(let text), .number(let text):
             guard text.contains(where: { $0.isNumber && $0 != "0" }) else { return false }
             guard let name else { return true }
-            // A street has more letters than a currency's code.
-            return text.count(where: \.isLetter) <= 3 && !Self.isLabel(name)
+            // The integers of other members are house numbers, postal codes and the like.
+            return Self.isAboutMoney(name.lowercased()) || text.contains(/\d[.,]\d\d?(?![\d.,])/)
         case .array(let elements): return elements.contains { $0.mayBeAmount(named: name) }
         case .object(let object): return object.members.contains { $0.value.mayBeAmount(named: $0.name) }
         case .bool, .null: return false
         }
     }
 
-    /// Whether a member with this name has digits that are not an amount, such as `method_id` or `postal_code`.
-    private static func isLabel(_ name: String) -> Bool {
-        name == "id" || name.hasSuffix("_id") || name.hasSuffix("Id")
-            || ["address", "code", "line", "number", "phone", "zip"].contains { name.lowercased().contains($0) }
+    private static func isAboutMoney(_ name: String) -> Bool {
+        let words = "amount cents charge cost discount fee percent price rate tax total value vat".split(separator: " ")
+        let isIdentifier: Bool = name.contains(/(?:[^a]id|code|number)$/)
+        return !isIdentifier && words.contains { name.contains($0) }
     }
 
     var depth: Int {

@@ -81,7 +81,7 @@ class Money(ShopTest):
             {"shipping": {"cost": 5}}, {"discount": "20%"}, {"line_items": [{}]},
             {"shipping": {"fee": 4.9}}, {"shipping": {"Amount": "4.90"}}, {"discount": {"percent": 10}}, {"tax": [{"cents": 190}]},
             {"shipping": {"charge": "$4.90"}}, {"tax": {"vat": "19.00"}}, {"shipping": {"paid": "4,90 EUR"}},
-            {"tax": {"lines": [{"amount": 5}]}},
+            {"tax": {"lines": [{"amount": 5}]}}, {"tax": {"line_total": 5}}, {"shipping": {"amount": "5 Euro"}},
         ]
         for members in refused:
             with self.subTest(members):
@@ -89,7 +89,7 @@ class Money(ShopTest):
                 self.assertEqual(response.status, 422)
                 self.assertEqual([error["field"] for error in response.body["errors"]], list(members))
         harmless = {"discount": 0, "tax": "0.00", "total": 100.0, "items": None}
-        harmless["shipping"] = {"price": 0, "method_id": 3, "rateId": 1, "address": {"lines": ["5 Main St"], "zip": 10115}}
+        harmless["shipping"] = {"price": 0, "method_id": 3, "rateId": 1, "address": {"street": "1 Elm", "flat": "4B", "zip": 10115}}
         harmless |= {"tag": 5, "user_ip": "::1", "shipping_id": 3, "detail": "x", "urgency": "high"}
         response = self.system.request("POST", "/orders", SHORT | harmless)
         self.assertEqual((response.status, response.body["ignored"]), (201, list(harmless)))
