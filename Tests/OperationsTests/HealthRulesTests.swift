@@ -94,6 +94,10 @@ struct HealthRulesTests {
         Case("✗ node two: is down") { $0.offlineNodes = ["two"] },
         Case("! queue mail.dead: 1 dead letter") { $0.queues["mail.dead"] = .counted(ready: 1) },
         Case("✗ queue mail.dead: is missing") { $0.queues["mail.dead"] = .missing },
+        Case("✗ queue python: is missing") {
+            $0.queues["python"] = .missing
+            $0.queues["python.dead"] = .counted(ready: 0)
+        },
         Case("✗ queues: unavailable: mail; no leader") { $0.queues["mail"] = .unavailable(reason: "no leader") },
         Case("✗ queue order-service: 1 message, but no consumer") { $0.queues["order-service"] = .counted(ready: 1) },
         Case("✗ queue mail: 3 messages, but no consumer, although") { $0.queues["mail"] = .counted(ready: 3) },
@@ -136,6 +140,16 @@ struct HealthRulesTests {
 
     @Test("a fault has one level and one cause", arguments: programs + queues)
     func fault(row: Case) { check(row) }
+
+    @Test("an outage of the broker comes first, and says whether orders are accepted", arguments: [true, false])
+    func brokerOutage(hasDatabase: Bool) throws {
+        let found = findings {
+            $0.brokerError = RabbitMQError(.unreachable, during: .connect, "refused")
+            $0.orders.readiness = .notReady(causes: ["broker"], hasDatabase: hasDatabase)
+        }
+        let first = try #require(found.first)
+        #expect(first.check == "broker" && first.detail.hasSuffix("orders are still accepted") == hasDatabase)
+    }
 
     @Test("a fact that could not be read is unknown", arguments: unread)
     func unknown(row: Case) { check(row) }

@@ -9,7 +9,8 @@ import ServiceKit
 /// ``Doctor`` adds the checks that are too slow for a page.
 extension HealthFacts {
     package var findings: [Finding] {
-        var findings = programs + outbox + broker
+        // Without the broker, no program is ready, so the cause comes first.
+        var findings = brokerError == nil ? programs + outbox + broker : broker + programs + outbox
         findings += queueContents + services.flatMap { consumers(of: $0) + retries(of: $0) + delays(of: $0) }
         findings += lostEvents + unhandledTypes
         findings += settingDifferences.map {
@@ -187,7 +188,9 @@ extension HealthFacts {
         var findings: [Finding] = []
         if let brokerError {
             let remedy = LoginChecks.remedy(for: brokerError, at: endpoint)
-            findings.problem("broker", "no connection to RabbitMQ at \(endpoint): \(brokerError)", remedy)
+            let isAccepting = orderService.responds && !programs.contains { $0.topic == .orders }
+            let effect = isAccepting ? "; orders are still accepted" : ""
+            findings.problem("broker", "no connection to RabbitMQ at \(endpoint): \(brokerError)\(effect)", remedy)
         } else if !queues.isEmpty {
             let addresses = location.broker.endpoints.map(\.description)
             let text = (addresses.count > 1 ? "one of " : "") + addresses.joined(separator: ", ")
@@ -230,7 +233,11 @@ extension HealthFacts {
             let check = "queue \(name)"
             switch queue {
             case .missing:
-                if expectedQueues.contains(name) { findings.problem(check, "is missing", "orderctl topology apply") }
+                if expectedQueues.contains(name) {
+                    findings.problem(check, "is missing", "orderctl topology apply")
+                } else if queues["\(name).dead"]?.ready != nil {
+                    findings.problem(check, "is missing", "orderctl topology apply \(name.shellQuoted)")
+                }
             case .forbidden:
                 let remedy = "export RABBITMQ_URL=$(orderctl broker url)"
                 findings.append(.unknown(check, "skipped: the login has no permission for it", remedy))
