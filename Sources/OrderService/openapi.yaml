@@ -73,8 +73,8 @@ paths:
       operationId: listOrders
       summary: Lists orders, newest first.
       description: >-
-        Filters match exactly and find orders of any age. In their values, `+` is a space. An unknown parameter that
-        resembles a known one gets 422.
+        Filters match exactly and find orders of any age. In their values, `+` is a space. An unknown or empty filter
+        gets 422.
       parameters:
         - name: limit
           in: query
