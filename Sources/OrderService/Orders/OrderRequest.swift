@@ -306,18 +306,24 @@ extension JSONValue {
         case .string(let text), .number(let text):
             guard text.contains(where: { $0.isNumber && $0 != "0" }) else { return false }
             guard let name else { return true }
-            // The integers of other members are house numbers, postal codes and the like.
-            return Self.isAboutMoney(name.lowercased()) || text.contains(/\d[.,]\d\d?(?![\d.,])/)
+            // Under another name, an integer is a house number, a postal code or the like.
+            let number = Self.isAboutMoney(name) ? /\D{0,4}\d[\d.,]*\D{0,6}/ : /\D{0,4}\d+(?:[.,]\d\d?|\ ?%)\D{0,6}/
+            return text.count <= 40 && text.wholeMatch(of: number) != nil
         case .array(let elements): return elements.contains { $0.mayBeAmount(named: name) }
-        case .object(let object): return object.members.contains { $0.value.mayBeAmount(named: $0.name) }
+        case .object(let object):
+            let enclosing: String? = name.flatMap { Self.isAboutMoney($0) ? $0 : nil }
+            return object.members.contains { member in
+                let own: String = member.name.lowercased()
+                let isIdentifier = ["id", "code", "number"].contains(where: own.hasSuffix) && !own.hasSuffix("paid")
+                return !isIdentifier && member.value.mayBeAmount(named: enclosing ?? own)
+            }
         case .bool, .null: return false
         }
     }
 
     private static func isAboutMoney(_ name: String) -> Bool {
-        let words = "amount cents charge cost discount fee percent price rate tax total value vat".split(separator: " ")
-        let isIdentifier: Bool = name.contains(/(?:[^a]id|code|number)$/)
-        return !isIdentifier && words.contains { name.contains($0) }
+        "amount cents charge cost discount fee gross percent price rate tax total value vat".split(separator: " ")
+            .contains { name.contains($0) }
     }
 
     var depth: Int {

@@ -82,6 +82,7 @@ class Money(ShopTest):
             {"shipping": {"fee": 4.9}}, {"shipping": {"Amount": "4.90"}}, {"discount": {"percent": 10}}, {"tax": [{"cents": 190}]},
             {"shipping": {"charge": "$4.90"}}, {"tax": {"vat": "19.00"}}, {"shipping": {"paid": "4,90 EUR"}},
             {"tax": {"lines": [{"amount": 5}]}}, {"tax": {"line_total": 5}}, {"shipping": {"amount": "5 Euro"}},
+            {"shipping": {"cost": {"EUR": 5}}}, {"discount": {"coupon": "10%"}},
         ]
         for members in refused:
             with self.subTest(members):
@@ -90,6 +91,7 @@ class Money(ShopTest):
                 self.assertEqual([error["field"] for error in response.body["errors"]], list(members))
         harmless = {"discount": 0, "tax": "0.00", "total": 100.0, "items": None}
         harmless["shipping"] = {"price": 0, "method_id": 3, "rateId": 1, "address": {"street": "1 Elm", "flat": "4B", "zip": 10115}}
+        harmless["shipping"] |= {"phone": "01.23.45.67.89", "line": "Flat 2,14 High St", "shipping_rate": "shr_1NxAbcDeFgH"}
         harmless |= {"tag": 5, "user_ip": "::1", "shipping_id": 3, "detail": "x", "urgency": "high"}
         response = self.system.request("POST", "/orders", SHORT | harmless)
         self.assertEqual((response.status, response.body["ignored"]), (201, list(harmless)))
