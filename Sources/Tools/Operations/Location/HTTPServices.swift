@@ -17,7 +17,7 @@ package struct HTTPServices: Sendable {
     package private(set) var problems: [String] = []
     /// One for each file that defines no HTTP service, but may belong to a webhook endpoint.
     private var possibleWebhooks: [String] = []
-    package var warnings: [String] { problems + possibleWebhooks }
+    package var warnings: [String] { (problems + possibleWebhooks).sorted() }
 
     /// The services in the configuration directory of this process.
     package static var current: HTTPServices {
