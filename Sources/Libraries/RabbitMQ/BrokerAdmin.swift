@@ -1,4 +1,3 @@
-internal import DequeModule
 public import Logging
 public import ServiceLifecycle
 
@@ -117,7 +116,26 @@ public final class BrokerAdmin: Service {
     /// - Returns: `nil` if the queue is empty.
     public func get(from queue: String, within timeout: Duration) async throws(RabbitMQError) -> Delivery? {
         let reply = try await request(.basicGet(queue: queue), .get, by: .after(timeout))
-        return if case .delivery(let delivery) = reply { delivery } else { nil }
+        return if case .deliveries(let deliveries) = reply { deliveries.first } else { nil }
+    }
+
+    /// Gets messages that the queue is known to have, with one subscription.
+    ///
+    /// A quorum queue writes each `basic.get` to the disk, so 20,000 calls of ``get(from:within:)`` take 30 times as long.
+    ///
+    /// - Parameters:
+    ///   - count: From 1 to 2,000, which is the highest prefetch of a quorum queue.
+    ///   - timeout: For each message. If it expires, the connection ends, and all unsettled messages return to their queues.
+    package func get(
+        _ count: Int,
+        from queue: String,
+        within timeout: Duration
+    ) async throws(RabbitMQError) -> [Delivery] {
+        // RabbitMQ 3.10 closes the connection if a tag is used again while it has unacked messages.
+        let tag = "reader-\(UInt64.random(in: 0...UInt64.max))"
+        let batch = AdminChannel.Batch(size: count, consumerTag: tag, timeout: timeout)
+        let reply = try await request(.basicConsume(queue: queue, consumerTag: tag), .get, by: .after(timeout), batch)
+        return if case .deliveries(let deliveries) = reply { deliveries } else { [] }
     }
 
     /// Settles a delivery.
@@ -143,7 +161,8 @@ public final class BrokerAdmin: Service {
     private func request(
         _ method: OutboundMethod,
         _ operation: RabbitMQError.Operation,
-        by deadline: Deadline
+        by deadline: Deadline,
+        _ batch: AdminChannel.Batch? = nil
     ) async throws(RabbitMQError) -> AdminChannel.Reply {
         guard await connection.hasStarted(by: deadline) else {
             throw RabbitMQError(.shutDown, during: operation, "the client is not running")
@@ -153,6 +172,7 @@ public final class BrokerAdmin: Service {
             method: method,
             operation: operation,
             deadline: deadline,
+            batch: batch,
             reply: reply
         )
         switch connection.commands.offer(.channel(.request(request))) {
@@ -164,121 +184,5 @@ public final class BrokerAdmin: Service {
             throw RabbitMQError(.outcomeUnknown, during: operation, "the caller was cancelled")
         }
         return try result.get()
-    }
-}
-
-/// Sends one request at a time, because the broker's replies do not identify the request.
-struct AdminChannel: BrokerChannel {
-    enum Reply: Sendable {
-        case method(InboundMethod)
-        case delivery(Delivery)
-    }
-
-    struct Request: Sendable {
-        let method: OutboundMethod
-        let operation: RabbitMQError.Operation
-        let deadline: Deadline
-        let reply: Promise<Result<Reply, RabbitMQError>>
-
-        func fail(_ kind: RabbitMQError.Kind, _ detail: String) {
-            reply.fulfill(.failure(RabbitMQError(kind, during: operation, detail)))
-        }
-    }
-
-    enum Command: Sendable {
-        case request(Request)
-        case settle(DeliveryTag, Settlement)
-    }
-
-    static let operation = RabbitMQError.Operation.inspect
-    static let pausesWhileBlocked = false
-    let setup: [OutboundMethod] = []
-
-    private let epoch: ChannelEpoch
-    private var unsettled: UnsettledDeliveries
-    private var waiting: Deque<Request> = []
-    /// The request that waits for a reply; `nil` after its timeout.
-    private var sentRequest: Request?
-    private var isReplyPending = false
-
-    init(_ epoch: ChannelEpoch) {
-        self.epoch = epoch
-        unsettled = UnsettledDeliveries(epoch)
-    }
-
-    var nextDeadline: Deadline? { (waiting + [sentRequest].compactMap(\.self)).map(\.deadline).min() }
-
-    var isIdle: Bool { sentRequest == nil && waiting.isEmpty }
-
-    mutating func opened() {}
-
-    mutating func closed(_ error: RabbitMQError) {
-        unsettled.startNewChannel()
-        isReplyPending = false
-        if let request = sentRequest {
-            // The broker responds to a refused request by closing the channel. After any other loss, the effect is
-            // unknown.
-            if case .refused(let code) = error.kind, code.closesChannelOnly {
-                request.fail(error.kind, error.detail)
-            } else {
-                request.fail(.outcomeUnknown, "\(error)")
-            }
-            sentRequest = nil
-        }
-        guard error.kind == .shutDown else { return }
-        for request in waiting { request.fail(.shutDown, error.detail) }
-        waiting = []
-    }
-
-    mutating func perform(_ command: Command, at now: Deadline) {
-        switch command {
-        case .request(let request): waiting.append(request)
-        case .settle(let tag, let settlement):
-            if tag.epoch == epoch.current { _ = unsettled.settle(tag.number, settlement) }
-        }
-    }
-
-    mutating func expireRequests(at now: Deadline) {
-        if let request = sentRequest, request.deadline.isPast(at: now) {
-            request.fail(.deadlineExceeded, "sent, but the broker did not reply")
-            sentRequest = nil
-        }
-        for request in waiting where request.deadline.isPast(at: now) {
-            request.fail(.deadlineExceeded, "not sent: no connection, or no reply to the previous request")
-        }
-        waiting.removeAll { $0.deadline.isPast(at: now) }
-    }
-
-    mutating func write(to sink: inout some FrameSink & ~Copyable, at now: Deadline) throws(RabbitMQError) {
-        for frame in unsettled.takeSettlements() { try sink.write(frame) }
-        while !isReplyPending, let request = waiting.popFirst() {
-            do throws(RabbitMQError) {
-                try sink.write(request.method)
-                sentRequest = request
-                isReplyPending = true
-            } catch {
-                request.reply.fulfill(.failure(error))
-            }
-        }
-    }
-
-    mutating func received(_ method: InboundMethod) {
-        complete(.method(method))
-    }
-
-    mutating func received(_ message: consuming InboundMessage) throws(RabbitMQError) {
-        guard case .delivery(let number, let isRedelivered) = message.kind else { return }
-        guard let tag = unsettled.add(number) else {
-            throw RabbitMQError(.malformed, during: .get, "delivery tag \(number) is out of order")
-        }
-        // After the caller's timeout, the message would never be settled.
-        if sentRequest == nil { _ = unsettled.settle(number, .requeue) }
-        complete(.delivery(Delivery(tag, isRedelivered: isRedelivered, message)))
-    }
-
-    private mutating func complete(_ reply: Reply) {
-        isReplyPending = false
-        sentRequest?.reply.fulfill(.success(reply))
-        sentRequest = nil
     }
 }

@@ -286,7 +286,7 @@ actor SystemMonitor {
         do {
             let (count, letters) = try await DeadLetterQueue.withLock(of: service, at: location, timeout: timeout) {
                 @Sendable queue, _ in
-                (try await queue.count() ?? 0, try await queue.read(with: location.broker))
+                (try await queue.count() ?? 0, try await queue.take(limit: 20_000))
             }
             let groups = FailureGroup.groups(letters)
             failures[service] = (groups, count, .now)

@@ -141,7 +141,7 @@ package enum Backup {
 
     private static func deadLetters(of service: String, at location: SystemLocation) async throws -> [OutgoingMessage] {
         let letters = try await DeadLetterQueue.withLock(of: service, at: location) { queue, _ in
-            try await queue.read(limit: maxDeadLetters + 1, with: location.broker)
+            try await queue.take(limit: maxDeadLetters + 1)
         }
         guard letters.count <= maxDeadLetters else {
             throw CommandError.negativeResult(

@@ -1,6 +1,5 @@
 package import RabbitMQ
 import ServiceKit
-import Synchronization
 
 /// The dead letters of one service.
 package struct DeadLetterQueue: Sendable {
@@ -30,89 +29,18 @@ package struct DeadLetterQueue: Sendable {
         try await reader.counts(of: topology.deadLetters)?.ready
     }
 
-    /// Reads messages without changing the queue.
-    ///
-    /// It consumes them and returns them, because a quorum queue writes each `basic.get` to the disk. The broker
-    /// delivers at most 2,000 messages to a consumer that does not ack, so there are several consumers.
-    ///
-    /// - Throws: `deadlineExceeded` if some messages did not arrive, so that a partial result is never returned.
-    package func read(limit: Int = 20_000, with settings: BrokerSettings) async throws -> [DeadLetter] {
-        guard let count = try await count() else {
-            throw RabbitMQError(.refused(.notFound), during: .get, "queue \(topology.deadLetters) does not exist")
-        }
-        let expected = min(count, limit)
-        let consumers = stride(from: 0, to: expected, by: 2_000)
-            .map { _ in
-                Consumer(
-                    settings: settings,
-                    queue: topology.deadLetters,
-                    prefetch: 2_000,
-                    topology: Topology(),
-                    logger: BrokerSession.silent
-                )
-            }
-        let received = Atomic(0)
-        let refusal: Mutex<RabbitMQError?> = Mutex(nil)
-        let stop: @Sendable () -> Void = { for consumer in consumers { consumer.stop() } }
-        let letters = await withTaskGroup(of: [DeadLetter]?.self) { group in
-            for consumer in consumers {
-                group.addTask {
-                    try? await consumer.runUntilStopped()
-                    return []
-                }
-                group.addTask { @Sendable in
-                    var letters: [DeadLetter] = []
-                    while let delivery = await consumer.next() {
-                        letters.append(DeadLetter(delivery))
-                        if received.add(1, ordering: .relaxed).newValue == expected { stop() }
-                    }
-                    return letters
-                }
-            }
-            group.addTask { @Sendable in
-                // Stops if no message arrives for 15 s, for example because another program has taken the rest.
-                var (last, deadline): (Int, ContinuousClock.Instant) = (0, .now + .seconds(15))
-                while case let count = received.load(ordering: .relaxed), count < expected, .now < deadline {
-                    if count != last { (last, deadline) = (count, .now + .seconds(15)) }
-                    if case .waiting(let error) = consumers[0].status, error.kind == .refused(.accessRefused) {
-                        refusal.withLock { $0 = error }
-                        break
-                    }
-                    guard (try? await Task.sleep(for: .milliseconds(50))) != nil else { break }
-                }
-                stop()
-                return nil
-            }
-            var letters: [DeadLetter] = []
-            var running = consumers.count * 2
-            while running > 0, let result = await group.next() {
-                // Only the consumers' tasks count: the one with the timeout can end before they have returned the messages.
-                guard let read = result else { continue }
-                letters += read
-                running -= 1
-            }
-            group.cancelAll()
-            return letters
-        }
-        if let error = refusal.withLock({ $0 }) { throw error }
-        guard letters.count >= expected else {
-            let detail = "received \(letters.count) of the \(expected) messages in \(topology.deadLetters); try again"
-            throw RabbitMQError(.deadlineExceeded, during: .get, detail)
-        }
-        return letters
-    }
-
     /// Reads all messages, and returns the ids of their events.
-    func eventIDs(with settings: BrokerSettings) async throws -> Set<String> {
+    func eventIDs() async throws -> Set<String> {
         guard try await count() ?? 0 > 0 else { return [] }
-        return Set(try await read(limit: .max, with: settings).compactMap(\.id))
+        return Set(try await take().compactMap(\.id))
     }
 
     /// Takes matching messages out of the queue, in its order. The others return to it at once.
     ///
     /// The broker keeps the messages until they are acked, and returns them to the queue if the connection ends.
     ///
-    /// - Throws: `refused(.notFound)` if the service has no dead-letter queue.
+    /// - Throws: `refused(.notFound)` if the service has no dead-letter queue, and `deadlineExceeded` if some messages did not
+    ///   arrive, so that a partial result is never returned.
     package func take(
         where isSelected: (DeadLetter) -> Bool = { _ in true },
         limit: Int = .max,
@@ -123,15 +51,16 @@ package struct DeadLetterQueue: Sendable {
         }
         var selected: [DeadLetter] = []
         var others: [DeadLetter] = []
-        while selected.count + others.count < count, selected.count < limit,
-            let delivery = try await broker.get(from: topology.deadLetters, within: .seconds(10))
-        {
+        for start in stride(from: 0, to: count, by: 2_000) where selected.count < limit {
+            let size: Int = min(2_000, count - start)
+            let deliveries: [Delivery] = try await broker.get(size, from: topology.deadLetters, within: .seconds(15))
             // After a reconnection, the queue contains the earlier messages again.
             if let first = selected.first ?? others.first, broker.isStale(first.message.tag) {
                 throw RabbitMQError(.outcomeUnknown, during: .get, "the connection was lost; nothing was changed")
             }
-            let letter = DeadLetter(delivery)
-            if isSelected(letter) { selected.append(letter) } else { others.append(letter) }
+            for letter in deliveries.map(DeadLetter.init) {
+                if selected.count < limit, isSelected(letter) { selected.append(letter) } else { others.append(letter) }
+            }
             progress(selected.count + others.count)
         }
         putBack(others)

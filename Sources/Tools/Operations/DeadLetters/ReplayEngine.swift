@@ -258,7 +258,7 @@ package struct ReplayEngine: Sendable {
             let (letters, isIdle) = try await DeadLetterQueue.withLock(of: service, at: location) {
                 queue,
                 reader in
-                let letters = try await queue.read(with: location.broker)
+                let letters = try await queue.take()
                 return (letters, try await reader.counts(of: service)?.ready == 0)
             }
             failures +=

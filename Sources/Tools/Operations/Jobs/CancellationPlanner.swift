@@ -128,7 +128,7 @@ struct CancellationPlanner {
         let location: SystemLocation = client.location
         let (ids, consumers): (Set<String>, Int) = try await DeadLetterQueue.withLock(of: service, at: location) {
             [service] queue, reader in
-            (try await queue.eventIDs(with: location.broker), try await reader.counts(of: service)?.workers ?? 0)
+            (try await queue.eventIDs(), try await reader.counts(of: service)?.workers ?? 0)
         }
         facts.deadLetters = ids
         facts.repairs = try await location.repairHistory()

@@ -10,7 +10,7 @@ extension DeadLetterCache {
             let count: Int = try await queue.count() ?? 0
             if isInBackground { try queue.refuseCostlyCheck(count: count) }
             return try await ids(for: subject, of: service, count: count, answering: questions) {
-                try await queue.eventIDs(with: location.broker)
+                try await queue.eventIDs()
             }
         }
     }

@@ -165,7 +165,7 @@ struct JobPlaceReader {
                     count: count,
                     answering: questions
                 ) {
-                    try await queue.eventIDs(with: location.broker)
+                    try await queue.eventIDs()
                 }
                 return (ids, count)
             }

@@ -46,7 +46,7 @@ package struct LostTimers: Sendable {
         // The lock excludes a second run of this command, and a replay of dead letters.
         return try await DeadLetterQueue.withLock(of: service, at: location) { queue, _ in
             let result: Result = try await search(for: queued(), with: watch) { _ in
-                try await queue.eventIDs(with: location.broker)
+                try await queue.eventIDs()
             }
             switch result {
             case .checked(let lost): return try await client.resend(lost, of: service)

@@ -77,9 +77,7 @@ struct DeadLetterOptions: ParsableArguments {
     }
 
     func readAll(from service: String) async throws -> [DeadLetter] {
-        try await withQueue(of: service) { queue, location in
-            try await queue.read(limit: 200_000, with: location.broker)
-        }
+        try await withQueue(of: service) { queue, _ in try await queue.take(limit: 200_000) }
     }
 
     /// The matching dead letters within the limit, oldest first.
@@ -158,7 +156,6 @@ struct DeadLetterOptions: ParsableArguments {
                     try await queue.take(where: { filter.selects($0) }, progress: { progress.advance(to: $0) })
                 }
             let letters = taken.sorted(by: DeadLetter.isOlder)
-            if dryRun { queue.putBack(letters) }
             let result = dryRun ? nil : try await work(letters, queue, location)
             return (letters, result)
         }
