@@ -33,6 +33,16 @@ struct OrderPeriodTests {
         return (orders.compactMap { $0.object?["id"]?.string }, body["next"]?.string)
     }
 
+    private func allPages(_ query: String, _ rig: OrderRig) async throws -> [String] {
+        var (listed, next): ([String], String?) = ([], nil)
+        repeat {
+            let result = try await page("\(query)&after=\(next ?? "")", rig)
+            listed += result.ids
+            next = result.next
+        } while next != nil && listed.count <= 150
+        return listed
+    }
+
     @Test("since is inclusive and until exclusive, with each other filter and across pages")
     func periods() async throws {
         let rig = try await OrderRig()
@@ -50,12 +60,7 @@ struct OrderPeriodTests {
         ]
         for (query, numbers) in cases {
             for limit in [4, 500] {
-                var (listed, next): ([String], String?) = ([], nil)
-                repeat {
-                    let result = try await page("\(query)&limit=\(limit)&after=\(next ?? "")", rig)
-                    listed += result.ids
-                    next = result.next
-                } while next != nil && listed.count <= ids.count
+                let listed = try await allPages("\(query)&limit=\(limit)", rig)
                 #expect(listed == numbers.reversed().map { ids[$0] }, "\(query)")
             }
         }
@@ -64,11 +69,51 @@ struct OrderPeriodTests {
         #expect(try await page("\(Self.period)&limit=1&after=\(deleted)", rig).ids == [ids[59]])
     }
 
-    @Test("a period is read from its index, without sorting")
+    @Test("each order with failures is listed once, with each other filter and across pages")
+    func failures() async throws {
+        let rig = try await OrderRig()
+        let ids = try await fill(rig)
+        var outcomes: [Outcome] = []
+        for (index, id) in ids.enumerated() {
+            let states: [JobState] =
+                [.retrying, .retrying] + (index % 3 == 0 ? [.deadLettered] : []) + (index % 4 == 0 ? [.done] : [])
+            outcomes += states.enumerated()
+                .map {
+                    Outcome(eventID: id, eventType: "order.created", subject: id, state: $1, attempt: $0 + 1, at: .now)
+                }
+        }
+        let batch = OutcomeBatch(service: "inventory", outcomes: outcomes)
+        _ = try await rig.database.write { try rig.journeys.record([batch], in: $0) }
+        let cases: [(query: String, isListed: (Int) -> Bool)] = [
+            ("status=failing", { $0 % 4 != 0 }),
+            ("status=failing&customer_id=1", { $0 % 4 != 0 && $0 % 5 == 0 }),
+            ("status=failing&dead_lettered=order.created", { $0 % 4 != 0 && $0 % 3 == 0 }),
+            ("status=reserved&dead_lettered=order.created", { $0 % 6 == 0 }),
+            ("\(Self.period)&dead_lettered=order.created", { $0 % 3 == 0 && (30..<120).contains($0) }),
+            ("dead_lettered=order.canceled", { _ in false }),
+        ]
+        for (query, isListed) in cases {
+            for limit in [4, 500] {
+                let listed = try await allPages("\(query)&limit=\(limit)", rig)
+                #expect(listed == ids.indices.filter(isListed).reversed().map { ids[$0] }, "\(query)")
+            }
+        }
+    }
+
+    @Test("a period is read from its index, or from that of a rare status, without sorting")
     func plan() async throws {
         let rig = try await OrderRig()
         let isPostgreSQL = TestDatabase.isPostgreSQL
-        for status in [nil, OrderStatus.reserved] {
+        _ = try await rig.database.write {
+            try $0.execute(
+                sql: """
+                    WITH RECURSIVE numbers (n) AS (SELECT 0 UNION ALL SELECT n + 1 FROM numbers WHERE n < 10000)
+                    INSERT INTO orders (id, status, event_id, event_version, accepted_ms, currency, total_minor, items)
+                    SELECT 'order-' || n, 'reserved', 'event-' || n, 1, n, 'USD', 1, '[]' FROM numbers
+                    """
+            )
+        }
+        for (status, index) in [(nil, "accepted"), (OrderStatus.reserved, "accepted"), (.canceled, "status")] {
             let filter = OrderFilter(status: status, since: .now, until: .now + .seconds(60))
             // In a write, PostgreSQL uses indexes even for an empty table.
             let plan = try await rig.database.write { tx in
@@ -77,7 +122,8 @@ struct OrderPeriodTests {
                 let rows = try tx.query(sql: "EXPLAIN \(sql: isPostgreSQL ? "" : "QUERY PLAN") \(sql: query)")
                 return "\(rows.map(\.values))"
             }
-            #expect(plan.contains("orders_accepted") && !plan.contains("Sort") && !plan.contains("B-TREE"), "\(plan)")
+            #expect(plan.contains("orders_\(index)"), "\(plan)")
+            #expect(!plan.contains("Sort") && !plan.contains("B-TREE"), "\(plan)")
         }
     }
 

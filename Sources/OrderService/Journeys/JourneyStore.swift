@@ -225,20 +225,17 @@ extension JourneyStore {
         sql: "CREATE INDEX journey_numbers ON journey (order_id, number) WHERE number > 32"
     )
 
-    /// The ids of orders for which an event of this type was dead-lettered. The first condition selects the index.
-    static func orders(withDeadLetterOf type: String) -> SQLStatement {
-        """
-        SELECT order_id FROM journey
-        WHERE state IN ('retrying', 'dead-lettered') AND state <> 'retrying' AND event_type = \(type)
-        """
+    /// The condition for a row of `journey` whose event has this type, and was dead-lettered. Its first part selects the index.
+    static func isDeadLetter(of type: String) -> SQLStatement {
+        "state IN ('retrying', 'dead-lettered') AND state <> 'retrying' AND event_type = \(type)"
     }
 
-    /// The ids of orders with an event that failed and has not been handled since.
+    /// The condition for a row of `journey` whose event failed and has not been handled since.
     ///
     /// A later success with another id counts, because it can be an edited copy or a later timer, unless it belongs to another
     /// posted event. The tools have the same rule, and explain it, in `Journey.results(of:type:)`.
-    static let failingOrders: SQLStatement = """
-        SELECT order_id FROM journey WHERE state IN ('retrying', 'dead-lettered') AND NOT EXISTS (
+    static let isOpenFailure: SQLStatement = """
+        state IN ('retrying', 'dead-lettered') AND NOT EXISTS (
             SELECT 1 FROM journey AS handled WHERE handled.order_id = journey.order_id
                 AND handled.service = journey.service AND handled.event_type = journey.event_type
                 AND handled.state IN ('done', 'rejected')

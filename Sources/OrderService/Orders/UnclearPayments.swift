@@ -71,9 +71,10 @@ enum UnclearPayments {
 
     static func addRoute(to router: Router<ServiceRequestContext>, database: Database) {
         router.get("/payments/ambiguous") { _, _ in
+            // With a plain join, SQLite would read the references of all orders in order to group them.
             let select: SQLStatement = """
-                SELECT reference FROM ambiguous_payments JOIN orders ON id = order_id
-                WHERE at_ms > \(Timestamp.now + .seconds(-7 * 86_400)) AND reference IS NOT NULL
+                SELECT reference FROM ambiguous_payments CROSS JOIN orders
+                WHERE id = order_id AND at_ms > \(Timestamp.now + .seconds(-7 * 86_400)) AND reference IS NOT NULL
                 GROUP BY reference ORDER BY MAX(at_ms) DESC LIMIT 100
                 """
             let references: [String] = try await database.read(timeout: .seconds(10)) {
