@@ -26,6 +26,16 @@ public struct OrderPayment: Decodable, Equatable, Sendable {
         (paid, refunded) = (Money(minorUnits: sums.paid ?? 0), Money(minorUnits: sums.refunded ?? 0))
     }
 
+    /// Reads the member `payment` of an order. `JSONDecoder` would take a fifth of the time of an export.
+    package init(_ json: JSONValue) throws(UndecodableEvent) {
+        guard let fields = json.object, let status = Status(rawValue: try fields.string("status")) else {
+            throw UndecodableEvent("payment.status \(Status.rule)")
+        }
+        self.status = status
+        paid = try fields.money("paid")
+        refunded = try fields.money("refunded")
+    }
+
     /// The state of a new order.
     package init(total: Money) {
         self.init(total.minorUnits == 0 ? .paid : .unpaid)

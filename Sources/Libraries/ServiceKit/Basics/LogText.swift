@@ -16,7 +16,9 @@ package enum LogText {
 
     /// Escapes control characters within the strings of a JSON text, which may be on one line only.
     package static func escapedJSON(_ json: some Collection<UInt8>) -> String {
-        String(decoding: json, as: UTF8.self).unicodeScalars
+        let text = String(decoding: json, as: UTF8.self)
+        guard text.unicodeScalars.contains(where: isUnsafe) else { return text }
+        return text.unicodeScalars
             .reduce(into: "") { result, scalar in
                 if isUnsafe(scalar) {
                     let digits = String(scalar.value, radix: 16)

@@ -67,7 +67,7 @@ public struct OrderServiceClient: Sendable {
             return State(
                 order: try Order(fields),
                 status: try fields.string("status"),
-                payment: try fields["payment"].map { try OrderPayment(eventBody: $0.bytes) },
+                payment: try fields["payment"].map { try OrderPayment($0) },
                 lacksEvent: fields["has_event"] == .bool(false),
                 hasUnclearRefund: fields["has_unclear_refund"] == .bool(true),
                 serviceStartedAt: fields["service_started_at"]?.string.flatMap { Timestamp($0) }

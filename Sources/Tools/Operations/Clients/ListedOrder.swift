@@ -36,7 +36,7 @@ package struct ListedOrder: Sendable {
         let fields = json.object ?? JSONObject()
         do {
             order = try Order(fields)
-            payment = try fields["payment"].map { try OrderPayment(eventBody: $0.bytes) }
+            payment = try fields["payment"].map { try OrderPayment($0) }
         } catch {
             throw ServiceClient.undecodable(error)
         }

@@ -87,7 +87,7 @@ struct ShowCommand: AsyncParsableCommand {
         let currency = order.object?["currency"]?.string ?? ""
         let members = (order.object?.members ?? []).filter { !["items", "journey"].contains($0.name) }
             .map { name, value -> (String, JSONValue) in
-                if name == "payment", let payment = try? OrderPayment(eventBody: value.bytes) {
+                if name == "payment", let payment = try? OrderPayment(value) {
                     let sums: [String] = [payment.paid, payment.refunded].map { $0.decimalText(in: currency) }
                     return (name, .string("\(payment.status.rawValue) (\(sums[0]) received, \(sums[1]) refunded)"))
                 }

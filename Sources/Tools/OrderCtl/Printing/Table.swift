@@ -24,7 +24,10 @@ struct Table {
     mutating func add(_ cells: [String]) {
         precondition(cells.count == headings.count, "a row needs a cell for each heading")
         rows.append(
-            cells.map { LogText.escaped($0.split(whereSeparator: \.isNewline).joined(separator: " ")) }
+            cells.map { cell in
+                guard cell.unicodeScalars.contains(where: LogText.isUnsafe) else { return cell }
+                return LogText.escaped(cell.split(whereSeparator: \.isNewline).joined(separator: " "))
+            }
         )
     }
 
