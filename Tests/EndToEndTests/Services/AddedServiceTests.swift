@@ -71,6 +71,7 @@ struct AddedServiceTests {
         let arguments = ["restore", backup.text, "--force", "--directory", directory.text]
         let output = try await succeed(ProgramUnderTest.run("orderctl", arguments, environment: settings))
         #expect(output.hasPrefix("1 overdue timer will fire") && output.contains("fulfillment does not get 2 events"))
+        #expect(output.contains("Only then start fulfillment"), "\(output)")
         #expect(output.contains(/\nfulfillment +1\n/) && !output.contains(/\n(analytics|notification)\s/), "\(output)")
         let peek = #"{"count":9,"ackmode":"ack_requeue_true","encoding":"auto"}"#
         let inventory = try await TestBroker.current().host.manage("POST", "queues/{vhost}/inventory/get", peek)

@@ -32,10 +32,19 @@ struct RestoreCommand: AsyncParsableCommand {
         var table = Table("QUEUE", "MESSAGES")
         for (queue, count) in report.messages.sorted(by: { $0.key < $1.key }) { table.add(queue, "\(count)") }
         if !table.rows.isEmpty { lines.append(table.text) }
-        let start =
-            system.hasBrokerSetting ? "Start the services" : "Run `orderctl up --directory \(system.directory)`"
         lines += report.notes.map(Installation.current.adapted)
-        lines.append("\(start), and enter the deliveries after the backup again.")
+        lines.append(Self.nextSteps(for: system, hasFulfillment: report.databases.contains("fulfillment")))
         Console.line(lines.joined(separator: "\n"))
+    }
+
+    private static func nextSteps(for system: SystemData, hasFulfillment: Bool) -> String {
+        let up: String =
+            "orderctl up --directory \(system.directory)" + (hasFulfillment ? " --workers fulfillment=0" : "")
+        let services: String = hasFulfillment ? "all services except fulfillment" : "the services"
+        let first: String =
+            (system.hasBrokerSetting ? "Start \(services)" : "Run `\(up)`")
+            + ", and enter the payments, shipments, cancellations, erasures and deliveries after the backup again."
+        return first
+            + (hasFulfillment ? " Only then start fulfillment, because it cancels orders without a payment." : "")
     }
 }
