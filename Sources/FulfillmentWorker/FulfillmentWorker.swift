@@ -52,7 +52,7 @@ enum FulfillmentWorker {
                 return .deadLetter("the subject of the payment is not the id of an order")
             }
             return try Facts.change(of: id, in: tx) { facts in
-                guard facts.endedBy == nil || facts.isShipped else { return .deadLetter(refund) }
+                guard facts.endedBy == nil || facts.isShipped else { return .deadLetter(requestForRefund(facts)) }
                 facts.isPaid = true
                 try tx.cancelScheduled(Deadline.self, key: id)
                 if !settings.isManual { try Check(orderID: id, paymentID: context.eventID).schedule(in: tx) }
@@ -74,7 +74,10 @@ enum FulfillmentWorker {
         worker.on(Order.Shipped.self) { order, tx, context in try end(order.id, by: context, in: tx) }
     }
 
-    private static let refund: String = "the order is paid, but canceled or rejected: refund the payment"
+    private static func requestForRefund(_ facts: Facts) -> String {
+        "the order is paid, but canceled or rejected: refund the payment"
+            + (facts.lastRefund == nil ? "" : ", unless the earlier refund was for all of it")
+    }
 
     private static func end(_ id: String, by event: EventContext, in tx: Transaction) throws -> HandlerResult {
         try Facts.change(of: id, in: tx) { facts in
@@ -82,8 +85,7 @@ enum FulfillmentWorker {
             (facts.endedBy, facts.isShipped) = (event.eventID, event.eventType == Order.Shipped.eventType)
             try tx.cancelScheduled(Deadline.self, key: id)
             try tx.cancelScheduled(Booking.self, key: id)
-            let note: String = facts.lastRefund == nil ? "" : ", unless the earlier refund was for all of it"
-            return facts.isPaid && !facts.isShipped ? tx.deadLetterKeepingWrites(refund + note) : .done
+            return facts.isPaid && !facts.isShipped ? tx.deadLetterKeepingWrites(requestForRefund(facts)) : .done
         }
     }
 }

@@ -117,12 +117,25 @@ struct FulfillmentTests {
         }
     }
 
+    private struct Refunded: EventPayload, Codable {
+        static let eventType = "payment.refunded"
+        var subject: String
+    }
+
+    @Test("the replayed payment of a canceled order mentions the refund that it has had since")
+    func replayAfterRefund() async throws {
+        let order = Order.example()
+        try await Shop()
+            .run([:]) { worker throws in
+                try await worker.deliver(Order.Canceled.example(order))
+                #expect(!"\(try await worker.deliver(Paid(subject: order.id), id: "pay"))".contains("earlier refund"))
+                try await worker.deliver(Refunded(subject: order.id))
+                #expect("\(try await worker.deliver(Paid(subject: order.id), id: "pay"))".contains("earlier refund"))
+            }
+    }
+
     @Test("a payment or refund that reaches the worker first is awaited", arguments: ["paid", "refunded"])
     func uncounted(result: String) async throws {
-        struct Refunded: EventPayload, Codable {
-            static let eventType = "payment.refunded"
-            var subject: String
-        }
         let (shop, id) = (Shop(), Order.example().id)
         shop.change(id) { ($0.hasEvent, $0.isPaid) = (false, result == "refunded") }
         try await shop.run(["payment.require": "full"]) { worker throws in

@@ -8,16 +8,14 @@ extension [DeadLetter] {
         guard !isEmpty else { return "No dead letters." }
         var table = Table("ID", "TYPE", "REASON", "ATTEMPTS", "LAST FAILED", "ERROR")
         for letter in self {
-            let error = letter.error ?? "-"
-            // The beginning of that error names only one of its possible causes.
-            let shownError = error == DeadLetter.deliveryLimitError ? error : error.shortened(to: 80)
             table.add(
                 letter.id ?? "-",
                 letter.type ?? "-",
                 String(letter.reason.prefix(40)),
                 "\(letter.attempts)",
                 String((letter.lastFailedAt ?? "-").prefix(40)),
-                shownError
+                // Long enough for each of our own errors, whose ends name the remedy or its condition.
+                (letter.error ?? "-").shortened(to: 240)
             )
         }
         if let references {
