@@ -49,6 +49,15 @@ struct DashboardPageTests {
         }
     }
 
+    @Test("the result of another event does not make a service done while the order waits there")
+    func otherEvent() throws {
+        let reserved = entry("notification", "done").replacing("order.created", with: "order.reserved")
+        let service = SystemMonitor.Service(name: "notification", waiting: 5, workers: 1)
+        #expect(
+            try summary(order("reserved", journey: [reserved]), age: 30, service).results.map(\.word) == ["waiting"]
+        )
+    }
+
     @Test("a posted event is waiting by its own age, and an expired result is not")
     func posted() throws {
         let arrival = """

@@ -3,8 +3,10 @@ import Operations
 
 /// Checks regularly for missing events and lost timers, also while no page is open.
 actor MissingEventsMonitor {
-    /// While there is a finding, or the order service does not respond.
+    /// While there is a finding.
     private static let shortInterval: Duration = .seconds(60)
+    /// While the order service does not respond, as when it starts after the dashboard. The pages report that until the next check.
+    private static let retryDelay: Duration = .seconds(5)
 
     private let locate: @Sendable () async throws -> SystemLocation
     private let interval: Duration
@@ -40,9 +42,13 @@ actor MissingEventsMonitor {
             new.timers.keepFindings(of: report.timers, services: known.names)
             record(new.timers, location.installation)
             record(new, location.installation)
-            let isUrgent: Bool =
-                !commands.isEmpty || new.failure != nil || new.lostDecisions != nil || !new.timers.findings.isEmpty
-            let next: ContinuousClock.Instant = start + (isUrgent ? min(interval, Self.shortInterval) : interval)
+            let isUrgent: Bool = !commands.isEmpty || new.lostDecisions != nil || !new.timers.findings.isEmpty
+            let next: ContinuousClock.Instant =
+                if new.failure != nil {
+                    .now + min(interval, Self.retryDelay)
+                } else {
+                    start + (isUrgent ? min(interval, Self.shortInterval) : interval)
+                }
             try await Task.sleep(until: max(next, .now + .seconds(1)))
         }
     }

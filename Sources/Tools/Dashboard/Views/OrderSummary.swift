@@ -142,7 +142,9 @@ struct OrderSummary {
                         return !event.isExpired && (!isPublished || Self.mayBeQueued(at: service, age: age, state))
                     }
                 var last = Self.result(of: service.name, in: listed.journey)
-                if last?.isFailure == false, queued.contains(where: \.isPosted) { last = nil }
+                // The result of another event, such as order.reserved, does not show that the order itself is handled.
+                let isWaiting: Bool = queued.contains { $0.isPosted || $0.type == Order.Created.eventType }
+                if last?.isFailure == false, isWaiting { last = nil }
                 let isUnreported: Bool = last == nil && queued.isEmpty
                 let (symbol, word) = isUnreported ? ("·", "no report") : Self.description(of: last, repairs)
                 let delay = last.map { Duration.milliseconds($0.at.milliseconds - accepted) }
