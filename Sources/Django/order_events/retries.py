@@ -13,6 +13,9 @@ ATTRIBUTE = "order_events_retry"
 class PermanentError(Exception):
     """Raise this in a task to make its job a dead letter without retries."""
 
+    # Results and logs show the name under which users import it.
+    __module__ = "order_events"
+
 
 @dataclass(frozen=True)
 class Policy:

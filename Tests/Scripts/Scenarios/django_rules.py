@@ -529,6 +529,7 @@ class Run(Case):
             self.assertContains(self.run_job(result), f"__main__.planned: {type(error).__name__}: ", status_code=status)
             result.refresh()
             self.assertEqual((result.status, result.errors[-1].exception_class), (state, type(error)))
+        self.assertEqual(result.errors[-1].exception_class_path, "order_events.PermanentError")
         self.assertEqual(self.run_job(result).status_code, 204)
         self.assertEqual([call[0].attempt for call in calls], [1, 2, 3, 4, 5])
         started = ("started", "RUNNING")
