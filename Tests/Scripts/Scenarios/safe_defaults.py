@@ -63,6 +63,7 @@ class Money(ShopTest):
         refund = self.post("payment.refunded", {"amount_refunded": 5}, order)
         self.assertEqual(self.order(order)["payment"], {"status": "paid", "paid": 49, "refunded": 0})
         self.await_dead_letter(refund)
+        self.assertIn("other members, but no amount", str(self.order(order)["journey"]))
 
     def test_fulfillment_needs_a_carrier_or_a_decision(self):
         def check(*flags):

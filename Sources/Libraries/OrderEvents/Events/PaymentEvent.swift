@@ -9,6 +9,7 @@ package struct PaymentEvent: Sendable {
     package let isLenient: Bool
     /// Nil means the order's total or, for a refund, all that is left.
     private let amount: StatedAmount?
+    private let hasAmountMember: Bool
     /// Nil means the order's currency.
     private let currency: String?
 
@@ -37,6 +38,7 @@ package struct PaymentEvent: Sendable {
         let code: String = (data?.object?["currency"]?.string ?? "").filter { isLenient || !$0.isWhitespace }
         currency = code.isEmpty ? nil : code.uppercased()
         let value: JSONValue = data?.object?["amount"] ?? .null
+        hasAmountMember = value != .null
         let stated: StatedAmount? = isLenient ? StatedAmount(decimal: value) : StatedAmount(value)
         amount = stated ?? (assumesAmount || Self.hasAtMostCurrency(data) ? nil : .unreadable)
     }
@@ -74,6 +76,7 @@ package struct PaymentEvent: Sendable {
             }
             return (max(0, (sums.paid ?? 0) - (sums.refunded ?? 0)), nil)
         }
+        guard hasAmountMember else { return zero("its data has other members, but no amount", isUnclear: true) }
         let readings: Set<Double> = amount.hundredths(in: currency)
         guard readings.count == 1, let stated = readings.first else {
             if !isRefund, readings.contains(Double(total.minorUnits)) { return (total.minorUnits, nil) }

@@ -291,7 +291,7 @@ extension HealthFacts {
             finding.remedy = "orderctl doctor  # after you have started or restarted that worker"
         } else {
             let isScalable = location.scalableServices.contains(name)
-            let start = isScalable ? "orderctl scale \(name)=1" : "orderctl services  # start a worker"
+            let start = isScalable ? "orderctl scale \(name)=1" : "orderctl doctor  # after you have started a worker"
             let retire =
                 "\(isScalable ? "  #" : ",") or remove the service: orderctl services retire \(name.shellQuoted)"
             finding.detail = "no worker is running" + (waiting > 0 ? ": \(backlog)" : ", so it has no consumer")

@@ -22,7 +22,8 @@ extension Installation {
             paragraphs.append(
                 """
                 This key cannot post events. A client that posts payments or jobs to /events needs a key with the scope
-                events:write, for example with --scopes orders:write+orders:read+events:write.
+                events:write, for example with --scopes orders:write+orders:read+events:write. That includes Django, which reads
+                its key from ORDER_SERVICE_KEY, and stops posting tasks without it.
                 """
             )
         }

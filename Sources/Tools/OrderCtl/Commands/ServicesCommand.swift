@@ -84,7 +84,8 @@ struct ServicesCommand: AsyncParsableCommand {
             }
             if hasDelayedEvents == true {
                 Console.line(
-                    "Its delayed events will still be published; see `\(system.installation.orderctl) jobs list --state scheduled`."
+                    "Its delayed events are published only while the order service accepts their type, and otherwise wait; "
+                        + "see `\(system.installation.orderctl) jobs list --state scheduled`."
                 )
             }
         }
