@@ -138,8 +138,9 @@ struct ErasureSearch: Sendable {
         if let id = erasure.customerID, position.table == .jobs { matches.append("subject = \(id)") }
         if position.table == .jobs { matches += columns.flatMap { erasure.conditionsForOtherAddresses(in: $0, tx) } }
         if [.events, .delayedEvents].contains(position.table) {
-            matches += erasure.customerPatterns.map { "body LIKE \($0)" }
-            matches += Erasure.orderMembers.map { namesOrder(of: erasure, in: $0, tx) }
+            if let condition = erasure.customerCondition { matches.append(condition) }
+            let members: [SQLStatement] = Erasure.orderMembers.map { namesOrder(of: erasure, in: $0, tx) }
+            matches.append("(body LIKE '%\"order%' AND (\(sql: members.joined(separator: " OR "))))")
         }
         guard !matches.isEmpty else { return [] }
         var range: [SQLStatement] = ["\(unescaped: key) > \(position.key)"]

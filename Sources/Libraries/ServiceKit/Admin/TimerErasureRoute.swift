@@ -20,7 +20,7 @@ struct TimerErasureRoute: Sendable {
 
     /// Changes the timers of these orders, and those that mention the person. Returns their number.
     func erase(_ erasure: Erasure, orders: Set<String>) async throws -> Int {
-        var conditions: [SQLStatement] = erasure.customerPatterns.map { "body LIKE \($0)" }
+        var conditions: [SQLStatement] = erasure.customerCondition.map { [$0] } ?? []
         for column in ["subject", "key"] { conditions.append("LOWER(\(unescaped: column)) \(in: Array(orders))") }
         if let pattern = erasure.emailPattern {
             conditions.append("LOWER(subject || ' ' || key || ' ' || body) LIKE \(pattern)")

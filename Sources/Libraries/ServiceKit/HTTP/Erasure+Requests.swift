@@ -54,12 +54,15 @@ extension Erasure {
         return patterns + [hasExcerpt]
     }
 
-    /// These match `customer_id`, `customerId` and `customer.id`, and the same for `user`, in JSON without spaces.
-    package var customerPatterns: [String] {
-        guard let id = customerID.map({ Self.pattern($0, keepsNonASCII: true) }) else { return [] }
+    /// Matches `customer_id`, `customerId` and `customer.id`, and the same for `user`, in a column `body` with JSON without spaces.
+    package var customerCondition: SQLStatement? {
+        guard let id = customerID.map({ Self.pattern($0, keepsNonASCII: true) }) else { return nil }
         // PostgreSQL distinguishes letter case, and `_` matches any character.
-        return [#"%r_id":"#, #"%rI_":"#, #"%r":{%"id":"#]
+        let members: [SQLStatement] = [#"%r_id":"#, #"%rI_":"#, #"%r":{%"id":"#]
             .flatMap { ["\($0)\"\(id)\"%", "\($0)\(id),%", "\($0)\(id)}%"] }
+            .map { (pattern: String) in "body LIKE \(pattern)" }
+        // The first condition saves reading most bodies nine times.
+        return "(body LIKE \("%\(id)%") AND (\(sql: members.joined(separator: " OR "))))"
     }
 
     /// Has wildcards in place of the characters that JSON escapes.
