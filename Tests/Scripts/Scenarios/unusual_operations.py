@@ -88,6 +88,7 @@ class Operations(ShopTest):
     def test_erase_of_events_without_a_subject(self):
         order = self.settled(email="e@x.example", customer_id="K-3")
         owners = [{"payer_email": "E@x.example"}, {"customerId": "K-3"}, {"customer": {"id": "K-3"}}]
+        owners += [{"CUSTOMER_ID": "K-3"}, {"userid": "K-3"}, {"USER": {"id": "K-3"}}]
         for owner in [*owners, {"order_id": order}, {"orderId": order}]:
             self.post("parcel.scanned", owner | {"name": "Eve Owner", "page": "https://x.example/@eve.owner"})
         gift = self.settled(metadata={"payer_email": "e@x.example", "address": "1 Mill Lane"})

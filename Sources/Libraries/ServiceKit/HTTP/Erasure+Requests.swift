@@ -57,10 +57,10 @@ extension Erasure {
     /// Matches `customer_id`, `customerId` and `customer.id`, and the same for `user`, in a column `body` with JSON without spaces.
     package var customerCondition: SQLStatement? {
         guard let id = customerID.map({ Self.pattern($0, keepsNonASCII: true) }) else { return nil }
-        // PostgreSQL distinguishes letter case, and `_` matches any character.
-        let members: [SQLStatement] = [#"%r_id":"#, #"%rI_":"#, #"%r":{%"id":"#]
+        // `_` matches any character.
+        let members: [SQLStatement] = [#"%r_id":"#, #"%rid":"#, #"%r":{%"id":"#]
             .flatMap { ["\($0)\"\(id)\"%", "\($0)\(id),%", "\($0)\(id)}%"] }
-            .map { (pattern: String) in "body LIKE \(pattern)" }
+            .map { (pattern: String) in "LOWER(body) LIKE LOWER(\(pattern))" }
         // The first condition saves reading most bodies nine times.
         return "(body LIKE \("%\(id)%") AND (\(sql: members.joined(separator: " OR "))))"
     }
