@@ -94,7 +94,8 @@ struct AdminChannel: BrokerChannel {
         }
         if let request = sentRequest, request.deadline.isPast(at: now) {
             let missing: String? = batch.map {
-                "\(request.method.subject) received \($0.deliveries.count) of \($0.size) messages; try again"
+                "\(request.method.subject) received \($0.deliveries.count) of \($0.size) messages. "
+                    + "The others may have expired, or been taken or purged by another client; try again"
             }
             request.fail(.deadlineExceeded, missing ?? "sent, but the broker did not reply")
             sentRequest = nil
