@@ -43,8 +43,8 @@ retry:
   # Delays between attempts to handle an event; after the last attempt, it becomes a dead letter. none: no retry.
   # delays: 1s,5s,30s,2m,10m
 
+# Unless you set them, the transports are smtp if smtp.url is set, and for text messages webhook if webhook.url is set.
 notification:
-  # Unless you set them, the transports are smtp if smtp.url is set, and for text messages webhook if webhook.url is set.
   # transport: log                    # log: only log emails; file: write a maildir; smtp: send them to a mail server;
                                       # webhook or sms: send every message as a text message
   # directory: .run/mail              # maildir for the file transport
