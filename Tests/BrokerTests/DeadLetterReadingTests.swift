@@ -28,7 +28,7 @@ struct DeadLetterReadingTests {
         }
     }
 
-    @Test("letters are found and discarded beyond the highest prefetch, and all others stay")
+    @Test("letters are found and discarded beyond the first batch, and all others stay")
     func many() async throws {
         try await withLetters(4_100, of: "reading") { queue, _ in
             let wanted: Set<String?> = ["0", "2000", "4099"]

@@ -5,6 +5,10 @@ public import ServiceLifecycle
 ///
 /// ``run()`` must be running. Requests are sent one at a time and wait for the connection. If the broker refuses a
 /// request, it closes the channel, and the unsettled deliveries of ``get(from:within:)`` return to their queue.
+///
+/// Do not end the connection while more than 32 calls of `get` have unsettled messages of one quorum queue. Older brokers, such
+/// as RabbitMQ 3.10, then return the messages in an order that differs when they replay their log after a restart. The later
+/// acks then remove other messages than before.
 public final class BrokerAdmin: Service {
     /// The state of a queue.
     public struct QueueStatus: Hashable, Sendable {
@@ -124,7 +128,7 @@ public final class BrokerAdmin: Service {
     /// A quorum queue writes each `basic.get` to the disk, so 20,000 calls of ``get(from:within:)`` take 30 times as long.
     ///
     /// - Parameters:
-    ///   - count: From 1 to 2,000, which is the highest prefetch of a quorum queue.
+    ///   - count: From 1 to 65,535, which is the highest prefetch.
     ///   - timeout: For each message. If it expires, the connection ends, and all unsettled messages return to their queues.
     package func get(
         _ count: Int,

@@ -51,8 +51,10 @@ package struct DeadLetterQueue: Sendable {
         }
         var selected: [DeadLetter] = []
         var others: [DeadLetter] = []
-        for start in stride(from: 0, to: count, by: 2_000) where selected.count < limit {
-            let size: Int = min(2_000, count - start)
+        // Too many subscriptions can lose messages; see `BrokerAdmin`.
+        let batchSize: Int = min(max(2_000, count / 16), Int(UInt16.max))
+        for start in stride(from: 0, to: count, by: batchSize) where selected.count < limit {
+            let size: Int = min(batchSize, count - start)
             let deliveries: [Delivery] = try await broker.get(size, from: topology.deadLetters, within: .seconds(15))
             // After a reconnection, the queue contains the earlier messages again.
             if let first = selected.first ?? others.first, broker.isStale(first.message.tag) {

@@ -54,7 +54,23 @@ struct RetryQueues {
             // If the version is unknown, the method for RabbitMQ 4 applies, which is safe on every broker.
             let overview = try? await ManagementAPI(location, isOptional: true).overview()
             queues.returnsCountAsDeliveries = overview?.version.major != 3
-            return try await BrokerSession.withPublisher(location.broker) { [queues] in try await body(queues, $0) }
+            let value = try await BrokerSession.withPublisher(location.broker) { [queues] in try await body(queues, $0)
+            }
+            await queues.waitForReturns()
+            return value
+        }
+    }
+
+    /// The connection must not end while it still holds many messages; see `BrokerAdmin`. Each counts as a consumer.
+    private func waitForReturns() async {
+        let deadline: ContinuousClock.Instant = .now + .seconds(30)
+        for (delay, count) in queues where count > 0 {
+            while .now < deadline,
+                let status = try? await broker.queue(topology.retryQueue(delay), within: .seconds(10)),
+                status.consumers > Self.batchSize
+            {
+                guard (try? await Task.sleep(for: .milliseconds(20))) != nil else { return }
+            }
         }
     }
 
