@@ -128,7 +128,7 @@ public final class BrokerAdmin: Service {
     /// A quorum queue writes each `basic.get` to the disk, so 20,000 calls of ``get(from:within:)`` take 30 times as long.
     ///
     /// - Parameters:
-    ///   - count: From 1 to 65,535, which is the highest prefetch.
+    ///   - count: From 1 to 65,535.
     ///   - timeout: For each message. If it expires, the connection ends, and all unsettled messages return to their queues.
     package func get(
         _ count: Int,

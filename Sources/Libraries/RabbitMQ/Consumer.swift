@@ -45,7 +45,7 @@ public final class Consumer: Service {
         configuration = ConsumerChannel.Configuration(
             queue: queue,
             consumerTag: settings.consumerTag,
-            // Quorum queues support at most 2,000.
+            // 2,000 is what a quorum queue permits a consumer without a prefetch.
             prefetch: UInt16(clamping: min(max(prefetch, 1), 2_000)),
             checks: (isDeclared ? topology : topology + Topology(queues: [QueueDeclaration(queue)])).checks,
             foreignExchangeChecks: topology.foreignExchangeChecks,

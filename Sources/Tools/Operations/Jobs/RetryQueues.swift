@@ -54,23 +54,7 @@ struct RetryQueues {
             // If the version is unknown, the method for RabbitMQ 4 applies, which is safe on every broker.
             let overview = try? await ManagementAPI(location, isOptional: true).overview()
             queues.returnsCountAsDeliveries = overview?.version.major != 3
-            let value = try await BrokerSession.withPublisher(location.broker) { [queues] in try await body(queues, $0)
-            }
-            await queues.waitForReturns()
-            return value
-        }
-    }
-
-    /// The connection must not end while it still holds many messages; see `BrokerAdmin`. Each counts as a consumer.
-    private func waitForReturns() async {
-        let deadline: ContinuousClock.Instant = .now + .seconds(30)
-        for (delay, count) in queues where count > 0 {
-            while .now < deadline,
-                let status = try? await broker.queue(topology.retryQueue(delay), within: .seconds(10)),
-                status.consumers > Self.batchSize
-            {
-                guard (try? await Task.sleep(for: .milliseconds(20))) != nil else { return }
-            }
+            return try await BrokerSession.withPublisher(location.broker) { [queues] in try await body(queues, $0) }
         }
     }
 
@@ -89,24 +73,48 @@ struct RetryQueues {
         for (delay, count) in expected.isEmpty ? queues : expected {
             var held: [DeliveryTag] = []
             var batch: [(tag: DeliveryTag, copy: OutgoingMessage)] = []
-            defer { for tag in held { broker.settle(tag, .requeue) } }
-            for _ in 0..<count where id == nil || replaced.isEmpty {
-                guard let message = try await broker.get(from: topology.retryQueue(delay), within: .seconds(10)) else {
-                    break
+            do {
+                for _ in 0..<count where id == nil || replaced.isEmpty {
+                    guard let message = try await broker.get(from: topology.retryQueue(delay), within: .seconds(10))
+                    else {
+                        break
+                    }
+                    let event: String = message.properties.event(body: message.body).id ?? ""
+                    if id == nil || id == event, replaced.insert(event).inserted {
+                        batch.append((message.tag, copy(message)))
+                    } else if !returnsCountAsDeliveries || PoisonMessages.returns(of: message) == 0 {
+                        held.append(message.tag)
+                    } else {
+                        batch.append((message.tag, freshCopy(of: message, delay: delay)))
+                    }
+                    if batch.count == Self.batchSize { try await commit(exchange(&batch, with: []), publisher) }
                 }
-                let event: String = message.properties.event(body: message.body).id ?? ""
-                if id == nil || id == event, replaced.insert(event).inserted {
-                    batch.append((message.tag, copy(message)))
-                } else if !returnsCountAsDeliveries || PoisonMessages.returns(of: message) == 0 {
-                    held.append(message.tag)
-                } else {
-                    batch.append((message.tag, freshCopy(of: message, delay: delay)))
-                }
-                if batch.count == Self.batchSize { try await commit(exchange(&batch, with: []), publisher) }
+                try await commit(batch, publisher)
+            } catch {
+                await putBack(held, delay: delay)
+                throw error
             }
-            try await commit(batch, publisher)
+            await putBack(held, delay: delay)
         }
         return replaced
+    }
+
+    /// Returns the messages to their queue, and waits until the broker has done so, because the connection must not end with
+    /// many of them; see `BrokerAdmin`. The broker counts each held message as a consumer.
+    private func putBack(_ held: [DeliveryTag], delay: Duration) async {
+        var remaining: Int = held.count
+        for batch in held.batches(of: Self.batchSize) {
+            for tag in batch { broker.settle(tag, .requeue) }
+            remaining -= batch.count
+            let deadline: ContinuousClock.Instant = .now + .seconds(10)
+            while true {
+                let status = try? await broker.queue(topology.retryQueue(delay), within: .seconds(10))
+                // The end of the connection returns the rest.
+                guard let status, .now < deadline else { return }
+                if status.consumers <= remaining { break }
+                try? await Task.sleep(for: .milliseconds(2))
+            }
+        }
     }
 
     /// It expires when the original would have, as far as the messages before it permit.
