@@ -111,7 +111,10 @@ class Rules(FastJobsTest):
             self.await_receipts(100)
             with self.no_commits():
                 self.release.set()
-                eventually("calls continue without receipts", lambda: len(self.started), 100 + 65, timeout=20)
+                # The calls can slow down before the limit, because one per second writes the server's shared record.
+                eventually("calls continue without receipts", lambda: len(self.started) > 101)
+                eventually("a commit has timed out", lambda: "Database unavailable" in self.log())
+                self.assertLessEqual(len(self.started), 100 + 65)
                 self.assertEqual(self.metric('worker_events_total(?={[^}]*"done")', "invoice"), 100)
                 os.kill(self.worker_pid(), signal.SIGKILL)
             self.await_receipts(len(ids))
