@@ -32,7 +32,14 @@ package struct DeadLetterQueue: Sendable {
     /// Reads all messages, and returns the ids of their events.
     func eventIDs() async throws -> Set<String> {
         guard try await count() ?? 0 > 0 else { return [] }
-        return Set(try await take().compactMap(\.id))
+        return Set(try await read(\.id))
+    }
+
+    /// Reads all messages, and keeps only what `extract` returns for each. The end of the connection returns them to the queue.
+    func read<Value>(_ extract: (DeadLetter) -> Value?) async throws -> [Value] {
+        var values: [Value] = []
+        try await forEachBatch(while: true) { values += $0.compactMap(extract) }
+        return values
     }
 
     /// Takes matching messages out of the queue, in its order. The others return to it at once.
@@ -46,27 +53,39 @@ package struct DeadLetterQueue: Sendable {
         limit: Int = .max,
         progress: (Int) -> Void = { _ in }
     ) async throws -> [DeadLetter] {
-        guard let count = try await count() else {
-            throw RabbitMQError(.refused(.notFound), during: .get, "queue \(topology.deadLetters) does not exist")
-        }
         var selected: [DeadLetter] = []
-        var others: [DeadLetter] = []
-        // Too many subscriptions can lose messages; see `BrokerAdmin`.
-        let batchSize: Int = min(max(2_000, count / 16), Int(UInt16.max))
-        for start in stride(from: 0, to: count, by: batchSize) where selected.count < limit {
-            let size: Int = min(batchSize, count - start)
-            let deliveries: [Delivery] = try await broker.get(size, from: topology.deadLetters, within: .seconds(15))
-            // After a reconnection, the queue contains the earlier messages again.
-            if let first = selected.first ?? others.first, broker.isStale(first.message.tag) {
-                throw RabbitMQError(.outcomeUnknown, during: .get, "the connection was lost; nothing was changed")
-            }
-            for letter in deliveries.map(DeadLetter.init) {
-                if selected.count < limit, isSelected(letter) { selected.append(letter) } else { others.append(letter) }
+        var others: [DeliveryTag] = []
+        try await forEachBatch(while: selected.count < limit) { letters in
+            for letter in letters {
+                if selected.count < limit, isSelected(letter) {
+                    selected.append(letter)
+                } else {
+                    others.append(letter.message.tag)
+                }
             }
             progress(selected.count + others.count)
         }
-        putBack(others)
+        for tag in others { broker.settle(tag, .requeue) }
         return selected
+    }
+
+    private func forEachBatch(while needsMore: @autoclosure () -> Bool, _ body: ([DeadLetter]) -> Void) async throws {
+        guard let count = try await count() else {
+            throw RabbitMQError(.refused(.notFound), during: .get, "queue \(topology.deadLetters) does not exist")
+        }
+        var first: DeliveryTag?
+        // Too many subscriptions can lose messages; see `BrokerAdmin`.
+        let batchSize: Int = min(max(2_000, count / 16), Int(UInt16.max))
+        for start in stride(from: 0, to: count, by: batchSize) where needsMore() {
+            let size: Int = min(batchSize, count - start)
+            let deliveries: [Delivery] = try await broker.get(size, from: topology.deadLetters, within: .seconds(15))
+            // After a reconnection, the queue contains the earlier messages again.
+            if let first, broker.isStale(first) {
+                throw RabbitMQError(.outcomeUnknown, during: .get, "the connection was lost; nothing was changed")
+            }
+            first = first ?? deliveries.first?.tag
+            body(deliveries.map(DeadLetter.init))
+        }
     }
 
     package func putBack(_ letters: [DeadLetter]) {

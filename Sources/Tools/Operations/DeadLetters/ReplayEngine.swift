@@ -255,17 +255,14 @@ package struct ReplayEngine: Sendable {
         let isSilent: Bool = hasReadOrder && (!reportsOutcomes || service == OrderEvents.orderService)
         let unreported = waiting.filter { isSilent || withoutOrder.contains($0) }
         if !unreported.isEmpty {
-            let (letters, isIdle) = try await DeadLetterQueue.withLock(of: service, at: location) {
-                queue,
-                reader in
-                let letters = try await queue.take()
-                return (letters, try await reader.counts(of: service)?.ready == 0)
-            }
-            failures +=
-                letters.filter { letter in
+            let (errors, isIdle) = try await DeadLetterQueue.withLock(of: service, at: location) { queue, reader in
+                let errors: [String] = try await queue.read { letter in
                     unreported.contains { $0.key == letter.key && $0.failedAt < letter.lastFailedAt ?? "" }
+                        ? letter.error ?? "no reason" : nil
                 }
-                .map { $0.error ?? "no reason" }
+                return (errors, try await reader.counts(of: service)?.ready == 0)
+            }
+            failures += errors
             if isIdle, activity == .unknown { waiting.removeAll(where: unreported.contains) }
         }
         if failures.count * 5 > messages.count, let reason = failures.last {

@@ -25,7 +25,7 @@ struct ServiceQueues {
         var queues = try await count(of: service, location)
         do {
             let dead = try await DeadLetterQueue.withLock(of: service, at: location) { deadLetters, _ in
-                try await deadLetters.take().map { ($0.id ?? "", "\($0.reason): \($0.error?.prefix(200) ?? "-")") }
+                try await deadLetters.read { ($0.id ?? "", "\($0.reason): \($0.error?.prefix(200) ?? "-")") }
             }
             queues.dead = Dictionary(dead) { $1 }
         } catch let error as RabbitMQError where error.kind == .refused(.accessRefused) {
