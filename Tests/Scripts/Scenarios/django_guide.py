@@ -12,7 +12,7 @@ from pathlib import Path
 import django
 from harness.basics import ROOT, eventually, http, process, run
 from harness.ports import reserve
-from harness.system import PROGRAMS, System
+from harness.system import PROGRAMS, READY, System
 
 GUIDE = (ROOT / "Sources/Manual/Guides/Django.md").read_text(encoding="utf-8")
 MAIL = """
@@ -67,7 +67,7 @@ class Guide(unittest.TestCase):
         commands = commands.replace("Config/run", f"exec {PROGRAMS}/orderctl up --directory $UP_DIRECTORY")
         self.environment.pop("ORDER_SERVICE_URL", None)
         environment = self.environment | self.system.settings
-        with process(["bash", "-ec", commands], "Everything is ready", environment, self.checkout):
+        with process(["bash", "-ec", commands], READY, environment, self.checkout):
             self.environment["ORDER_SERVICE_URL"] = self.system.state["order_service"]
             yield
 

@@ -14,6 +14,8 @@ from harness.basics import ROOT, TIMEOUT, eventually, http, load, process, run
 PROGRAMS = Path(os.environ.get("PROGRAMS", ROOT / ".build/debug")).resolve()
 RELEASES = ROOT / "Tests/CompatibilityTests/Releases"
 WORKERS = ["inventory", "notification", "analytics"]
+# The worker of an HTTP service is not ready if a job is due at its start, and the test has not started the handler yet.
+READY = r"Everything is ready|Not ready yet: ((invoices?|tasks|reports)-worker-\d+,? ?)+;"
 NO_WORKERS = [f"--{service}-workers=0" for service in WORKERS]
 
 
@@ -61,7 +63,7 @@ class System(contextlib.ExitStack):
         return cls(ROOT, PROGRAMS, files, given["RABBITMQ_URL"], given["MANAGEMENT_URL"], postgres)
 
     @contextlib.contextmanager
-    def up(self, *arguments, ready="Everything is ready"):
+    def up(self, *arguments, ready=READY):
         command = [self.programs / "orderctl", "up", "--directory", self.directory, *arguments]
         with process(command, ready, self.settings, self.checkout, self.directory / "up.log"):
             yield
