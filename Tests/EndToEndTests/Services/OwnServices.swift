@@ -51,10 +51,11 @@ struct OwnServices {
         for service in ["reminders", "sales"] {
             try await system.change(service, "UPDATE event_timers SET send_ms = 0")
         }
-        try await eventually("three emails arrive") { try server.events("mail").count == 3 }
+        // The notification worker sends two of them, for the order and its shipment.
+        try await eventually("five emails arrive") { try server.events("mail").count == 5 }
         let text = try server.events("mail").compactMap(\.file)
             .map { try String(contentsOfFile: server.directory.text(of: $0), encoding: .utf8) }.joined()
-        for part in ["Order \(order)", "2.00 USD", "How was it?"] { #expect(text.contains(part)) }
+        for part in ["Has it arrived?", "2.00 USD", "reviews/\(order)"] { #expect(text.contains(part)) }
     }
 
     private func stop() async throws {
