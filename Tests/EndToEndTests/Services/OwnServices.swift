@@ -51,7 +51,7 @@ struct OwnServices {
         for service in ["reminders", "sales"] {
             try await system.change(service, "UPDATE event_timers SET send_ms = 0")
         }
-        // The notification worker sends two of them, for the order and its shipment.
+        // Each example sends one email, and the notification worker sends two.
         try await eventually("five emails arrive") { try server.events("mail").count == 5 }
         let text = try server.events("mail").compactMap(\.file)
             .map { try String(contentsOfFile: server.directory.text(of: $0), encoding: .utf8) }.joined()

@@ -111,7 +111,7 @@ class Rules(FastJobsTest):
             self.await_receipts(100)
             with self.no_commits():
                 self.release.set()
-                # The calls can slow down before the limit, because one per second writes the server's shared record.
+                # The limit may not be reached: once per second, a call waits to store the circuit breaker's state.
                 eventually("calls continue without receipts", lambda: len(self.started) > 101)
                 eventually("a commit has timed out", lambda: "Database unavailable" in self.log())
                 self.assertLessEqual(len(self.started), 100 + 65)
