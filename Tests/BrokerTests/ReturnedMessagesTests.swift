@@ -45,7 +45,7 @@ struct ReturnedMessagesTests {
             try await eventually(within: .seconds(120), "all messages are ready") {
                 (try? await admin.queue(queue, within: .seconds(5)))?.messages == ids.count
             }
-            let messages = try await admin.get(ids.count, from: queue, within: .seconds(30))
+            let messages = try await admin.get(upTo: ids.count, from: queue, within: .seconds(30))
             return ids.subtracting(messages.compactMap(\.properties.messageID))
         }
     }
@@ -63,19 +63,60 @@ struct ReturnedMessagesTests {
         #expect(try await lost(ids, from: "large.dead").isEmpty)
     }
 
-    @Test("running some of many retries removes only those")
-    func retries() async throws {
-        let queue = "waiting.retry.10m"
-        var ids = try await fill(queue, of: "waiting", count: 2_000)
-        for id in ["1999", "1500", "1000"] {
-            let replaced = try await RetryQueues.withLock(of: "waiting", at: location) { queues, publisher in
+    /// Searches for a retry, and ends the connection as soon as it is found.
+    private func interruptSearch(for id: String, of service: String) async {
+        _ = try? await DeadLetterQueue.withLock(of: service, at: location) { _, reader in
+            let queues = try await RetryQueues(of: service, reader, location)
+            return try await BrokerSession.withPublisher(location.broker) { publisher in
                 try await queues.replace(id, delay: .seconds(600), through: publisher) {
-                    $0.copy(exchange: "", routingKey: "waiting")
+                    reader.broker.stop()
+                    return $0.copy(exchange: "", routingKey: service)
+                }
+            }
+        }
+    }
+
+    @Test("running some of many retries removes only those, also after an interrupted search", arguments: [false, true])
+    func retries(isInterrupted: Bool) async throws {
+        let service = isInterrupted ? "interrupted" : "waiting"
+        let queue = "\(service).retry.10m"
+        var ids = try await fill(queue, of: service, count: 2_000)
+        if isInterrupted {
+            await interruptSearch(for: "1998", of: service)
+            try await BrokerSession.withAdmin(location.broker) { admin in
+                try await eventually("all retries are back") {
+                    try await admin.queue(queue, within: .seconds(5))?.messages == 2_000
+                }
+            }
+        }
+        for id in ["1999", "1500", "1000"] {
+            let replaced = try await RetryQueues.withLock(of: service, at: location) { queues, publisher in
+                try await queues.replace(id, delay: .seconds(600), through: publisher) {
+                    $0.copy(exchange: "", routingKey: service)
                 }
             }
             #expect(replaced == [id])
             ids.remove(id)
         }
         #expect(try await lost(ids, from: queue).isEmpty)
+    }
+
+    @Test("a search finds a retry although those behind it expire as soon as they reach the head of the queue")
+    func expiring() async throws {
+        let queue = "expiring.retry.10m"
+        _ = try await fill(queue, of: "expiring", count: 5)
+        try await BrokerSession.withPublisher(location.broker) { publisher in
+            var overdue = message("", id: "overdue", key: queue)
+            overdue.properties.expiration = "1"
+            let outcomes = await publisher.publish(contentsOf: [overdue, overdue, overdue], within: .seconds(60))
+            try #require(Set(outcomes) == [.confirmed])
+        }
+        let replaced = try await RetryQueues.withLock(of: "expiring", at: location) { queues, publisher in
+            try await queues.replace("4", delay: .seconds(600), through: publisher) {
+                $0.copy(exchange: "", routingKey: "expiring")
+            }
+        }
+        #expect(replaced == ["4"])
+        #expect(try await lost(["0", "1", "2", "3"], from: queue).isEmpty)
     }
 }

@@ -7,7 +7,7 @@ struct AdminChannel: BrokerChannel {
         case deliveries([Delivery])
     }
 
-    /// A subscription that is canceled as soon as it has received its prefetch, so that no delivery is on its way.
+    /// A subscription that is canceled when no delivery is on its way: after its prefetch, or after its timeout.
     struct Batch: Sendable {
         let size: Int
         let consumerTag: String
@@ -15,6 +15,7 @@ struct AdminChannel: BrokerChannel {
         let timeout: Duration
         var deliveries: [Delivery] = []
         var hasProgressed: Bool = false
+        var hasTimedOut: Bool = false
         var isCanceled: Bool = false
     }
 
@@ -92,12 +93,12 @@ struct AdminChannel: BrokerChannel {
             sentRequest?.deadline = now + timeout
             batch?.hasProgressed = false
         }
+        if batch?.isCanceled == false, sentRequest?.deadline.isPast(at: now) == true, let timeout = batch?.timeout {
+            sentRequest?.deadline = now + timeout
+            batch?.hasTimedOut = true
+        }
         if let request = sentRequest, request.deadline.isPast(at: now) {
-            let missing: String? = batch.map {
-                "\(request.method.subject) received \($0.deliveries.count) of \($0.size) messages. "
-                    + "The others may have expired, or been taken or purged by another client; try again"
-            }
-            request.fail(.deadlineExceeded, missing ?? "sent, but the broker did not reply")
+            request.fail(.deadlineExceeded, "sent, but the broker did not reply")
             sentRequest = nil
         }
         for request in waiting where request.deadline.isPast(at: now) {
@@ -127,7 +128,7 @@ struct AdminChannel: BrokerChannel {
         guard sentRequest != nil else {
             throw RabbitMQError(.deadlineExceeded, during: .get, "closing the connection to end a subscription")
         }
-        guard batch.deliveries.count >= batch.size, !batch.isCanceled else { return }
+        guard batch.deliveries.count >= batch.size || batch.hasTimedOut, !batch.isCanceled else { return }
         try sink.write(.basicCancel(consumerTag: batch.consumerTag))
         self.batch?.isCanceled = true
     }
@@ -145,6 +146,9 @@ struct AdminChannel: BrokerChannel {
         guard case .delivery(let number, let isRedelivered) = message.kind else { return }
         guard let tag = unsettled.add(number) else {
             throw RabbitMQError(.malformed, during: .get, "delivery tag \(number) is out of order")
+        }
+        guard isReplyPending, sentRequest?.operation ?? .get == .get else {
+            throw RabbitMQError(.outcomeUnknown, during: .get, "a message arrived after its subscription; try again")
         }
         // After the caller's timeout, the message would never be settled.
         if sentRequest == nil { _ = unsettled.settle(number, .requeue) }

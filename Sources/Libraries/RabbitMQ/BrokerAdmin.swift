@@ -123,15 +123,15 @@ public final class BrokerAdmin: Service {
         return if case .deliveries(let deliveries) = reply { deliveries.first } else { nil }
     }
 
-    /// Gets messages that the queue is known to have, with one subscription.
+    /// Gets several messages with one subscription.
     ///
     /// A quorum queue writes each `basic.get` to the disk, so 20,000 calls of ``get(from:within:)`` take 30 times as long.
     ///
     /// - Parameters:
     ///   - count: From 1 to 65,535.
-    ///   - timeout: For each message. If it expires, the connection ends, and all unsettled messages return to their queues.
+    ///   - timeout: For each message. If it expires, the result has fewer messages.
     package func get(
-        _ count: Int,
+        upTo count: Int,
         from queue: String,
         within timeout: Duration
     ) async throws(RabbitMQError) -> [Delivery] {

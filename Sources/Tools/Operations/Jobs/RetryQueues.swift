@@ -4,7 +4,7 @@ import ServiceKit
 
 /// Takes events out of the retry queues of a service before they are due.
 ///
-/// A queue can only be read from its head, so the messages before the wanted one are read, too. RabbitMQ 4.2 counts that as
+/// A queue can only be read from its head, so other messages than the wanted one are read, too. RabbitMQ 4.2 counts that as
 /// a delivery, and three make a possible poison message. Therefore, a message is returned only once. After that, a copy
 /// replaces it, at the end of the queue.
 struct RetryQueues {
@@ -73,12 +73,13 @@ struct RetryQueues {
         for (delay, count) in expected.isEmpty ? queues : expected {
             var held: [DeliveryTag] = []
             var batch: [(tag: DeliveryTag, copy: OutgoingMessage)] = []
-            do {
-                for _ in 0..<count where id == nil || replaced.isEmpty {
-                    guard let message = try await broker.get(from: topology.retryQueue(delay), within: .seconds(10))
-                    else {
-                        break
-                    }
+            var read: Int = 0
+            while read < count, id == nil || replaced.isEmpty {
+                // The size doubles, because too many subscriptions can lose messages; see `BrokerAdmin`.
+                let messages: [Delivery] = try await take(upTo: min(max(read, 1), count - read), delay: delay)
+                if messages.isEmpty { break }
+                read += messages.count
+                for message in messages {
                     let event: String = message.properties.event(body: message.body).id ?? ""
                     if id == nil || id == event, replaced.insert(event).inserted {
                         batch.append((message.tag, copy(message)))
@@ -89,31 +90,30 @@ struct RetryQueues {
                     }
                     if batch.count == Self.batchSize { try await commit(exchange(&batch, with: []), publisher) }
                 }
-                try await commit(batch, publisher)
-            } catch {
-                await putBack(held, delay: delay)
-                throw error
+                try await commit(exchange(&batch, with: []), publisher)
             }
             await putBack(held, delay: delay)
         }
         return replaced
     }
 
-    /// Returns the messages to their queue, and waits until the broker has done so, because the connection must not end with
-    /// many of them; see `BrokerAdmin`. The broker counts each held message as a consumer.
+    /// Counts the messages again, because they expire all the time, and a request for too many waits for its timeout.
+    private func take(upTo limit: Int, delay: Duration) async throws -> [Delivery] {
+        let queue: String = topology.retryQueue(delay)
+        let ready: Int = try await broker.queue(queue, within: .seconds(10))?.messages ?? 0
+        guard ready > 0 else { return [] }
+        return try await broker.get(upTo: min(limit, ready, Int(UInt16.max)), from: queue, within: .seconds(5))
+    }
+
+    /// Returns the messages to their queue, and waits up to 10 s for that, so that the next search finds them. The broker
+    /// counts a consumer while it holds messages. The end of the connection returns the rest.
     private func putBack(_ held: [DeliveryTag], delay: Duration) async {
-        var remaining: Int = held.count
-        for batch in held.batches(of: Self.batchSize) {
-            for tag in batch { broker.settle(tag, .requeue) }
-            remaining -= batch.count
-            let deadline: ContinuousClock.Instant = .now + .seconds(10)
-            while true {
-                let status = try? await broker.queue(topology.retryQueue(delay), within: .seconds(10))
-                // The end of the connection returns the rest.
-                guard let status, .now < deadline else { return }
-                if status.consumers <= remaining { break }
-                try? await Task.sleep(for: .milliseconds(2))
-            }
+        for tag in held { broker.settle(tag, .requeue) }
+        let deadline: ContinuousClock.Instant = .now + .seconds(10)
+        while !held.isEmpty, .now < deadline {
+            let status = try? await broker.queue(topology.retryQueue(delay), within: .seconds(10))
+            guard let status, status.consumers > 0 else { return }
+            try? await Task.sleep(for: .milliseconds(10))
         }
     }
 
