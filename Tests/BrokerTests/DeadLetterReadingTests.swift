@@ -42,13 +42,14 @@ struct DeadLetterReadingTests {
         }
     }
 
-    @Test("a request for too many messages returns those that exist, and ends its subscription")
+    @Test("if some messages do not arrive, the request fails, and the others return to the queue")
     func tooFew() async throws {
         try await withLetters(3, of: "too-few") { queue, broker in
-            let messages = try await broker.get(upTo: 4, from: "too-few.dead", within: .seconds(5))
-            #expect(messages.map(\.properties.messageID) == ["0", "1", "2"])
-            for message in messages { broker.settle(message.tag, .requeue) }
-            try await eventually("all are back") { try await queue.count() == 3 }
+            let error = await #expect(throws: RabbitMQError.self) {
+                try await broker.get(4, from: "too-few.dead", within: .seconds(2))
+            }
+            #expect(error?.kind == .deadlineExceeded)
+            try await eventually("all are back") { (try? await queue.count()) == 3 }
             #expect(try await queue.take().count == 3)
         }
     }

@@ -45,7 +45,7 @@ struct ReturnedMessagesTests {
             try await eventually(within: .seconds(120), "all messages are ready") {
                 (try? await admin.queue(queue, within: .seconds(5)))?.messages == ids.count
             }
-            let messages = try await admin.get(upTo: ids.count, from: queue, within: .seconds(30))
+            let messages = try await admin.get(ids.count, from: queue, within: .seconds(30))
             return ids.subtracting(messages.compactMap(\.properties.messageID))
         }
     }
@@ -76,7 +76,7 @@ struct ReturnedMessagesTests {
         }
     }
 
-    @Test("running some of many retries removes only those, also after an interrupted search", arguments: [false, true])
+    @Test("running some of many retries removes only those, also after an interruption", arguments: [false, true])
     func retries(isInterrupted: Bool) async throws {
         let service = isInterrupted ? "interrupted" : "waiting"
         let queue = "\(service).retry.10m"
@@ -118,5 +118,22 @@ struct ReturnedMessagesTests {
         }
         #expect(replaced == ["4"])
         #expect(try await lost(["0", "1", "2", "3"], from: queue).isEmpty)
+    }
+
+    @Test("a search ends when it has emptied the queue, although counted retries have expired and new ones arrive")
+    func arrivals() async throws {
+        let queue = "arriving.retry.10m"
+        _ = try await fill(queue, of: "arriving", count: 100)
+        let moved = try await RetryQueues.withLock(of: "arriving", at: location) { queues, publisher in
+            try await BrokerSession.withAdmin(location.broker) { admin in
+                _ = try await admin.get(98, from: queue, within: .seconds(30))
+                // Each copy is a new arrival.
+                return try await queues.replace(nil, delay: nil, through: publisher) {
+                    message("", id: "after-\($0.properties.messageID ?? "")", key: queue)
+                }
+            }
+        }
+        // The batches have 1, 1 and 2 messages, and the last one is the first to empty the queue.
+        #expect(moved == ["98", "99", "after-98", "after-99"])
     }
 }

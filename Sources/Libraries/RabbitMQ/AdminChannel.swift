@@ -7,15 +7,19 @@ struct AdminChannel: BrokerChannel {
         case deliveries([Delivery])
     }
 
-    /// A subscription that is canceled when no delivery is on its way: after its prefetch, or after its timeout.
+    /// A subscription that is canceled as soon as it has received its prefetch, so that no delivery is on its way.
     struct Batch: Sendable {
         let size: Int
         let consumerTag: String
         /// It begins again with each delivery.
         let timeout: Duration
+        /// If it is set, the subscription is canceled this long after the broker has accepted it, even if messages are missing.
+        let maxDuration: Duration?
+        /// The broker replies to `basic.qos`, and then to `basic.consume`.
+        var replies: Int = 0
+        var end: Deadline?
         var deliveries: [Delivery] = []
         var hasProgressed: Bool = false
-        var hasTimedOut: Bool = false
         var isCanceled: Bool = false
     }
 
@@ -55,7 +59,9 @@ struct AdminChannel: BrokerChannel {
         unsettled = UnsettledDeliveries(epoch)
     }
 
-    var nextDeadline: Deadline? { (waiting + [sentRequest].compactMap(\.self)).map(\.deadline).min() }
+    var nextDeadline: Deadline? {
+        (waiting.map(\.deadline) + [sentRequest?.deadline, batch?.end].compactMap(\.self)).min()
+    }
 
     var isIdle: Bool { sentRequest == nil && waiting.isEmpty }
 
@@ -93,12 +99,12 @@ struct AdminChannel: BrokerChannel {
             sentRequest?.deadline = now + timeout
             batch?.hasProgressed = false
         }
-        if batch?.isCanceled == false, sentRequest?.deadline.isPast(at: now) == true, let timeout = batch?.timeout {
-            sentRequest?.deadline = now + timeout
-            batch?.hasTimedOut = true
-        }
         if let request = sentRequest, request.deadline.isPast(at: now) {
-            request.fail(.deadlineExceeded, "sent, but the broker did not reply")
+            let missing: String? = batch.map {
+                "\(request.method.subject) received \($0.deliveries.count) of \($0.size) messages. "
+                    + "The others may have expired, or been taken or purged by another client; try again"
+            }
+            request.fail(.deadlineExceeded, missing ?? "sent, but the broker did not reply")
             sentRequest = nil
         }
         for request in waiting where request.deadline.isPast(at: now) {
@@ -109,7 +115,7 @@ struct AdminChannel: BrokerChannel {
 
     mutating func write(to sink: inout some FrameSink & ~Copyable, at now: Deadline) throws(RabbitMQError) {
         for frame in unsettled.takeSettlements() { try sink.write(frame) }
-        try endBatch(&sink)
+        try endBatch(&sink, at: now)
         while !isReplyPending, let request = waiting.popFirst() {
             do throws(RabbitMQError) {
                 if let batch = request.batch { try sink.write(.basicQos(prefetch: UInt16(batch.size))) }
@@ -123,14 +129,19 @@ struct AdminChannel: BrokerChannel {
         }
     }
 
-    private mutating func endBatch(_ sink: inout some FrameSink & ~Copyable) throws(RabbitMQError) {
+    private mutating func endBatch(_ sink: inout some FrameSink & ~Copyable, at now: Deadline) throws(RabbitMQError) {
         guard let batch else { return }
         guard sentRequest != nil else {
             throw RabbitMQError(.deadlineExceeded, during: .get, "closing the connection to end a subscription")
         }
-        guard batch.deliveries.count >= batch.size || batch.hasTimedOut, !batch.isCanceled else { return }
-        try sink.write(.basicCancel(consumerTag: batch.consumerTag))
-        self.batch?.isCanceled = true
+        guard !batch.isCanceled else { return }
+        if batch.deliveries.count >= batch.size || batch.end?.isPast(at: now) == true {
+            try sink.write(.basicCancel(consumerTag: batch.consumerTag))
+            self.batch?.isCanceled = true
+            self.batch?.end = nil
+        } else if batch.replies == 2, batch.end == nil {
+            self.batch?.end = batch.maxDuration.map { now + $0 }
+        }
     }
 
     mutating func received(_ method: InboundMethod) throws(RabbitMQError) {
@@ -138,7 +149,7 @@ struct AdminChannel: BrokerChannel {
         case .basicCancel:
             throw RabbitMQError(.refused(.notFound), during: .get, "the queue was deleted or is not available")
         case .basicCancelOk where sentRequest != nil: complete(.deliveries(batch.take()?.deliveries ?? []))
-        default: if batch == nil { complete(.method(method)) }
+        default: if batch == nil { complete(.method(method)) } else { batch?.replies += 1 }
         }
     }
 
@@ -147,8 +158,9 @@ struct AdminChannel: BrokerChannel {
         guard let tag = unsettled.add(number) else {
             throw RabbitMQError(.malformed, during: .get, "delivery tag \(number) is out of order")
         }
-        guard isReplyPending, sentRequest?.operation ?? .get == .get else {
-            throw RabbitMQError(.outcomeUnknown, during: .get, "a message arrived after its subscription; try again")
+        // A message that was on its way during a cancellation must not be taken for the reply to another request.
+        guard isReplyPending, sentRequest == nil || sentRequest?.operation == .get else {
+            throw RabbitMQError(.outcomeUnknown, during: .get, "a message arrived after its subscription had ended")
         }
         // After the caller's timeout, the message would never be settled.
         if sentRequest == nil { _ = unsettled.settle(number, .requeue) }

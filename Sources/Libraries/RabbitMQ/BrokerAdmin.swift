@@ -123,21 +123,23 @@ public final class BrokerAdmin: Service {
         return if case .deliveries(let deliveries) = reply { deliveries.first } else { nil }
     }
 
-    /// Gets several messages with one subscription.
+    /// Gets messages that the queue is known to have, with one subscription.
     ///
     /// A quorum queue writes each `basic.get` to the disk, so 20,000 calls of ``get(from:within:)`` take 30 times as long.
     ///
     /// - Parameters:
     ///   - count: From 1 to 65,535.
-    ///   - timeout: For each message. If it expires, the result has fewer messages.
+    ///   - timeout: For each message. If it expires, the connection ends, and all unsettled messages return to their queues.
+    ///   - maxDuration: For a queue whose messages expire. After this time, the result has only the messages that have arrived.
     package func get(
-        upTo count: Int,
+        _ count: Int,
         from queue: String,
-        within timeout: Duration
+        within timeout: Duration,
+        maxDuration: Duration? = nil
     ) async throws(RabbitMQError) -> [Delivery] {
         // RabbitMQ 3.10 closes the connection if a tag is used again while it has unacked messages.
         let tag = "reader-\(UInt64.random(in: 0...UInt64.max))"
-        let batch = AdminChannel.Batch(size: count, consumerTag: tag, timeout: timeout)
+        let batch = AdminChannel.Batch(size: count, consumerTag: tag, timeout: timeout, maxDuration: maxDuration)
         let reply = try await request(.basicConsume(queue: queue, consumerTag: tag), .get, by: .after(timeout), batch)
         return if case .deliveries(let deliveries) = reply { deliveries } else { [] }
     }

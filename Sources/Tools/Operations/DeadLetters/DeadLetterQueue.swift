@@ -78,13 +78,7 @@ package struct DeadLetterQueue: Sendable {
         let batchSize: Int = min(max(2_000, count / 16), Int(UInt16.max))
         for start in stride(from: 0, to: count, by: batchSize) where needsMore() {
             let size: Int = min(batchSize, count - start)
-            let deliveries = try await broker.get(upTo: size, from: topology.deadLetters, within: .seconds(15))
-            guard deliveries.count == size else {
-                let detail: String =
-                    "received \(start + deliveries.count) of the \(count) messages in \(topology.deadLetters). "
-                    + "The others may have expired, or been taken or purged by another client; try again"
-                throw RabbitMQError(.deadlineExceeded, during: .get, detail)
-            }
+            let deliveries: [Delivery] = try await broker.get(size, from: topology.deadLetters, within: .seconds(15))
             // After a reconnection, the queue contains the earlier messages again.
             if let first, broker.isStale(first) {
                 throw RabbitMQError(.outcomeUnknown, during: .get, "the connection was lost; nothing was changed")

@@ -4,7 +4,7 @@ import ServiceKit
 
 /// Takes events out of the retry queues of a service before they are due.
 ///
-/// A queue can only be read from its head, so other messages than the wanted one are read, too. RabbitMQ 4.2 counts that as
+/// A queue can only be read from its head, so messages other than the wanted one are read, too. RabbitMQ 4.2 counts that as
 /// a delivery, and three make a possible poison message. Therefore, a message is returned only once. After that, a copy
 /// replaces it, at the end of the queue.
 struct RetryQueues {
@@ -72,13 +72,8 @@ struct RetryQueues {
         let expected: [(delay: Duration, count: Int)] = queues.filter { $0.delay == delay }
         for (delay, count) in expected.isEmpty ? queues : expected {
             var held: [DeliveryTag] = []
-            var batch: [(tag: DeliveryTag, copy: OutgoingMessage)] = []
-            var read: Int = 0
-            while read < count, id == nil || replaced.isEmpty {
-                // The size doubles, because too many subscriptions can lose messages; see `BrokerAdmin`.
-                let messages: [Delivery] = try await take(upTo: min(max(read, 1), count - read), delay: delay)
-                if messages.isEmpty { break }
-                read += messages.count
+            try await forEachBatch(delay: delay, count: count, while: { id == nil || replaced.isEmpty }) { messages in
+                var batch: [(tag: DeliveryTag, copy: OutgoingMessage)] = []
                 for message in messages {
                     let event: String = message.properties.event(body: message.body).id ?? ""
                     if id == nil || id == event, replaced.insert(event).inserted {
@@ -90,19 +85,42 @@ struct RetryQueues {
                     }
                     if batch.count == Self.batchSize { try await commit(exchange(&batch, with: []), publisher) }
                 }
-                try await commit(exchange(&batch, with: []), publisher)
+                try await commit(batch, publisher)
             }
             await putBack(held, delay: delay)
         }
         return replaced
     }
 
-    /// Counts the messages again, because they expire all the time, and a request for too many waits for its timeout.
-    private func take(upTo limit: Int, delay: Duration) async throws -> [Delivery] {
+    /// Reads the messages that the queue had when they were counted, as far as they have not expired since.
+    ///
+    /// The size of the batches doubles, because too many subscriptions can lose messages; see `BrokerAdmin`.
+    private func forEachBatch(
+        delay: Duration,
+        count: Int,
+        while needsMore: () -> Bool,
+        _ body: ([Delivery]) async throws -> Void
+    ) async throws {
         let queue: String = topology.retryQueue(delay)
-        let ready: Int = try await broker.queue(queue, within: .seconds(10))?.messages ?? 0
-        guard ready > 0 else { return [] }
-        return try await broker.get(upTo: min(limit, ready, Int(UInt16.max)), from: queue, within: .seconds(5))
+        var first: DeliveryTag?
+        var read: Int = 0
+        var shortBatches: Int = 0
+        while read < count, needsMore() {
+            guard let ready = try await broker.queue(queue, within: .seconds(10))?.messages, ready > 0 else { return }
+            let size: Int = min(max(read, 1), count - read, ready, Int(UInt16.max))
+            let messages = try await broker.get(size, from: queue, within: .seconds(10), maxDuration: .seconds(3))
+            // A short batch has usually emptied the queue, but a slow broker can cause one, too.
+            if messages.count < size { shortBatches += 1 }
+            // After a reconnection, the queue contains the earlier messages again.
+            guard shortBatches <= 3, first.map(broker.isStale) != true else {
+                throw CommandError.unavailable("RabbitMQ has stopped delivering the messages of \(queue); try again.")
+            }
+            first = first ?? messages.first?.tag
+            read += messages.count
+            try await body(messages)
+            // All later messages are new.
+            if messages.count == ready { return }
+        }
     }
 
     /// Returns the messages to their queue, and waits up to 10 s for that, so that the next search finds them. The broker
