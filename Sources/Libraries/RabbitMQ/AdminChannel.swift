@@ -14,9 +14,11 @@ struct AdminChannel: BrokerChannel {
         /// It begins again with each delivery.
         let timeout: Duration
         /// If it is set, the subscription is canceled this long after the broker has accepted it, even if messages are missing.
+        /// A delivery can then still be on its way.
         let maxDuration: Duration?
         /// The broker replies to `basic.qos`, and then to `basic.consume`.
         var replies: Int = 0
+        /// When `maxDuration` expires; nil before the second reply, and after the cancellation.
         var end: Deadline?
         var deliveries: [Delivery] = []
         var hasProgressed: Bool = false

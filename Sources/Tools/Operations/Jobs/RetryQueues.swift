@@ -92,9 +92,10 @@ struct RetryQueues {
         return replaced
     }
 
-    /// Reads the messages that the queue had when they were counted, as far as they have not expired since.
+    /// Reads up to `count` messages from the head of the queue, and stops early if the queue is empty.
     ///
-    /// The size of the batches doubles, because too many subscriptions can lose messages; see `BrokerAdmin`.
+    /// The size of the batches doubles, because too many subscriptions can lose messages; see `BrokerAdmin`. The queue is
+    /// counted before each batch, because its messages expire. `ReturnedMessagesTests` covers both.
     private func forEachBatch(
         delay: Duration,
         count: Int,
@@ -109,7 +110,7 @@ struct RetryQueues {
             guard let ready = try await broker.queue(queue, within: .seconds(10))?.messages, ready > 0 else { return }
             let size: Int = min(max(read, 1), count - read, ready, Int(UInt16.max))
             let messages = try await broker.get(size, from: queue, within: .seconds(10), maxDuration: .seconds(3))
-            // A short batch has usually emptied the queue, but a slow broker can cause one, too.
+            // A batch is short if messages have expired, or if the broker is slow. The limit bounds the subscriptions.
             if messages.count < size { shortBatches += 1 }
             // After a reconnection, the queue contains the earlier messages again.
             guard shortBatches <= 3, first.map(broker.isStale) != true else {
@@ -118,7 +119,7 @@ struct RetryQueues {
             first = first ?? messages.first?.tag
             read += messages.count
             try await body(messages)
-            // All later messages are new.
+            // This batch has emptied the queue, so any later message arrived during the search.
             if messages.count == ready { return }
         }
     }
