@@ -287,7 +287,7 @@ package.targets += [
     .executableTarget(
         name: "ReadmeService",
         dependencies: ["OrderEvents", "ServiceKit"],
-        path: "Tests/CompatibilityTests/Releases/5fb68383/ReadmeService",
+        path: "Tests/CompatibilityTests/Releases/1664028e/ReadmeService",
         packageAccess: false
     ),
     .executableTarget(

@@ -1,7 +1,7 @@
 asyncapi: 3.0.0
 info:
   title: Order events
-  version: 2.0.0
+  version: 3.0.0
   description: >-
     The messages of the order system. Every event is published to one fanout exchange; each service consumes its
     own durable queue, which is bound to it. Messages are persistent, delivered at least once, and identified by

@@ -1,7 +1,7 @@
 openapi: 3.1.0
 info:
   title: Order service
-  version: 2.0.0
+  version: 3.0.0
   description: >-
     Accepts orders, stores them and publishes an event for each. `201` means that the order and its event are on
     disk. Errors are RFC 9457 problem documents. HEAD is supported wherever GET is, and OPTIONS everywhere. Ids

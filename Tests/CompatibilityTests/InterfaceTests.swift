@@ -36,7 +36,8 @@ struct InterfaceTests {
         for (name, sql) in released {
             let texts = lists.joined().filter { $0.name == name }
                 .map { migration in
-                    migration.sql.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+                    (migration.sql + (migration.postgreSQL.map { " PostgreSQL: \($0)" } ?? ""))
+                        .split(whereSeparator: \.isWhitespace).joined(separator: " ")
                         .replacing(/\d{4}-\d\d-\d\dT[\d:.]+Z|\b\d{13}\b/, with: "<now>")
                 }
             #expect(Set(texts) == [sql], "\(name) is released; add a migration instead of changing it")

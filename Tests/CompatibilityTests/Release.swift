@@ -16,6 +16,7 @@ struct Release: Equatable {
         Release(version: "1.6.0", commit: "61b14a38", format: 9),  // Canceled jobs
         Release(version: "1.11.0", commit: "497ee568", format: 10),  // Delayed events and periodic jobs
         Release(version: "1.12.0", commit: "5fb68383", format: 11),  // Django's table
+        Release(version: "2.0.0", commit: "1664028e", format: 12),  // Parcels, job types and Django's timers
     ]
 
     /// The newest release, whose programs must also keep working.

@@ -80,8 +80,16 @@ struct UpgradeTests {
     }
 
     @Test(
+        "a queued job of a removed type becomes a dead letter after an upgrade and a restore",
+        arguments: Release.baseline(andFormats: 12)
+    )
+    func removedTypes(release: Release) async throws {
+        try await release.check("removed_types")
+    }
+
+    @Test(
         "no order changes its status or its sums by an upgrade or a restore, and the audit is clean",
-        arguments: Release.baseline(andFormats: 11)
+        arguments: Release.baseline(andFormats: 11, 12)
     )
     func orderStatuses(release: Release) async throws {
         try await release.check("order_statuses")
@@ -89,7 +97,7 @@ struct UpgradeTests {
 
     @Test(
         "Django's tasks keep their results, and the unfinished ones run",
-        arguments: Release.baseline(andFormats: 11)
+        arguments: Release.baseline(andFormats: 11, 12)
     )
     func djangoTasks(release: Release) async throws {
         try await release.check("django_tasks", python: Scenario.pythonWithPackages)

@@ -22,6 +22,7 @@ from releases import (
     invoices,
     jobs,
     payments,
+    removed,
     statuses,
     timers,
 )
@@ -130,6 +131,16 @@ def http_service(release):
         system.broker("POST", "definitions/{}", load(release / "invoices/topology.json"))
         restore_backup(system, release / "invoices" / system.engine)
         invoices.assert_continued(system, ids)
+
+
+def removed_types(release):
+    with System.current(BASELINE) as system:
+        ids = system.restore(release / "removed")
+        removed.assert_continued(system, ids)
+    with System.current(BASELINE) as system:
+        system.broker("POST", "definitions/{}", load(release / "removed/topology.json"))
+        restore_backup(system, release / "removed" / system.engine)
+        removed.assert_continued(system, ids)
 
 
 def odd_amounts(release):

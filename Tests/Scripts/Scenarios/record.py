@@ -29,6 +29,7 @@ from releases import (
     invoices,
     jobs,
     payments,
+    removed,
     statuses,
     timers,
 )
@@ -71,6 +72,8 @@ def record(checkout, folder):
                 with System(*arguments, postgres) as system:
                     record_invoices(system, folder / "invoices")
                 with System(*arguments, postgres) as system:
+                    record_removed(system, folder / "removed")
+                with System(*arguments, postgres) as system:
                     record_statuses(system, folder / "statuses")
                 with System(*arguments, postgres) as system:
                     record_django(system, folder / "django")
@@ -89,6 +92,10 @@ def migrations(checkout):
         text = re.sub(r"\\\(Timestamp\.now\.\w+\)", "<now>", text or line or constants[constant])
         text = re.sub(r"\\\((?:\w+\.)?(\w+)\)", lambda match: constants[match[1]].strip(), text)
         found[name] = " ".join(text.split())
+    for name, *texts in re.findall(
+        r'Migration\(\s*"([a-z-]+\d+)",\s*sqlite: """(.*?)""",\s*postgreSQL: """(.*?)"""', source, re.DOTALL
+    ):
+        found[name] = " ".join(" PostgreSQL: ".join(texts).split())
     return found
 
 
@@ -217,6 +224,14 @@ def record_invoices(system, release):
         system.orderctl("backup", system.directory / "backup")
     assert len(posts) == 1, "a job has become due during the recording"
     save_data(system, release, invoices.SERVICES, {"invoices.dead": system.take_messages("invoices.dead")}, ids)
+    save_backup(system, release / system.engine)
+
+
+def record_removed(system, release):
+    with invoices.running(system, 200, events=[invoices.TYPE, delays.TYPE]):
+        ids = removed.leave_queued(system)
+        system.orderctl("backup", system.directory / "backup")
+    save_data(system, release, invoices.SERVICES, {"invoices": system.take_messages("invoices")}, ids)
     save_backup(system, release / system.engine)
 
 

@@ -10,7 +10,7 @@ import Synchronization
 /// exists, and the workers delete the rows that are no longer renewed.
 ///
 /// `service_leases` records which service handles each type, because several services can share a SQLite file.
-/// Both tables are needed, because workers of 1.12.0 read both.
+/// Both tables are needed, because workers of 2.0.0 read both.
 final class HandlerLeases: Service {
     static let migrations: [Migration] = [
         Migration(

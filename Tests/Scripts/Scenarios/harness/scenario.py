@@ -13,7 +13,7 @@ from harness.basics import TIMEOUT, eventually
 from harness.system import RELEASES, System
 
 # The release whose programs must keep working. Its catalog, customers and templates also serve other tests.
-BASELINE = RELEASES / "5fb68383"
+BASELINE = RELEASES / "1664028e"
 
 
 @contextlib.contextmanager

@@ -10,7 +10,7 @@ from unittest import mock
 from django.conf import settings
 from django.test import Client
 from django_shop.tasks import task
-from order_events import PermanentError, posting, upkeep
+from order_events import PermanentError, posting, schedule, upkeep
 from order_events.compat import task_backends
 from order_events.models import rows
 from standardwebhooks import Webhook
@@ -38,6 +38,18 @@ def handle(_):
     act.call("handled")
 
 
+@task
+def report():
+    """The periodic task."""
+
+
+def run_schedule():
+    """Prints the number of runs that were due, and deletes them."""
+    settings.OPTIONS["SCHEDULE"] = {report.module_path: "* * * * *"}
+    schedule.enqueue_due_runs(task_backends["default"])
+    print(rows().filter(path=report.module_path).delete()[0])
+
+
 def deliver(event, event_id):
     settings.OPTIONS["HANDLERS"] = {ORDER_CREATED["type"]: handle.module_path}
     body, now = json.dumps(event), datetime.now(UTC)
@@ -58,6 +70,8 @@ def leave_rows():
     is_recording = True
     act.enqueue("posted", text="Grüße", numbers={"z": 1e20, "a": None})
     act.using(run_after=datetime.now(UTC) + timedelta(days=3000), queue_name="reports").enqueue("delayed")
+    assert rows().filter(id=act.enqueue("canceled").id).cancel() == 1
+    run_schedule()
     assert not rows().filter(failed_posts__isnull=False).exists(), "a post has timed out during the recording"
     with mock.patch.object(posting, "post_after_commit"):
         act.enqueue("unposted")
@@ -93,4 +107,4 @@ def deliver_all():
     """Delivers the job of each row again. Each task that runs prints its name."""
     assert deliver(ORDER_CREATED, "event-1") == 204
     for row in rows().exclude(queue=""):
-        assert run_job(row.id) == 204
+        assert run_job(row.id) == (200 if row.canceled_at else 204)

@@ -51,7 +51,10 @@ def assert_continued(system, recorded):
         manage(system, address, "migrate", "order_events")
         assert_kept(recorded, json.loads(step(system, address, "print_results")))
 
+        # 1.12.0 had neither canceled tasks nor a schedule.
+        assert_kept(int("canceled" in recorded), int(step(system, address, "run_schedule")))
         step(system, address, "resend")
         assert_kept([[{"data": {"id": recorded["unposted"]["id"]}}]], [body for _, body in posts])
         ran = step(system, address, "deliver_all").split()
-        assert_kept(sorted(name for name in recorded if recorded[name]["status"] != "SUCCESSFUL"), sorted(ran))
+        unfinished = {name for name in recorded if recorded[name]["status"] != "SUCCESSFUL"}
+        assert_kept(sorted(unfinished - {"canceled"}), sorted(ran))

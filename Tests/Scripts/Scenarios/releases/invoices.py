@@ -14,7 +14,7 @@ TIMER = {"key": "remind-7", "after": "3650d", "data": {"invoice": 7}}
 
 
 @contextlib.contextmanager
-def running(system, status, timers=(), due=None):
+def running(system, status, timers=(), due=None, events=(TYPE,)):
     """Runs the service with a handler that responds with the status and the timers, and yields the handler's requests.
 
     With `due`, the service also handles the events of `delays`, and has a daily job at that time of day.
@@ -22,7 +22,7 @@ def running(system, status, timers=(), due=None):
     with receiver(status, {"detail": "Invoice 7", "timers": timers}) as (address, posts):
         folder = system.directory / "settings"
         folder.mkdir(exist_ok=True)
-        endpoint = {"mode": "jobs", "url": address, "events": TYPE, "secret": "whsec_" + "A" * 32}
+        endpoint = {"mode": "jobs", "url": address, "events": ",".join(events), "secret": "whsec_" + "A" * 32}
         if due:
             endpoint |= {"events": f"{TYPE},{delays.TYPE}", "schedule": delays.schedule(due)}
         lines = ["endpoint:", *(f"  {name}: {value}" for name, value in endpoint.items())]
