@@ -815,6 +815,7 @@ paths:
                     { type: array, items: { type: string }, description: The ids of their events and timers. }
                   jobs: { type: array, items: { type: string }, description: The ids of the person's other events and jobs. }
                   paid_unshipped: { type: integer, description: How many of them are paid but not shipped. }
+                  unpaid_open: { type: integer, description: 'How many are accepted or reserved, and unpaid or refunded.' }
                   next: { type: [string, 'null'] }
         '400': { $ref: '#/components/responses/Problem' }
         '401': { $ref: '#/components/responses/Unauthorized' }

@@ -32,6 +32,7 @@ struct ErasureRoutes: Sendable {
         return Response.json { writer in
             for (name, texts) in lists { writer.member(name, JSONValue.array(texts.map { .string($0) })) }
             writer.member("paid_unshipped", found.unshipped)
+            writer.member("unpaid_open", found.unpaid)
             writer.member(next: found.next?.description)
         }
     }

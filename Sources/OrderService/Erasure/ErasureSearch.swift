@@ -38,6 +38,8 @@ struct ErasureSearch: Sendable {
     private(set) var customerIDs: Set<String> = []
     /// The number of the person's orders that are paid, but not shipped or erased yet.
     private(set) var unshipped: Int = 0
+    /// The same for the orders that are unpaid or refunded.
+    private(set) var unpaid: Int = 0
     private(set) var next: Position?
 
     init(_ erasure: Erasure, after position: Position, in tx: Transaction) throws {
@@ -200,8 +202,8 @@ struct ErasureSearch: Sendable {
         let order = stored.order
         if erasure.owns(customerID: order.customerID, email: order.email) {
             addOrder(order.id, customerID: order.customerID, email: order.email)
-            let isOpen: Bool = [.accepted, .reserved].contains(stored.status) && !order.isErased
-            if isOpen, ![.unpaid, .refunded].contains(stored.payment.status) { unshipped += 1 }
+            guard [.accepted, .reserved].contains(stored.status), !order.isErased else { return }
+            if [.unpaid, .refunded].contains(stored.payment.status) { unpaid += 1 } else { unshipped += 1 }
         } else if try erasure.applied(to: order) != order
             || erasure.applied(to: stored.parcel, isOwn: false) != stored.parcel
             || stored.statusReason.map({ erasure.redacted($0) }) != stored.statusReason

@@ -2,6 +2,8 @@ import OrderEvents
 import ServiceKit
 
 /// What remains of an erased order while `orderctl erase` cannot reach a service, so that its next run finds the order.
+///
+/// `orderctl restore` also writes to this table; see `RepeatedErasure`.
 struct PendingErasure {
     static let migration: Migration = Migration(
         "pending-erasures-1",

@@ -3,7 +3,7 @@ import Testing
 
 @Suite("Safe data", .serialized, .broker, .tags(.core, .postgreSQL))
 struct SafeDataTests {
-    @Test("an order keeps its tracking number, an erasure reaches receipts, and a restore counts what it deletes")
+    @Test("tracking numbers are kept, erasures reach receipts and outlive a restore, which counts what it deletes")
     func scenario() async throws {
         try await Scenario.run("safe_data", python: Scenario.pythonWithPackages)
     }

@@ -1,8 +1,9 @@
-"""What is kept with an order, what `erase` reaches, and what `restore` reports before it deletes anything."""
+"""What is kept with an order, what `erase` reaches, and what `restore` deletes and keeps erased."""
 
 import hashlib
 import json
 import os
+import shlex
 import unittest
 
 from harness.basics import eventually
@@ -89,6 +90,19 @@ class Data(JobsTest):
             self.erase("--customer", "K-1", "--force")
             self.assertNotIn("name", self.order(order))
 
+    def test_with_fulfillment_erase_stops_at_an_unpaid_order(self):
+        self.system.settings |= {"SHIPPING_MANUAL": "true", "EVENT_TYPES": "order.reserved,payment.completed,payment.refunded"}
+        with self.up("--workers", "fulfillment=1", events="invoice.requested"):
+            self.start_standard_workers()
+            order = self.reserved(customer_id="K-1", name="Ann Byron")
+            refused = self.command("erase", "--customer", "K-1")
+            self.assertEqual((refused.returncode, self.order(order).get("name")), (1, "Ann Byron"))
+            self.assertRegex(refused.stderr, "1 open order .* --force")
+            self.assertIn("--force", self.system.orderctl("erase", "--customer", "K-1", "--dry-run"))
+            self.system.orderctl("cancel", order)
+            self.erase("--customer", "K-1")
+            self.assertNotIn("name", self.order(order))
+
     def test_erase_reaches_the_results_of_jobs(self):
         def result(text, **members):
             return {"body": {"detail": text} | members}
@@ -145,14 +159,13 @@ class Data(JobsTest):
             self.erase_until_nothing_is_pending("eve@example.com")
 
     def test_restore_counts_all_that_is_newer_than_the_backup(self):
-        backup = self.folder / "backup"
         with self.handler("uvicorn"), self.up():
             self.system.orderctl("scale", "inventory=1")
             shipped, canceled = self.reserved(), self.reserved()
             self.post("payment.completed", {}, canceled)
             self.job()
             early, _ = self.delay("3d"), self.delay("3d")
-            self.system.orderctl("backup", backup, **self.system.settings, PATH=os.environ["PATH"])
+            backup = self.backup("backup")
 
             self.system.orderctl("jobs", "run", "invoice", "--id", early)
             self.first_call(id=early)
@@ -167,6 +180,75 @@ class Data(JobsTest):
         self.assertIn("deletes 1 payment, 1 shipment, 1 cancellation and 2 jobs newer than the backup.", refused.stderr)
         report = json.loads(self.command(*restore, "--force", "--json", **self.system.settings).stdout)
         self.assertEqual([report[f"deleted_{kind}"] for kind in ["orders", "payments", "jobs"]], [0, 1, 2])
+
+    def backup(self, name):
+        self.system.orderctl("backup", self.folder / name, **self.system.settings, PATH=os.environ["PATH"])
+        return self.folder / name
+
+    def restore(self, backup):
+        arguments = ["restore", backup, "--force", "--directory", self.system.directory]
+        return self.command(*arguments, **self.system.settings)
+
+    def test_erased_customers_stay_erased_after_a_restore(self):
+        def mails():
+            return [path.read_text() for path in (self.system.directory / "mail/new").iterdir()]
+
+        self.system.settings["NOTIFICATION_TRANSPORT"] = "file"
+        with self.up(events="invoice.requested"):
+            self.start_standard_workers()
+            ann = {"customer_id": "K-1", "email": "ann@example.com", "name": "Ann Byron"}
+            self.ship(self.reserved(**ann), PARCEL)
+            self.place(**ann, items=[{"sku": "NO-SUCH", "quantity": 1, "price": 1}])
+            eventually("the dead letter", lambda: self.system.report("dead-letters", "list", "inventory"))
+            self.system.orderctl("scale", "notification=0")
+            queued = self.reserved(customer_id="guest", email="bob@example.com", metadata={"street": "Mill Lane"})
+            other = self.reserved(customer_id="guest", email="eve@example.com")
+            backup = self.backup("backup")
+            self.system.execute("order-service", "CREATE UNIQUE INDEX obstacle ON orders (is_erased)")
+            faulty = self.backup("faulty")
+            self.system.execute("order-service", "DROP INDEX obstacle")
+            self.system.orderctl("scale", "notification=1")
+            self.erase("--customer", "K-1")
+            self.erase("--email", "bob@example.com")
+        for path in (self.system.directory / "mail/new").iterdir():
+            path.unlink()
+
+        # This restore fails after it has replaced the databases, and before it has erased anything.
+        self.assertIn("incomplete", self.restore(faulty).stderr)
+        self.assertIn("Ann Byron", self.system.dump("order-service"))
+
+        output = self.restore(backup).stdout
+        self.assertNotRegex(self.system.dump("order-service"), "Ann Byron|Mill Lane|0034-A")
+        commands = [shlex.split(line)[2:] for line in output.splitlines() if line.startswith("  orderctl erase")]
+        people = [["--customer=K-1", "--email=ann@example.com"], ["--email=bob@example.com"]]
+        self.assertEqual([command[2:] for command in commands], people)
+        with self.up(events="invoice.requested"):
+            [letter] = self.system.report("dead-letters", "list", "inventory")
+            shown = self.system.orderctl("dead-letters", "show", "inventory", "--id", letter["id"])
+            self.assertNotRegex(shown, "Ann Byron|ann@")
+            self.start_standard_workers()
+            for order in [queued, other]:
+                eventually("the journey", lambda order=order: "notification" in json.dumps(self.order(order)["journey"]))
+            self.assertEqual({"eve@example.com" in mail for mail in mails()}, {True})
+            for command in commands:
+                self.erase(*command)
+            self.assertNotRegex(self.system.dump("order-service"), "ann@|bob@|restore_erased")
+            self.assertEqual(self.order(other)["email"], "eve@example.com")
+            self.await_clean_audit()
+
+    def test_an_erasure_outlives_a_backup_without_the_order_but_not_a_damaged_database(self):
+        with self.up(events="invoice.requested"):
+            self.start_standard_workers()
+            earlier = self.backup("earlier")
+            self.reserved(customer_id="K-1", name="Ann Byron")
+            later = self.backup("later")
+            self.erase("--customer", "K-1")
+        self.assertNotRegex(self.restore(earlier).stdout, "erasures|orderctl erase")
+        self.assertIn("--customer=K-1", self.restore(later).stdout)
+        self.assertNotIn("Ann Byron", self.system.dump("order-service"))
+
+        self.system.execute("order-service", "DROP TABLE orders")
+        self.assertIn("erasures and deliveries after the backup again", self.restore(later).stdout)
 
 
 if __name__ == "__main__":

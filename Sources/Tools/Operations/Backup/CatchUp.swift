@@ -19,11 +19,13 @@ package struct CatchUp: Sendable {
         var overdueTimers: Int = 0
         /// The number of events that are not sent because they are older than the service's handler, by service.
         var earlierEvents: [String: Int] = [:]
+        var erased = RepeatedErasure.Result()
     }
 
     let folder: BackupFolder
     let manifest: BackupFolder.Manifest
     let snapshots: [DatabaseSnapshot]
+    let erasure: RepeatedErasure
 
     func run(_ send: Send) async throws -> Summary {
         var databases: [String: Database] = [:]
@@ -34,6 +36,7 @@ package struct CatchUp: Sendable {
         }
         defer { orders.close() }
         var summary = Summary()
+        summary.erased = try await erasure.apply(to: orders, inventory: databases[StandardService.inventory.name])
         func count(_ messages: [OutgoingMessage]) async throws {
             try Task.checkCancellation()
             for message in messages { summary.messages[message.routingKey, default: 0] += 1 }
@@ -47,7 +50,7 @@ package struct CatchUp: Sendable {
         )
         try await folder.deadLetters.read { letters in
             repairs.addDeadLetters(letters)
-            try await count(log.addingDecisions(to: letters))
+            try await count(log.addingDecisions(to: letters.map(erasure.applied)))
         }
         for (service, database) in databases {
             try await RestoredWorker(service: service, database: database).expireClaims()

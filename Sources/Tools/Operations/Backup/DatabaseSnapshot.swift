@@ -102,7 +102,7 @@ struct DatabaseSnapshot: Sendable {
             try FileManager.default.moveItem(atPath: copy.string, toPath: target.string)
             try directory.synchronize()
         case .postgres(let url, let schema):
-            let owner = try PostgreSQLCatalog(url: url).clear(schema)
+            let owner = try PostgreSQLCatalog(url: url).clear(schema, keeping: ErasedOrders.table)
             // Through psql, because pg_restore 17 sets a parameter that older servers refuse. The script of pg_restore
             // ends with the only COMMIT, so a part of it has no effect. Terse errors contain no rows.
             try await run(

@@ -1,10 +1,11 @@
+import BrokerNode
 import Glibc
 import OrderEvents
 import RabbitMQ
 import ServiceKit
 package import SystemPackage
 
-/// Checks everything first, then replaces the databases, then fills the queues.
+/// Checks everything first, then replaces the databases, repeats the erasures, and fills the queues.
 package enum Restore {
     package struct Report: Encodable {
         package var startedAt: String
@@ -17,6 +18,10 @@ package enum Restore {
         var deletedShipments: Int?
         var deletedCancellations: Int?
         var deletedJobs: Int?
+        /// The number of orders that were erased after the backup, and now again; nil if that is unknown.
+        package var erasedOrders: Int?
+        /// What completes these erasures when the services run.
+        package var eraseCommands: [String]
         /// The timers that fire when the services start.
         package var overdueTimers: Int
         package var notes: [String]
@@ -37,19 +42,23 @@ package enum Restore {
         let queues = RestoredQueues(of: manifest.services, environment: system.environment)
         let newer = await newerData(in: databases, than: folder, manifest)
         try await check(databases, queues, of: system, from: folder, newer: newer, force: force)
+        let erasedOrders = databases.first { $0.service == OrderEvents.orderService }.map(ErasedOrders.init)
+        let erasedIDs = try await erasedOrders?.save()
+        let erasure = RepeatedErasure(of: erasedIDs ?? [], personalData: system.location.personalData)
 
         let repeatIt = "The restore is incomplete. Repeat it with --force before you start any program."
         let summary = try await untilInterrupted(repeatIt) {
             do {
                 try directory?.begin()
                 for database in databases { try await database.restore(from: folder) }
-                let catchUp = CatchUp(folder: folder, manifest: manifest, snapshots: databases)
+                let catchUp = CatchUp(folder: folder, manifest: manifest, snapshots: databases, erasure: erasure)
                 let summary =
                     if let directory, !system.hasBrokerSetting {
                         try await directory.store(catchUp, for: manifest.services)
                     } else {
                         try await queues.replace(with: catchUp, at: system.location)
                     }
+                try await erasedOrders?.removeSaved()
                 try directory?.finish()
                 return summary
             } catch let error as CommandError {
@@ -64,6 +73,7 @@ package enum Restore {
                 "\(service) does not get \(counted(count, "event")) from before it had a handler for the type. "
                     + "If it needs them, run: orderctl events replay --to \(service) --type <type>"
             }
+        let erase = "\(Installation.current.orderctl) erase" + (named.map { " --directory \($0.shellQuoted)" } ?? "")
         let report = Report(
             startedAt: manifest.startedAt,
             databases: databases.map(\.service),
@@ -73,6 +83,8 @@ package enum Restore {
             deletedShipments: newer.shipments,
             deletedCancellations: newer.cancellations,
             deletedJobs: newer.jobs,
+            erasedOrders: erasedIDs == nil ? nil : summary.erased.orders,
+            eraseCommands: summary.erased.options.map { "\(erase) \($0)" },
             overdueTimers: summary.overdueTimers,
             notes: manifest.notes + earlier
         )

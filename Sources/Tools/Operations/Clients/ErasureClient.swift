@@ -13,6 +13,7 @@ struct ErasureClient {
         var customerIds: [String] = []
         var allCustomerIds: [String] = []
         var paidUnshipped: Int = 0
+        var unpaidOpen: Int = 0
         var orderEvents: [String] = []
         var jobs: [String] = []
         var next: String?
@@ -49,6 +50,7 @@ struct ErasureClient {
             all.orderEvents += page.orderEvents
             all.jobs += page.jobs
             all.paidUnshipped += page.paidUnshipped
+            all.unpaidOpen += page.unpaidOpen
         }
         all.orders = Set(all.orders).sorted()
         return all

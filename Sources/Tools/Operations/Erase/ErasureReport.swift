@@ -7,6 +7,8 @@ package struct ErasureReport: Encodable {
     package var mentions: Int = 0
     /// The number of these orders that are paid but not shipped, and lose their address.
     package var paidUnshipped: Int = 0
+    /// The number of the other open orders, which fulfillment would ship after a payment; 0 without that service.
+    package var unpaidOpen: Int = 0
     package var events: Int = 0
     package var timers: Int = 0
     package var deadLetters: Int = 0

@@ -24,7 +24,7 @@ package struct SystemEraser {
 
     private var erasures: ErasureClient { ErasureClient(client: client) }
 
-    /// - Parameter isForced: Whether paid orders that are not shipped may lose their address.
+    /// - Parameter isForced: Whether orders that are still to be shipped may lose their address.
     package init(_ erasure: Erasure, at location: SystemLocation, isDryRun: Bool, isForced: Bool) {
         self.erasure = erasure
         self.isForced = isForced
@@ -38,9 +38,14 @@ package struct SystemEraser {
         let mentions = Set(found.mentions).subtracting(found.orders).sorted()
         (report.orders, report.mentions) = (found.orders, mentions.count)
         report.paidUnshipped = found.paidUnshipped
-        guard report.paidUnshipped == 0 || report.dryRun || isForced else {
+        let known = await KnownServices(client)
+        if let error = known.errors.records { throw error }
+        if known.names.contains("fulfillment") { report.unpaidOpen = found.unpaidOpen }
+        let open = report.paidUnshipped + report.unpaidOpen
+        guard open == 0 || report.dryRun || isForced else {
+            let orders = counted(open, report.unpaidOpen == 0 ? "paid order" : "open order")
             throw CommandError.negativeResult(
-                "Nothing was erased, because \(counted(report.paidUnshipped, "paid order")) of this customer would lose "
+                "Nothing was erased, because \(orders) of this customer would lose "
                     + "the address before the shipment. Ship or cancel such orders first, or add --force. "
                     + "With --dry-run, the command lists the customer's orders."
             )
@@ -49,8 +54,6 @@ package struct SystemEraser {
         let messages = MessageEraser(erasure, orders: found.orders, emails: found.emails)
         // Before the dead letters, because a queued event can become one.
         let waiting = try await countWaitingEvents(of: found.orders + mentions.filter { UUIDv7($0) != nil })
-        let known: KnownServices = await KnownServices(client)
-        if let error = known.errors.records { throw error }
         report.neverStarted = try await WaitingEvents(client: client)
             .neverStarted(report.waitingFor, known, orders: found.orders)
         if let error = known.errors.queues {

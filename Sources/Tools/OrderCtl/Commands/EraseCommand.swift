@@ -19,7 +19,7 @@ struct EraseCommand: AsyncParsableCommand {
     @Option(help: "The orders with this customer id.", transform: nonEmptyArgument) var customer: String?
     @Option(help: "The orders with this address in any letter case, and all mentions of it.") var email: String?
     @Flag(help: "Dry run: count what would change.") var dryRun: Bool = false
-    @Flag(help: "Erase even if a paid order is not shipped yet.") var force = false
+    @Flag(help: "Erase even if an order is still to be shipped.") var force = false
     @OptionGroup var location: LocationOptions
 
     func validate() throws {

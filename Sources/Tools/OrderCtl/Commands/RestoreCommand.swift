@@ -1,5 +1,6 @@
 import ArgumentParser
 import Operations
+import ServiceKit
 import SystemPackage
 
 struct RestoreCommand: AsyncParsableCommand {
@@ -8,8 +9,9 @@ struct RestoreCommand: AsyncParsableCommand {
         abstract: "Restores a backup of the whole system; all programs must be stopped.",
         discussion: """
             The queues get the dead letters, and the events that each service had not handled yet. If RABBITMQ_URL is \
-            set, that broker must be running. Otherwise, the next `orderctl up` fills the queues of its own broker. The \
-            settings for the databases are those of `orderctl backup`.
+            set, that broker must be running. Otherwise, the next `orderctl up` fills the queues of its own broker. \
+            Orders that are erased in the replaced database stay erased. The settings for the databases are those of \
+            `orderctl backup`.
             """
     )
 
@@ -33,17 +35,25 @@ struct RestoreCommand: AsyncParsableCommand {
         for (queue, count) in report.messages.sorted(by: { $0.key < $1.key }) { table.add(queue, "\(count)") }
         if !table.rows.isEmpty { lines.append(table.text) }
         lines += report.notes.map(Installation.current.adapted)
-        lines.append(Self.nextSteps(for: system, hasFulfillment: report.databases.contains("fulfillment")))
+        lines.append(Self.nextSteps(for: system, after: report))
+        if let count = report.erasedOrders, count > 0 {
+            lines.append(
+                "Erased \(counted(count, "order")) again. When all services run, remove these customers' remaining data:"
+            )
+            lines += report.eraseCommands.map { "  \(LogText.escaped($0))" }
+        }
         Console.line(lines.joined(separator: "\n"))
     }
 
-    private static func nextSteps(for system: SystemData, hasFulfillment: Bool) -> String {
+    private static func nextSteps(for system: SystemData, after report: Restore.Report) -> String {
+        let hasFulfillment = report.databases.contains("fulfillment")
+        let erasures = report.erasedOrders == nil ? ", erasures" : ""
         let up: String =
             "orderctl up --directory \(system.directory)" + (hasFulfillment ? " --workers fulfillment=0" : "")
         let services: String = hasFulfillment ? "all services except fulfillment" : "the services"
         let first: String =
             (system.hasBrokerSetting ? "Start \(services)" : "Run `\(up)`")
-            + ", and enter the payments, shipments, cancellations, erasures and deliveries after the backup again."
+            + ", and enter the payments, shipments, cancellations\(erasures) and deliveries after the backup again."
         return first
             + (hasFulfillment ? " Only then start fulfillment, because it cancels orders without a payment." : "")
     }

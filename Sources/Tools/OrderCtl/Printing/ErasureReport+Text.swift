@@ -9,9 +9,12 @@ extension ErasureReport {
         var lines = ["\(dryRun ? "Would erase" : "Erased") personal data in \(changes.joined(separator: ", "))."]
         lines += orders.prefix(20).map { "  \($0)" }
         if orders.count > 20 { lines.append("  … see --json") }
-        if paidUnshipped > 0 {
+        let open = [
+            ("Paid orders that are not shipped yet", paidUnshipped), ("Unpaid orders that are open", unpaidOpen),
+        ]
+        for (orders, count) in open where count > 0 {
             lines.append(
-                "Paid orders that are not shipped yet and \(dryRun ? "would lose" : "have lost") their address: \(paidUnshipped)."
+                "\(orders) and \(dryRun ? "would lose" : "have lost") their address: \(count)."
                     + (dryRun ? " Ship or cancel them first, or add --force." : "")
             )
         }

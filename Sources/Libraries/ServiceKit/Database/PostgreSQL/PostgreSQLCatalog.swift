@@ -44,10 +44,10 @@ package struct PostgreSQLCatalog {
         return try query(sql, schema)[0].integer("may") == 1
     }
 
-    /// Creates the schema, or drops its tables. The schema itself stays, because a service's login cannot create it.
+    /// Creates the schema, or drops its tables except one. The schema stays, because a service's login cannot create it.
     ///
     /// - Returns: The owner of the schema, if the login can act as that role.
-    package func clear(_ schema: String) throws -> String? {
+    package func clear(_ schema: String, keeping table: String) throws -> String? {
         let session = PostgreSQLSession(url: url, schema: "pg_catalog", lockTimeout: .seconds(10))
         defer { session.connection.close() }
         try session.begin(.none)
@@ -55,8 +55,9 @@ package struct PostgreSQLCatalog {
             SELECT format('CREATE SCHEMA %I', $1::text) AS sql WHERE to_regnamespace(quote_ident($1)) IS NULL
             UNION ALL
             SELECT format('DROP TABLE IF EXISTS %I.%I CASCADE', nspname, relname) FROM \(Self.tables) AND nspname = $1
+                AND relname <> $2
             """
-        for row in try session.query(statements, [.text(schema)]) {
+        for row in try session.query(statements, [.text(schema), .text(table)]) {
             try session.connection.run(row.text("sql"), during: .statement)
         }
         let owner = try session.query(
