@@ -56,8 +56,8 @@ paths:
                   order: { $ref: '#/components/schemas/Order' }
                   ignored:
                     description: >-
-                      The members that had no effect, if there are any: unknown ones of a short order, or the invalid
-                      `phone` of a basket with an `email`.
+                      The members that had no effect, if there are any: the invalid `phone` of a basket with an
+                      `email`, or the unknown members in the repeat of a stored short order.
                     type: array
                     items: { type: string }
         '400': { $ref: '#/components/responses/Problem' }
@@ -1065,11 +1065,10 @@ components:
         - $ref: '#/components/schemas/ShortOrder'
         - $ref: '#/components/schemas/Basket'
     ShortOrder:
-      description: >-
-        An order with one line. `items`, a `discount`, `shipping` or `tax` other than 0, a `total` other than quantity
-        times price, and a misspelled member are refused. Other members have no effect; the response lists them in `ignored`.
+      description: An order with one line.
       type: object
       required: [user_id, product_id, quantity, price]
+      additionalProperties: false
       properties:
         user_id: { type: integer, minimum: 1, maximum: 9223372036854775807 }
         product_id: { type: integer, minimum: 1, maximum: 9223372036854775807 }
@@ -1081,6 +1080,10 @@ components:
           pattern: '^( *[A-Za-z]{3} *)?$'
         email: { anyOf: [{ type: string, format: idn-email, maxLength: 254 }, { enum: [null, ''] }] }
         phone: { type: [string, 'null'], pattern: '^((\(?\+)?([ ()./-]*[0-9]){5}[ ()./0-9-]*)?$', maxLength: 32 }
+        shipping: { description: Must be 0., $ref: '#/components/schemas/OptionalAmount' }
+        tax: { description: Must be 0., $ref: '#/components/schemas/OptionalAmount' }
+        discount: { description: Must be 0., $ref: '#/components/schemas/OptionalAmount' }
+        total: { description: Must be quantity times price., type: [number, string, 'null'] }
     Basket:
       description: '`name`, `email`, `phone` and `language` are used instead of those in the customer file.'
       type: object

@@ -91,11 +91,11 @@ struct BasketRoutesTests {
         #expect(try await rig.count("orders") == 0)
     }
 
-    @Test("a short order applies its currency, lists what it ignores, and publishes version 1")
+    @Test("a short order applies its currency, and publishes version 1")
     func shortForm() async throws {
         let rig = try await OrderRig(currency: "GBP")
-        let response = try await rig.post(OrderRig.good.dropLast() + #","currency":"EUR","coupon":1,"phone":""}"#)
-        #expect(try fields(response)["ignored"] == .array([.string("coupon")]))
+        let response = try await rig.post(OrderRig.good.dropLast() + #","currency":"EUR","phone":""}"#)
+        #expect(response.status == 201)
         _ = try await rig.post(OrderRig.good)
         let events = try await events(rig)
         #expect(events.map(\.version) == [1, 1])

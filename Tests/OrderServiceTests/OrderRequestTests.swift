@@ -11,7 +11,7 @@ struct OrderRequestTests {
         var errors: [HTTPProblem.InvalidField] = []
         let draft = OrderDraft(try JSONValue(Array(json.utf8)), defaultCurrency: "USD", errors: &errors)
         #expect((draft == nil) == !errors.isEmpty)
-        return errors.map { "\($0.name) \($0.message)" }
+        return (errors + (draft?.conflicts ?? [])).map { "\($0.name) \($0.message)" }
     }
 
     private func order(_ field: String, _ value: String) -> String {
@@ -114,14 +114,15 @@ struct OrderRequestTests {
         #expect(try errors(order("phone", "\"\(text)\"")).isEmpty == isValid)
     }
 
-    @Test("a duplicate member is an error; unknown members and null for an optional member are ignored")
+    @Test("a duplicate or unknown member is an error; null for an optional member is ignored")
     func members() throws {
         #expect(
             try errors(#"{"user_id":1,"product_id":1,"quantity":1,"price":1,"price":2}"#)
                 == ["price appears more than once"]
         )
         #expect(
-            try errors(#"{"x":{"y":[1,{}]},"x":1,"user_id":1,"product_id":1,"quantity":1,"price":1}"#).isEmpty
+            try errors(#"{"x":{"y":[1,{}]},"x":1,"user_id":1,"product_id":1,"quantity":1,"price":1}"#)
+                == ["x is not a known member"]
         )
         #expect(try errors(order("email", "null")).isEmpty)
         #expect(try errors(#"{"us\u0065r_id":1,"product_id":1,"quantity":1,"price":1}"#).isEmpty)

@@ -7,10 +7,10 @@ struct OrderDraft: Sendable {
     var order: Order
     /// Nil if the order has the default currency because the request names none.
     var requestedCurrency: String?
-    /// The JSON members that have no effect: unknown members of a short order (one with `product_id`), or the invalid
-    /// telephone number of a basket (an order with `items`).
+    /// The JSON members that have no effect: the invalid telephone number of a basket (an order with `items`), or the `conflicts`.
     var ignored: [String] = []
-    /// The ignored members of a short order that would change it. They prevent a new order, but not the repeat of a stored one.
+    /// The members that a short order (one with `product_id`) cannot store. They prevent a new order, but not the repeat of a
+    /// stored one, whose client would otherwise conclude that the order was not placed.
     var conflicts: [HTTPProblem.InvalidField] = []
 }
 
@@ -23,6 +23,9 @@ extension OrderDraft {
     private static let zero: Money = Money(minorUnits: 0)
     private static let orderSynonyms: [String: String] = [
         "lines": "items", "line_items": "items", "customer": "customer_id", "locale": "language",
+    ]
+    private static let basketMembers: [String] = [
+        "items", "lines", "line_items", "reference", "customer_id", "name", "language", "metadata", "tax_included",
     ]
     private static let itemSynonyms: [String: String] = [
         "product_id": "sku", "qty": "quantity", "unit_price": "price", "title": "name", "description": "name",
@@ -44,52 +47,37 @@ extension OrderDraft {
         if order.isShort { readShortForm(&reader) } else { readBasket(&reader) }
         order.email = reader.trimmed("email", Contact.emailRule, Contact.isEmail)
         readPhone(&reader)
-        if order.isShort {
-            ignored = reader.unknownNames
-            if !ignored.isEmpty { conflicts = conflicts(in: object) }
-        } else {
-            reader.rejectUnknownMembers(synonyms: Self.orderSynonyms)
-        }
+        let isComplete = !reader.hasErrors
+        if order.isShort { checkBasketMembers(of: object, &reader) }
+        reader.rejectUnknownMembers(synonyms: order.isShort ? [:] : Self.orderSynonyms)
         if object.members.isEmpty { reader.reject("items", "is missing; an order needs either items or product_id") }
-        errors += reader.errors
-        guard reader.errors.isEmpty else { return nil }
+        if order.isShort, isComplete {
+            conflicts = reader.errors
+            ignored = conflicts.map(\.name)
+        } else if reader.hasErrors {
+            errors += reader.errors
+            return nil
+        }
     }
 
-    private func conflicts(in object: JSONObject) -> [HTTPProblem.InvalidField] {
-        let missing: [String] = ["currency", "email", "phone", "discount", "shipping", "tax", "total"]
-            .filter { object[$0] == nil }
-        return Array(object.members.compactMap { conflict(of: $0.name, $0.value, missing: missing) }.prefix(100))
-    }
-
-    /// Returns an error if ignoring this member of a short order would store another order than the client means.
-    private func conflict(of name: String, _ value: JSONValue, missing: [String]) -> HTTPProblem.InvalidField? {
-        guard ![.null, .string(""), .bool(false), .array([])].contains(value) else { return nil }
-        let amount: Money? = Money(requested: value.string.flatMap(JSONValue.init(decimal:)) ?? value)
+    /// Refuses the members of a basket in a short order, except for amounts that agree with the order.
+    private func checkBasketMembers(of object: JSONObject, _ reader: inout FieldReader) {
         let remedy = "; send a basket, which has items instead of product_id, quantity and price"
-        switch name {
-        case "items", "lines", "line_items": return .init(name, "cannot be combined with product_id\(remedy)")
-        case "discount", "shipping", "tax":
-            guard value.mayBeAmount() else { return nil }
-            return .init(name, "must be 0 in an order with product_id\(remedy)")
-        case "total":
-            let sum: String = order.total.decimalText(in: order.currency)
-            return amount == order.total ? nil : .init(name, "must be quantity times price, which is \(sum)\(remedy)")
-        default:
-            // Many ordinary names resemble ours: `detail`, `shipping_id`, `max`. So the intended member must be missing, about as
-            // long, and fit the value.
-            let text: String = value.string?.withoutOuterSpaces ?? ""
-            let candidates: [String] = missing.filter { member in
-                guard abs(member.count - name.count) <= 1 else { return false }
-                return switch member {
-                case "currency": Currency.code(text) != nil
-                case "email": Contact.isEmail(text)
-                case "phone": Contact.isPhone(text)
-                case "tax": amount != nil && name.lowercased().hasPrefix(member)
-                default: amount != nil
-                }
+        func amount(_ value: JSONValue) -> Money? {
+            Money(requested: value.string.flatMap(JSONValue.init(decimal:)) ?? value)
+        }
+        for name in ["discount", "shipping", "tax"] {
+            _ = reader.value(name, "must be 0 in an order with product_id\(remedy)") {
+                amount($0) == Self.zero ? $0 : nil
             }
-            return nearestName(to: name, among: candidates)
-                .map { .init(name.singleLine(limit: 100), "is not a known member; did you mean \($0)?") }
+        }
+        // Without a valid line, the order has no total to compare.
+        _ = reader.value(
+            "total",
+            "must be quantity times price, which is \(order.total.decimalText(in: order.currency))\(remedy)"
+        ) { order.items.isEmpty || amount($0) == order.total ? $0 : nil }
+        for name in Self.basketMembers where object[name] != nil {
+            _ = reader.value(name, isRequired: true, "cannot be combined with product_id\(remedy)") { _ in Never?.none }
         }
     }
 
@@ -297,33 +285,6 @@ extension JSONValue {
     fileprivate init?(decimal text: String) {
         guard (try? JSONValue(Array(text.utf8))) == .number(text) else { return nil }
         self = .number(text)
-    }
-
-    /// False for zero, a name or an address, such as the `shipping` of some shops.
-    /// - Parameter name: That of the enclosing member, if the value is nested.
-    fileprivate func mayBeAmount(named name: String? = nil) -> Bool {
-        switch self {
-        case .string(let text), .number(let text):
-            guard text.contains(where: { $0.isNumber && $0 != "0" }) else { return false }
-            guard let name else { return true }
-            // Under another name, an integer is a house number, a postal code or the like.
-            let number = Self.isAboutMoney(name) ? /\D{0,4}\d[\d.,]*\D{0,6}/ : /\D{0,4}\d+(?:[.,]\d\d?|\ ?%)\D{0,6}/
-            return text.count <= 40 && text.wholeMatch(of: number) != nil
-        case .array(let elements): return elements.contains { $0.mayBeAmount(named: name) }
-        case .object(let object):
-            let enclosing: String? = name.flatMap { Self.isAboutMoney($0) ? $0 : nil }
-            return object.members.contains { member in
-                let own: String = member.name.lowercased()
-                let isIdentifier = ["id", "code", "number"].contains(where: own.hasSuffix) && !own.hasSuffix("paid")
-                return !isIdentifier && member.value.mayBeAmount(named: enclosing ?? own)
-            }
-        case .bool, .null: return false
-        }
-    }
-
-    private static func isAboutMoney(_ name: String) -> Bool {
-        "amount cents charge cost discount fee gross percent price rate tax total value vat".split(separator: " ")
-            .contains { name.contains($0) }
     }
 
     var depth: Int {

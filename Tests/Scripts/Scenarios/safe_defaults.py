@@ -75,32 +75,24 @@ class Money(ShopTest):
         for flag in ["--shipping-manual=false", "--shipping-manual=true", "--carrier-url=http://127.0.0.1:1"]:
             self.assertEqual((check(flag).returncode, "carrier.url" in check(flag).stderr), (0, False))
 
-    def test_a_short_order_is_refused_if_an_ignored_member_would_change_it(self):
+    def test_a_short_order_is_refused_if_it_has_an_unknown_member(self):
         refused = [
+            {"currency_code": "JPY"}, {"discount_amount": 20}, {"discount": {"off": 10}}, {"reference": "WEB-1"},
             {"discount": 20, "total": 80}, {"discount": "20"}, {"shipping": 3.9}, {"tax": 19}, {"total": 80},
-            {"items": [{"sku": "1", "quantity": 1, "price": 5}]}, {"curency": "EUR"}, {"Email": "a@b.example"}, {"dicount": 5},
-            {"shipping": {"cost": 5}}, {"discount": "20%"}, {"line_items": [{}]},
-            {"shipping": {"fee": 4.9}}, {"shipping": {"Amount": "4.90"}}, {"discount": {"percent": 10}}, {"tax": [{"cents": 190}]},
-            {"shipping": {"charge": "$4.90"}}, {"tax": {"vat": "19.00"}}, {"shipping": {"paid": "4,90 EUR"}},
-            {"tax": {"lines": [{"amount": 5}]}}, {"tax": {"line_total": 5}}, {"shipping": {"amount": "5 Euro"}},
-            {"shipping": {"cost": {"EUR": 5}}}, {"discount": {"coupon": "10%"}},
+            {"items": [{"sku": "1", "quantity": 1, "price": 5}]}, {"curency": "EUR"}, {"shipping": {"zip": 10115}}, {"note": None},
         ]
         for members in refused:
             with self.subTest(members):
                 response = self.system.request("POST", "/orders", SHORT | members)
                 self.assertEqual(response.status, 422)
                 self.assertEqual([error["field"] for error in response.body["errors"]], list(members))
-        harmless = {"discount": 0, "tax": "0.00", "total": 100.0, "items": None}
-        harmless["shipping"] = {"price": 0, "method_id": 3, "rateId": 1, "address": {"street": "1 Elm", "flat": "4B", "zip": 10115}}
-        harmless["shipping"] |= {"phone": "01.23.45.67.89", "line": "Flat 2,14 High St", "shipping_rate": "shr_1NxAbcDeFgH"}
-        harmless |= {"tag": 5, "user_ip": "::1", "shipping_id": 3, "detail": "x", "urgency": "high"}
-        response = self.system.request("POST", "/orders", SHORT | harmless)
-        self.assertEqual((response.status, response.body["ignored"]), (201, list(harmless)))
+        response = self.system.request("POST", "/orders", SHORT | {"discount": 0, "tax": "0.00", "shipping": None, "total": 100.0})
+        self.assertEqual((response.status, list(response.body)), (201, ["status", "order"]))
 
     def test_the_repeat_of_a_stored_short_order_is_not_refused(self):
         key = str(uuid.uuid4())
         first = self.system.request("POST", "/orders", SHORT, key)
-        repeat = self.system.request("POST", "/orders", SHORT | {"discount": 20}, key)
+        repeat = self.system.request("POST", "/orders", SHORT | {"discount": 20, "note": "x"}, key)
         self.assertEqual((repeat.status, repeat.body["order"]), (201, first.body["order"]))
 
 

@@ -117,7 +117,7 @@ public struct FieldReader {
     package func isEmptyString(_ name: String) -> Bool { object[name] == .string("") }
 
     /// The names of the members that were not read, each once.
-    package var unknownNames: [String] {
+    private var unknownNames: [String] {
         var seen: Set<String> = []
         return object.members.map(\.name).filter { !knownNames.contains($0) && seen.insert($0).inserted }
     }
