@@ -49,18 +49,24 @@ struct Shipment: EventPayload, Codable {
     var orderID: String
     var number: String?
     var link: String?
+
+    /// The link, if the order service accepts it.
+    var validLink: String? { link.flatMap { $0.wholeMatch(of: /https?:\/\/\S+/) == nil ? nil : $0 } }
 }
 
-/// The carrier's response. The parcel is booked, so a member that cannot be read counts as missing.
-struct Parcel: Decodable {
-    let number: String?
-    let link: String?
-
-    init(from decoder: any Decoder) throws {
-        let members = try decoder.container(keyedBy: Shipment.CodingKeys.self)
-        let digits = try? members.decode(Int64.self, forKey: .number)
-        let text = try? members.decode(String.self, forKey: .number)
-        number = digits.map { String($0) } ?? (text?.allSatisfy(\.isWhitespace) == false ? text : nil)
-        link = try? members.decode(String.self, forKey: .link)
+extension Shipment {
+    /// Reads the body of the carrier's `2xx`. Some carriers report an error with that status, so this returns nil unless the
+    /// body is empty, is an empty object, or has a tracking number or URL.
+    init?(orderID: String, carrierReply body: [UInt8]) {
+        self.init(orderID: orderID)
+        if body.allSatisfy(" \t\r\n".utf8.contains) { return }
+        guard case .object(let reply)? = try? JSONValue(body) else { return nil }
+        switch reply[CodingKeys.number.rawValue] {
+        case .string(let text) where !text.allSatisfy(\.isWhitespace): number = text
+        case .number(let text) where text.wholeMatch(of: /[1-9][0-9]*/) != nil: number = text
+        default: break
+        }
+        if case .string(let text) = reply[CodingKeys.link.rawValue] { link = text }
+        guard reply.members.isEmpty || number != nil || validLink != nil else { return nil }
     }
 }

@@ -32,8 +32,11 @@ struct Steps {
             }
         }
         worker.onExternal(Shipment.self, timeout: timeout, breaker: orders) { shipment, _ in
-            let link: String? = shipment.link.flatMap { $0.wholeMatch(of: /https?:\/\/\S+/) == nil ? nil : $0 }
-            return try await settings.orders.ship(shipment.orderID, trackingNumber: shipment.number, trackingURL: link)
+            try await settings.orders.ship(
+                shipment.orderID,
+                trackingNumber: shipment.number,
+                trackingURL: shipment.validLink
+            )
         }
     }
 
@@ -99,15 +102,21 @@ struct Steps {
         if state.lacksEvent { return wait(for: Refund.eventType, state, context) }
         var (shipment, note): (Shipment, String) = (Shipment(orderID: id), "No carrier is configured")
         if let url = settings.carrierURL {
-            let parcel: Parcel? = try await callCarrier(at: url, for: state.order)
-            (shipment.number, shipment.link) = (parcel?.number, parcel?.link)
+            let reply = try await callCarrier(at: url, for: state.order)
+            guard let booked = Shipment(orderID: id, carrierReply: reply.body) else {
+                return .deadLetter(
+                    "the carrier returned \(reply.status) with a body that has no tracking_number or tracking_url; "
+                        + "the parcel may be booked. If it is, run `orderctl ship`; otherwise, replay this dead letter"
+                )
+            }
+            shipment = booked
             note = "The carrier is booked" + (shipment.number == nil ? ", but the tracking number is missing" : "")
         }
         context.store { [shipment] in try $0.schedule(shipment, at: .now, key: id) }
         return .done(note)
     }
 
-    private func callCarrier(at url: String, for order: Order) async throws -> Parcel? {
+    private func callCarrier(at url: String, for order: Order) async throws -> HTTPClient.Response {
         let body: [UInt8] = JSONWriter.object { json in
             json.member("order_id", order.id)
             json.member("reference", order.reference)
@@ -128,8 +137,7 @@ struct Steps {
             timeout: settings.carrierTimeout
         )
         request.timeoutSource = "carrier.timeout"
-        let reply: HTTPClient.Response = try await client.call(request, to: "the carrier", urlSetting: "carrier.url")
-        return try? Parcel(eventBody: reply.body)
+        return try await client.call(request, to: "the carrier", urlSetting: "carrier.url")
     }
 
     /// Why no parcel may be booked; nil if one may.

@@ -190,7 +190,8 @@ struct FulfillmentTests {
     @Test(
         "a booked parcel is shipped with what can be read in the carrier's response",
         arguments: [
-            ("", "{}"), ("OK", "{}"), (#"{"tracking_number":" "}"#, "{}"),
+            ("", "{}"), ("\r\n", "{}"), ("{ }", "{}"),
+            (#"{"tracking_number":9400111899223197428490}"#, #"{"tracking_number":"9400111899223197428490"}"#),
             (#"{"tracking_number":77,"tracking_url":"/t/77"}"#, #"{"tracking_number":"77"}"#),
             (#"{"tracking_url":"https://post.example/77"}"#, #"{"tracking_url":"https://post.example/77"}"#),
         ]
@@ -205,6 +206,25 @@ struct FulfillmentTests {
             let missing = shipment.contains("number") ? "" : ", but the tracking number is missing"
             #expect(try await worker.advance(by: .zero).contains(.done("The carrier is booked\(missing)")))
             #expect(shop[order.id].shipments == [shipment] && shop[order.id].bookings.count == 1)
+        }
+    }
+
+    @Test(
+        "any other response of the carrier with the status 200 is a dead letter",
+        arguments: [
+            #"{"success":false,"error":"Invalid postcode"}"#, "<html>Log in</html>", "OK", "[]", "null",
+            #"{"tracking_number":" ","tracking_url":""}"#, #"{"tracking_number":0,"tracking_url":"n/a"}"#,
+        ]
+    )
+    func unclearCarrierReply(reply: String) async throws {
+        let (shop, order) = (Shop(), Order.example())
+        shop.change(order.id) { $0.isPaid = true }
+        shop.carrierReply.withLock { $0 = reply }
+        try await shop.run { worker throws in
+            try await worker.deliver(Paid(subject: order.id))
+            let results = try await worker.advance(by: .zero)
+            #expect("\(results)".contains(/deadLetter.*may be booked.*orderctl ship/))
+            #expect(shop[order.id].status == "reserved" && shop[order.id].bookings.count == 1)
         }
     }
 

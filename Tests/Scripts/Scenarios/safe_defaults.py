@@ -96,6 +96,17 @@ class Money(ShopTest):
         self.assertEqual((repeat.status, repeat.body["order"]), (201, first.body["order"]))
 
 
+class RefusedBooking(ShopTest):
+    def test_an_error_with_the_status_200_ships_nothing(self):
+        url, _ = self.enterContext(receiver(200, {"success": False, "error": "Invalid postcode"}))
+        self.start("--workers=fulfillment=1", CARRIER_URL=url)
+        order = self.place()
+        self.post("payment.completed", {}, order)
+        eventually("the dead letter", lambda: "orderctl ship" in self.dead_letters("fulfillment"), timeout=20)
+        self.assertEqual(self.order(order)["status"], "reserved")
+        self.assertIn("is shipped", self.system.orderctl("ship", order))
+
+
 class ByHand(ShopTest):
     @classmethod
     def setUpClass(cls):
