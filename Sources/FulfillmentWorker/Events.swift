@@ -1,7 +1,7 @@
 import OrderEvents
 import ServiceKit
 
-/// Only its subject matters.
+/// The order service counts its amount.
 struct Payment: EventPayload, Codable {
     static let eventType: String = "payment.completed"
 }

@@ -23,7 +23,7 @@ struct Facts {
     ]
 
     var isReserved: Bool
-    /// Whether there is a payment of any amount.
+    /// Whether there is a payment of any amount other than 0.
     var isPaid: Bool
     var isShipped: Bool
     /// The id of the first event that canceled, rejected or shipped the order.

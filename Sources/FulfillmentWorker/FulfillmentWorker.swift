@@ -51,6 +51,7 @@ enum FulfillmentWorker {
             guard let id = context.orderID else {
                 return .deadLetter("the subject of the payment is not the id of an order")
             }
+            if OrderPayment.isZero(eventBody: context.envelope.body) { return .done("A payment of 0 changes nothing") }
             return try Facts.change(of: id, in: tx) { facts in
                 guard facts.endedBy == nil || facts.isShipped else { return .deadLetter(requestForRefund(facts)) }
                 facts.isPaid = true

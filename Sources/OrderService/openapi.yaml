@@ -200,7 +200,9 @@ paths:
               properties:
                 reason: { type: [string, 'null'], maxLength: 500, pattern: '^[^\x00]*$' }
                 unless:
-                  description: A type in `event.types`. If the order has had such an event, the response is 409.
+                  description: >-
+                    A type in `event.types`. If the order has had such an event, other than a payment of 0, the response
+                    is 409.
                   type: [string, 'null']
                 notify:
                   description: Whether to send a message; true by default.

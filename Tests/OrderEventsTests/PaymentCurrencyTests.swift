@@ -16,7 +16,7 @@ struct PaymentCurrencyTests {
             var sums = PaymentEvent.Sums()
             let problem = sums.add(event, total: Money(minorUnits: 500), currency: "EUR")
             #expect((event.isRefund ? sums.refunded : sums.paid) == Int64(counted))
-            #expect((problem?.isUnclear == true) == (counted == 0))
+            #expect((problem != nil) == (counted == 0))
         }
     }
 }

@@ -149,7 +149,9 @@ struct OrderStore: Sendable {
             switch action {
             case .cancel(let reason, let unless, let notify):
                 guard ![.canceled, .rejected, .shipped].contains(stored.status) else { return .unchanged(stored) }
-                if let unless, types[id]?.contains(unless) == true { return .prevented(stored) }
+                // An unpaid order can have payments of 0.
+                let isUnpaid = unless == PaymentEvent.completed && stored.payment.status == .unpaid
+                if let unless, types[id]?.contains(unless) == true, !isUnpaid { return .prevented(stored) }
                 stored.status = .canceled
                 stored.statusReason = reason
                 var event = Order.Canceled(

@@ -33,7 +33,6 @@ enum UnclearPayments {
                 sql: "UPDATE unclear_amounts SET is_replaced = 1 WHERE order_id = \(order) AND type = \(type)"
             )
         }
-        guard problem.isUnclear else { return }
         try tx.enqueue(
             sql:
                 "INSERT INTO unclear_amounts VALUES (\(order), \(id), \(type), \(problem.reason), 0) ON CONFLICT DO NOTHING"

@@ -41,7 +41,7 @@ class Money(ShopTest):
         eventually(f"{event} is a dead letter", lambda: event in self.dead_letters("order-service"), timeout=20)
 
     def test_only_a_full_payment_ships_an_order(self):
-        for data in [{"amount": 0.01}, {"amount": 0}, {"amount": 49, "currency": "JPY"}, {"amount": "n/a"}]:
+        for data in [{"amount": 0.01}, {"amount": 49, "currency": "JPY"}, {"amount": "n/a"}]:
             with self.subTest(data):
                 order, payment = self.pay(data)
                 self.assert_not_booked(order)
@@ -130,6 +130,22 @@ class ByHand(ShopTest):
         self.post("payment.completed", {"amount": 0.01}, order)
         self.await_status(order, "reserved")
         self.assertIn("is not fully paid", self.command("ship", order).stderr)
+
+    def test_only_a_payment_of_0_leaves_the_deadline(self):
+        def pay(data):
+            order = self.place()
+            return order, self.post("payment.completed", data, order)
+
+        unknown = [pay(data) for data in [{"amount": -49}, {"amount": 1e11}, {"amount": 0, "currency": "JPY"}]]
+        for order, _ in [pay({"amount": amount}) for amount in [0, "0,00", {"value": "0.00"}]]:
+            eventually("the cancellation", lambda order=order: self.order(order)["status"], "canceled", timeout=30)
+            self.assertEqual(self.order(order)["payment"]["status"], "unpaid")
+            self.post("payment.completed", {"amount": 0}, order)
+            eventually("both are handled", lambda order=order: json.dumps(self.order(order)).count("of 0 changes nothing"), 2)
+        for order, payment in unknown:
+            eventually("the dead letter", lambda payment=payment: payment in self.dead_letters("order-service"), timeout=20)
+            response = self.system.request("POST", f"/orders/{order}/cancel", {"unless": "payment.completed"})
+            self.assertEqual((response.status, response.body["order_status"]), (409, "reserved"))
 
     def test_only_a_missed_order_gets_a_deadline_from_its_replay(self):
         self.system.orderctl("scale", "fulfillment=0")

@@ -2,7 +2,7 @@
 public struct OrderPayment: Decodable, Equatable, Sendable {
     /// How the money that the shop holds compares with the order's total.
     public enum Status: String, CaseIterable, Decodable, Sendable {
-        /// The order needs a payment, and has none.
+        /// The order needs a payment, and has none, or only payments of 0.
         case unpaid
         /// The order has a payment, but less than the total is held.
         case partial
@@ -34,6 +34,13 @@ public struct OrderPayment: Decodable, Equatable, Sendable {
         self.status = status
         paid = try fields.money("paid")
         refunded = try fields.money("refunded")
+    }
+
+    /// Whether the body of a `payment.completed` has the amount 0, in any form that the order service reads.
+    ///
+    /// Such a payment leaves its order unpaid. An amount that is missing or unreadable is not 0.
+    public static func isZero(eventBody body: [UInt8]) -> Bool {
+        PaymentEvent(type: PaymentEvent.completed, data: try? JSONValue(body))?.isZero == true
     }
 
     /// The state of a new order.

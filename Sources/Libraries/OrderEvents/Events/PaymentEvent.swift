@@ -14,6 +14,8 @@ package struct PaymentEvent: Sendable {
     private let currency: String?
 
     package var refundsRest: Bool { isRefund && amount == nil }
+    /// Whether the amount is 0, whatever the order's currency is.
+    var isZero: Bool { amount?.isZero == true }
 
     /// Nil for other types.
     package init?(type: String, data: JSONValue?, isLenient: Bool = false) {
@@ -49,46 +51,43 @@ package struct PaymentEvent: Sendable {
         return data.object?.members.allSatisfy { $0.name == "currency" } ?? false
     }
 
-    /// Why an event counts as 0.
+    /// Why the amount of an event is unknown, so that it counts as 0.
     package struct Problem: Equatable, Sendable {
         package let reason: String
-        /// Whether money has moved, but it is unknown how much.
-        package let isUnclear: Bool
     }
 
     /// The amount in hundredths.
     private func count(total: Money, currency: String, after sums: Sums) -> (Int64, Problem?) {
-        func zero(_ reason: String, isUnclear: Bool) -> (Int64, Problem?) {
-            (0, Problem(reason: reason, isUnclear: isUnclear))
-        }
+        func unknown(_ reason: String) -> (Int64, Problem?) { (0, Problem(reason: reason)) }
         let unit: String = self.currency ?? currency
         let meanings: [Substring]? = isLenient ? nil : StatedAmount.currencies(ofSymbol: unit)
         guard meanings?.contains(currency[...]) ?? (unit == currency), amount?.fits(currency) != false else {
-            return zero("the order's currency is \(currency)", isUnclear: true)
+            return unknown("the order's currency is \(currency)")
         }
         guard (isRefund ? sums.refunded : sums.paid) ?? 0 <= .max / 4 else {
-            return zero("the amount is out of range", isUnclear: isRefund)
+            return unknown("the amount is out of range")
         }
         guard let amount else {
             guard isRefund else { return (total.minorUnits, nil) }
             guard sums.paid ?? 0 > 0 || total.minorUnits == 0 else {
-                return zero("it has no amount, and precedes its payment", isUnclear: true)
+                return unknown("it has no amount, and precedes its payment")
             }
             return (max(0, (sums.paid ?? 0) - (sums.refunded ?? 0)), nil)
         }
-        guard hasAmountMember else { return zero("its data has other members, but no amount", isUnclear: true) }
+        guard hasAmountMember else { return unknown("its data has other members, but no amount") }
         let readings: Set<Double> = amount.hundredths(in: currency)
         guard readings.count == 1, let stated = readings.first else {
             if !isRefund, readings.contains(Double(total.minorUnits)) { return (total.minorUnits, nil) }
-            return zero(readings.isEmpty ? "the amount is unreadable" : "the amount is ambiguous", isUnclear: true)
+            return unknown(readings.isEmpty ? "the amount is unreadable" : "the amount is ambiguous")
         }
         guard (0...Double(Order.maxTotal.minorUnits)).contains(stated) else {
-            return zero("the amount is out of range", isUnclear: isRefund)
+            return unknown("the amount is out of range")
         }
         return (Int64(stated), nil)
     }
 
-    /// The two sums of an order, in hundredths. Each is nil until the order has an event of its type.
+    /// The two sums of an order, in hundredths. Each is nil until the order has an event of its type. A payment of 0 leaves
+    /// the order unpaid, but one of unknown amount does not.
     package struct Sums: Hashable, Sendable {
         package private(set) var paid: Int64?
         package private(set) var refunded: Int64?
@@ -100,7 +99,11 @@ package struct PaymentEvent: Sendable {
         @discardableResult
         package mutating func add(_ event: PaymentEvent, total: Money, currency: String) -> Problem? {
             let (amount, problem): (Int64, Problem?) = event.count(total: total, currency: currency, after: self)
-            if event.isRefund { refunded = (refunded ?? 0) + amount } else { paid = (paid ?? 0) + amount }
+            if event.isRefund {
+                refunded = (refunded ?? 0) + amount
+            } else if problem != nil || !event.isZero {
+                paid = (paid ?? 0) + amount
+            }
             return problem
         }
     }

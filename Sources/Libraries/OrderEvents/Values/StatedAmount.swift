@@ -46,6 +46,8 @@ struct StatedAmount: Sendable {
         symbols[symbol == "KR." ? "KR" : symbol]?.split(separator: " ")
     }
 
+    var isZero: Bool { !readings.isEmpty && readings.allSatisfy { ($0 * 100).rounded() == 0 } }
+
     func fits(_ currency: String) -> Bool { currencies.allSatisfy { $0.contains(currency[...]) } }
 
     /// Clients that calculate with floating point send 76.89999999999999. Up to the limit of a total, cents stay exact.
