@@ -48,7 +48,7 @@ notification:
   # transport: log                    # log: only log emails; file: write a maildir; smtp: send them to a mail server;
                                       # webhook or sms: send every message as a text message
   # directory: .run/mail              # maildir for the file transport
-  # from: Orders <orders@localhost>   # sender of the emails
+  # from: Orders <orders@localhost>   # sender of the emails; required for the transport smtp
   # templates: Config/templates       # <kind>.<language>.text, .html and .sms, and webhook.json, each with .mustache
   # language: en                      # if the customer's language is unknown or has no templates
   # rate: unlimited                   # messages per second through each transport of this process, 0.1 to 10000

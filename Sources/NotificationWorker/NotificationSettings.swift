@@ -91,6 +91,10 @@ struct NotificationSettings: Sendable {
         if transport == .smtp, smtp.server == nil {
             reader.refuseMissing("smtp.url", because: "must be set for the transport smtp")
         }
+        // Mail servers accept the default sender, and then discard the email or treat it as spam.
+        if transport == .smtp, !reader.isSet("notification.from") {
+            reader.refuseMissing("notification.from", because: "must be set for the transport smtp")
+        }
 
         webhookURL = reader.url("webhook.url", "URL that receives the text messages")
         if hasDefaultSMSTransport, webhookURL != nil { smsTransport = .webhook }
@@ -105,7 +109,8 @@ struct NotificationSettings: Sendable {
         let standard = "Orders <orders@localhost>"
         var unset: Mailbox? = Mailbox(standard)
         if let shopName { unset?.name = shopName }
-        return reader.value("notification.from", default: unset, shownAs: standard, "sender of the emails") {
+        let help = "sender of the emails; required for the transport smtp"
+        return reader.value("notification.from", default: unset, shownAs: standard, help) {
             text throws(InvalidValue) in
             guard var sender = Mailbox(text) else { throw InvalidValue("must be an address, or Name <address>") }
             if sender.name.isEmpty { sender.name = shopName ?? "" }

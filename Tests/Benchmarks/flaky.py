@@ -70,6 +70,7 @@ async def main() -> None:
             "ENDPOINT_URL": f"http://127.0.0.1:{http.sockets[0].getsockname()[1]}/",
             "ENDPOINT_SECRET": "whsec_" + "A" * 32,
             "NOTIFICATION_TRANSPORT": "smtp",
+            "NOTIFICATION_FROM": "shop@x.example",
             "SMTP_URL": f"smtp://127.0.0.1:{smtp.sockets[0].getsockname()[1]}",
             "SMTP_TLS": "none",
             "SMTP_TIMEOUT": "2s",

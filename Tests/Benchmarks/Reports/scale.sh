@@ -188,7 +188,7 @@ scale_smtp() {
   port=$(free_port)
   begin smtp "$work/smtp.log" "$python/python" Tests/Benchmarks/Peers/slow_smtp.py "$port"
   await 10 smtp grep listening "$work/smtp.log"
-  NOTIFICATION_TRANSPORT=smtp SMTP_URL=smtp://127.0.0.1:$port SMTP_TLS=none \
+  NOTIFICATION_TRANSPORT=smtp SMTP_URL=smtp://127.0.0.1:$port SMTP_TLS=none NOTIFICATION_FROM=shop@x.example \
     scale_workers smtp notification 1000 '1 2 4'
   end smtp
 }

@@ -27,7 +27,7 @@ struct OwnServices {
                     )
                     return ["--program", path]
                 }
-            let settings = ["SMTP_URL": "smtp://127.0.0.1:\(server.port)", "SMTP_TLS": "none", "TZ": "Asia/Tokyo"]
+            let settings = server.mailSettings.merging(["TZ": "Asia/Tokyo"]) { $1 }
             try await OrderSystem.run(arguments + ["--workers", "sales=2"], environment: settings) { system in
                 let services = OwnServices(system: system, server: server)
                 try await services.sendEmails()

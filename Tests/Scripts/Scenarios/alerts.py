@@ -52,6 +52,7 @@ class Shop(System):
             "CATALOG_FILE": ROOT / "Tests/Support/SampleData/catalog.csv",
             "CARRIER_URL": f"http://127.0.0.1:{self.carrier.server_port}/parcels",
             "NOTIFICATION_TRANSPORT": "smtp",
+            "NOTIFICATION_FROM": "shop@x.example",
             "SMTP_URL": f"smtp://127.0.0.1:{port}",
             "SMTP_TLS": "none",
             "PAYMENT_DEADLINE": "2h",

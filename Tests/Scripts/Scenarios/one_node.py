@@ -82,7 +82,8 @@ class WorkInProgress(ShopTest):
             eventually("doctor has it", lambda: "retry queues: payment 1" in self.command("doctor").stdout)
 
     def test_service_without_a_handler(self):
-        with self.system.alone("Examples", "alerts", ADMIN_PORT="0", EXAMPLE="alert", SMTP_URL="smtp://127.0.0.1:1"):
+        mail = {"SMTP_URL": "smtp://127.0.0.1:1", "SMTP_FROM": "shop@x.example"}
+        with self.system.alone("Examples", "alerts", ADMIN_PORT="0", EXAMPLE="alert", **mail):
             eventually("the dashboard has it", lambda: 'data-step="alert' in self.page())
             page = self.page(f"orders/{self.place()}")
             self.assertRegex(page, r"(?s)alert.{0,120}no report")

@@ -188,6 +188,7 @@ class Messages(ShopTest):
         server = Controller(mails, hostname="127.0.0.1", port=reserve())
         server.start()
         self.system.settings |= {"SMTP_URL": f"smtp://127.0.0.1:{server.port}", "SMTP_TLS": "none"}
+        self.system.settings["NOTIFICATION_FROM"] = "shop@x.example"
         try:
             yield mails
         finally:
@@ -217,6 +218,21 @@ class Messages(ShopTest):
             for order in [self.place(email="pat@customers.example"), self.place(customer_id="both")]:
                 self.assertRegex(self.result(order), "^done: .*log")
             self.assertTrue(self.offers_example_orders())
+
+    def test_a_mail_server_needs_a_sender(self):
+        def check(program, **settings):
+            settings |= {"SMTP_URL": "smtp://127.0.0.1:1", "EXAMPLE": "alert"}
+            command = [PROGRAMS / program, "--check-settings"]
+            return subprocess.run(command, env=settings, capture_output=True, text=True, timeout=TIMEOUT, check=False)
+
+        for program, key in [("notification-worker", "notification.from"), ("Examples", "smtp.from")]:
+            with self.subTest(program):
+                variable = key.upper().replace(".", "_")
+                for result in [check(program), check(program, **{variable: ""})]:
+                    self.assertEqual(result.returncode, 78)
+                    self.assertIn(f"{key}: must be set", result.stderr)
+                self.assertEqual(check(program, **{variable: "shop@x.example"}).returncode, 0)
+        self.assertEqual(check("notification-worker", NOTIFICATION_TRANSPORT="log").returncode, 0)
 
     def test_an_email_replaces_a_text_message_that_would_only_be_logged(self):
         self.system.settings["NOTIFICATION_TRANSPORT"] = "smtp"

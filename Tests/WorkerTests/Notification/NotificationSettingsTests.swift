@@ -9,6 +9,9 @@ import Testing
 struct NotificationSettingsTests {
     private func read(_ environment: [String: String]) throws(SettingsError) -> NotificationSettings {
         let arguments = ["--config-directory", "/nowhere"]
+        // The transport smtp needs a sender.
+        let sender = environment["SMTP_URL"] == nil ? [:] : ["NOTIFICATION_FROM": "shop@x.example"]
+        let environment = environment.merging(sender) { given, _ in given }
         var reader = SettingsReader(
             SettingsSources(program: "notification-worker", arguments: arguments, environment: environment)
         )
@@ -41,7 +44,7 @@ struct NotificationSettingsTests {
     @Test("a transport needs the address of its server")
     func missingServer() {
         let smtp = problems(["NOTIFICATION_TRANSPORT": "smtp"])
-        #expect(smtp == ["smtp.url: must be set for the transport smtp"])
+        #expect(smtp == ["smtp.url", "notification.from"].map { "\($0): must be set for the transport smtp" })
         for name in ["sms", "webhook"] { #expect(problems(["NOTIFICATION_TRANSPORT": name]).count == 2) }
         let sms = problems(["NOTIFICATION_SMS_TRANSPORT": "webhook", "WEBHOOK_URL": "http://h/x"])
         #expect(sms == ["webhook.secret: must be set for the transport webhook"])

@@ -19,7 +19,7 @@ struct SlowMailServerTests {
             let port = try #require(await server.line(containing: "listening on").split(separator: " ").last)
             let settings = [
                 "notification.transport": "smtp", "smtp.url": "smtp://127.0.0.1:\(port)", "smtp.tls": "none",
-                "smtp.connections": "2", "smtp.timeout": "3s",
+                "smtp.connections": "2", "smtp.timeout": "3s", "notification.from": "shop@x.example",
             ]
             let worker = try await TestWorker(NotificationWorker.program, settings: settings)
             let results = try await together(Array(0..<20), waitingFor: []) { _ in

@@ -9,15 +9,14 @@ public final class Mailer: Sendable {
         let smtp: SMTPSettings
         let sender: Mailbox?
 
-        /// Reads `smtp.from`, and the same settings `smtp.*` as notification.
+        /// Reads `smtp.from`, which `smtp.url` requires, and the same settings `smtp.*` as notification.
         public init(reading reader: inout SettingsReader) {
             smtp = SMTPSettings(reading: &reader)
-            let standard: String = "Orders <orders@localhost>"
-            sender = reader.value("smtp.from", default: Mailbox(standard), shownAs: standard, "sender of the emails") {
-                text throws(InvalidValue) in
+            sender = reader.optional("smtp.from", "sender of the emails; required") { text throws(InvalidValue) in
                 guard let sender = Mailbox(text) else { throw InvalidValue("must be an address, or Name <address>") }
                 return sender
             }
+            if smtp.server != nil, sender == nil { reader.refuseMissing("smtp.from") }
         }
     }
 
@@ -35,15 +34,15 @@ public final class Mailer: Sendable {
 
     /// Pass it to `onExternal`. It also limits the handlers that run at the same time to `smtp.connections`.
     public let breaker: CircuitBreaker
-    private let sender: Mailbox
-    /// Nil in a test without `smtp.url`.
+    /// Both can be nil only in a test without `smtp.url`.
+    private let sender: Mailbox?
     private let transport: MailTransport?
     /// Nil outside of tests.
     private let record: Mutex<[Email]?>
 
     package var sent: [Email] { record.withLock { $0 ?? [] } }
 
-    init(from sender: Mailbox, _ settings: SMTPSettings, _ breaker: CircuitBreaker, records: Bool) {
+    init(from sender: Mailbox?, _ settings: SMTPSettings, _ breaker: CircuitBreaker, records: Bool) {
         self.sender = sender
         self.breaker = breaker
         transport = MailTransport(settings)
@@ -67,11 +66,12 @@ public final class Mailer: Sendable {
         let handler: HandlerCalls? = HandlerCalls.current
         try await HandlerCalls.report(ifInterrupted: .unknownOutcome) { () async throws(CallFailure) in
             guard let address = MailAddress(recipient) else { throw .invalidMailAddress }
+            guard let transport, let sender else { return }
             // Other services may send emails about the same event.
             let id: String = [handler?.eventID ?? "\(UUIDv7.next())", recipient, subject].joined(separator: "\n")
             let to = Mailbox(address: address)
             let mail = Mail(id: id, from: sender, to: to, subject: subject, text: text, html: html, at: .now)
-            try await transport?.send(mail, by: handler?.deadline)
+            try await transport.send(mail, by: handler?.deadline)
         }
         record.withLock { $0?.append(Email(to: recipient, subject: subject, text: text, html: html)) }
     }

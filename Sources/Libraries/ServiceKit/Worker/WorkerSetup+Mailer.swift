@@ -3,10 +3,10 @@ extension WorkerSetup {
     ///
     /// - Throws: ``StartError`` if `smtp.url` is not set, except in a `TestWorker`.
     public func mailer(_ settings: Mailer.Settings) throws(StartError) -> Mailer {
-        guard let sender = settings.sender, settings.smtp.server != nil || isOffline else {
+        guard settings.smtp.server != nil || isOffline else {
             throw StartError(.settings, "smtp.url: must be set")
         }
-        let mailer = Mailer(from: sender, settings.smtp, circuitBreaker("smtp"), records: isOffline)
+        let mailer = Mailer(from: settings.sender, settings.smtp, circuitBreaker("smtp"), records: isOffline)
         self.mailer = mailer
         return mailer
     }

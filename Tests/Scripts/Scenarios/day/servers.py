@@ -37,6 +37,7 @@ class Servers:
         self.settings = {
             "CARRIER_URL": f"http://127.0.0.1:{carrier.server_port}/parcels",
             "NOTIFICATION_TRANSPORT": "smtp",
+            "NOTIFICATION_FROM": "shop@x.example",
             "SMTP_URL": f"smtp://127.0.0.1:{self.run('/usr/bin/python3', 'smtp_server')}",
             "SMTP_TLS": "none",
             "ENDPOINT_URL": f"http://127.0.0.1:{self.run(sys.executable, 'endpoint_server', SECRET)}/",
