@@ -21,8 +21,8 @@ database:
 http:
   # host: 127.0.0.1          # 0.0.0.0: all addresses
   # port: 8001               # 0: a free port, which the log shows
-  # API keys as name/scopes/sha256, separated by commas; `orderctl key` creates one. With local, only requests from a proxy
-  # need a key, and the service listens on loopback addresses only. With open, every client that reaches the port can place
+  # API keys as name/scopes/sha256, separated by commas; `orderctl key` creates one. With local, direct requests to localhost
+  # need no key, and the service listens on loopback addresses only. With open, every client that reaches the port can place
   # and read orders.
   # keys: local
   # rate: unlimited          # requests per second for each client, 0.1 to 100000

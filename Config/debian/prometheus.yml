@@ -9,7 +9,8 @@ alerting:
   alertmanagers:
     - static_configs:
         - targets: ['127.0.0.1:9093']
-# If HTTP_KEYS contains neither `local` nor `open`, the first three jobs need a key with the scope `admin`:
+# If HTTP_KEYS contains neither `local` nor `open`, or ADMIN_HOST is an address for other machines, the first three jobs
+# need a key with the scope `admin`:
 #   authorization: { credentials_file: /etc/prometheus/order-events.key }
 scrape_configs:
   - job_name: order-service

@@ -11,7 +11,7 @@ alerting:
         - targets: ['alertmanager:9093']
 scrape_configs:
   - job_name: order-service
-    # If HTTP_KEYS contains neither `local` nor `open`, the metrics require a key.
+    # Unless HTTP_KEYS contains `open`, the metrics require a key.
     authorization: &key { credentials_file: /run/login/key }
     dns_sd_configs:
       - { names: [order-service], type: A, port: 8001 }

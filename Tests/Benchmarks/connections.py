@@ -14,7 +14,7 @@ import time
 import urllib.parse
 
 RATE = 500.0
-HEAD = "POST /orders HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\nContent-Length: {}\r\n\r\n{}"
+HEAD = "POST /orders HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: {}\r\n\r\n{}"
 
 
 def held(pid: int) -> float:
@@ -49,7 +49,7 @@ def main() -> None:
     clients = []
     for _ in range(count):
         client = socket.create_connection((address.hostname, address.port), timeout=10)
-        answer = exchange(client, b"GET /health/live HTTP/1.1\r\nHost: x\r\n\r\n")
+        answer = exchange(client, b"GET /health/live HTTP/1.1\r\nHost: localhost\r\n\r\n")
         if not answer.startswith(b"HTTP/1.1 200"):
             sys.exit(f"connection {len(clients) + 1}: {answer[:80]!r}")
         client.setblocking(False)

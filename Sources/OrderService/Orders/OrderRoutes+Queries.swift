@@ -50,7 +50,7 @@ extension OrderRoutes {
         let isPersonal: Bool = query.value("personal", "must be true or false") { Bool($0) } ?? false
         try query.finish()
         if isPersonal,
-            let problem = APIKeys.refusal(of: request, with: request.bearerToken.flatMap(keys.key), for: .admin)
+            let problem = keys.refusal(of: request, with: request.bearerToken.flatMap(keys.key), for: .admin)
         {
             throw problem
         }

@@ -73,7 +73,7 @@ struct BasketTests {
         try await run { system, address, _ in
             let port = try #require(address.split(separator: ":").last.flatMap { UInt16($0) })
             let head =
-                "POST /orders HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nContent-Length: 1048576\r\n\r\n"
+                "POST /orders HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: 1048576\r\n\r\n"
             let padding = String(repeating: " ", count: 1_048_000)
             var uploads: [TestStream] = []
             for _ in 0..<68 {

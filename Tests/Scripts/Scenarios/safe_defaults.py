@@ -355,6 +355,20 @@ class StockAndAccess(ShopTest):
         for settings, expected in [({}, 401), ({"HTTP_KEYS": "none"}, 401), ({"HTTP_KEYS": "open"}, 200)]:
             with self.subTest(settings), self.system.alone("order-service", "order-service", **settings) as other:
                 self.assertEqual((status(other, "/orders"), status(other, "/orders", Forwarded="x")), (200, expected))
+                self.assertEqual(status(other, "/orders", Host="shop.example.com"), expected)
+
+    def test_a_request_for_another_host_needs_a_key(self):
+        address, key = self.system.state["order_service"], {"Authorization": f"Bearer {self.system.state['key']}"}
+        for host in ["shop.example.com", "192.0.2.1:8001", "localhost.example.com", "127.0.0.1.example.com", "[2001:db8::1]"]:
+            with self.subTest(host):
+                refused = http("GET", f"{address}/orders", None, {"Host": host})
+                self.assertEqual(refused.status, 401)
+                self.assertIn("Host", refused.body["detail"])
+                self.assertEqual(http("POST", f"{address}/events", {}, {"Host": host}).status, 401)
+                self.assertEqual(http("GET", f"{address}/orders", None, key | {"Host": host}).status, 200)
+                self.assertEqual(http("GET", f"{address}/health/accepting", None, {"Host": host}).status, 200)
+        for host in ["localhost", "LocalHost.:9000", "shop.localhost:8001", "127.0.0.2:8001", "[::1]:8001"]:
+            self.assertEqual(http("GET", f"{address}/orders", None, {"Host": host}).status, 200, host)
 
 
 if __name__ == "__main__":

@@ -1,6 +1,7 @@
 """Events, payments and requests beside the normal case."""
 
 import base64
+import hashlib
 import json
 import time
 import unittest
@@ -183,7 +184,9 @@ class Events(ShopTest):
         self.assertEqual(self.order(self.place(name="Ida\tvan \r\n Marsh\n"))["name"], "Ida van Marsh")
 
     def test_page_after_dns_rebinding(self):
-        url = self.system.state["order_service"]
+        key = self.system.state["key"]
+        keys = f"open,operator/admin/{hashlib.sha256(key.encode()).hexdigest()}"
+        url = self.enterContext(self.system.alone("order-service", "order-service", HTTP_KEYS=keys))
         port = urllib.parse.urlsplit(url).port
         foreign = {"Origin": f"http://page.example:{port}", "Host": f"page.example:{port}"}
         order = self.place()
@@ -195,7 +198,7 @@ class Events(ShopTest):
             {"Origin": "https://shop.example", "Host": "shop.example"},
             {"Origin": f"http://localhost:{port}"},
             {"Origin": url},
-            foreign | {"Authorization": f"Bearer {self.system.state['key']}"},
+            foreign | {"Authorization": f"Bearer {key}"},
         ]:
             self.assertEqual(http("POST", f"{url}/orders/{order}/cancel", {}, headers).status, 200, headers)
 

@@ -37,7 +37,8 @@ package struct APIKeys: Sendable {
     /// The entries of `http.keys` that admit requests without a key, unless their ``RouteAccess`` is strict.
     package enum Admission: String, Sendable {
         case open
-        /// Only requests that no proxy has forwarded. A proxy on this machine would otherwise open a loopback port to everyone.
+        /// Only requests for a loopback host that no proxy has forwarded. A proxy or a TCP forwarder on this machine would
+        /// otherwise open a loopback port to everyone.
         case local
     }
 
@@ -67,7 +68,7 @@ package struct APIKeys: Sendable {
             default: standard,
             shownAs: "local",
             isSecret: true,
-            "API keys: name/scopes/sha256, comma-separated, from `orderctl key`; local needs a key only behind a proxy, open never"
+            "API keys: name/scopes/sha256, comma-separated, from `orderctl key`; local admits direct requests to localhost without a key, open all"
         ) { text throws(InvalidValue) in
             if ["local", "none"].contains(text) { return standard }
             var keys = try APIKeys(text)
@@ -129,7 +130,7 @@ package struct APIKeys: Sendable {
 
     /// Whether the request needs no key for an ordinary route.
     package func admits(_ request: Request) -> Bool {
-        admission == .open || (admission == .local && !request.isForwarded)
+        admission == .open || (admission == .local && request.isLocal)
     }
 
     /// The key in the header `Authorization: Bearer <key>`, if it is one of these.
@@ -137,16 +138,17 @@ package struct APIKeys: Sendable {
         request.bearerToken.flatMap { key($0) }
     }
 
-    private static let proxyAdvice: String = " Clients behind a proxy need one from `orderctl key`."
-
     /// The response to a request whose key is missing, is unknown, or lacks the scope.
     ///
     /// - Parameter key: The request's key, if it is one of these.
-    package static func refusal(of request: Request, with key: Key?, for scope: Scope) -> HTTPProblem? {
+    package func refusal(of request: Request, with key: Key?, for scope: Scope) -> HTTPProblem? {
         guard let key else {
+            let advice =
+                admission == .local && !request.isLocal
+                ? " Behind a proxy, or with a Host other than localhost, create one with `orderctl key`." : ""
             let detail: String =
                 request.bearerToken == nil
-                ? "This call requires an API key: Authorization: Bearer <key>.\(request.isForwarded ? Self.proxyAdvice : "")"
+                ? "This call requires an API key: Authorization: Bearer <key>.\(advice)"
                 : "This API key is unknown. Its entry must be in the setting http.keys when the program starts."
             return HTTPProblem(.unauthorized, detail, headers: [.wwwAuthenticate: "Bearer"])
         }
@@ -163,7 +165,18 @@ package struct APIKeys: Sendable {
 }
 
 extension Request {
-    fileprivate var isForwarded: Bool {
+    fileprivate var isLocal: Bool { hasLoopbackHost && !isForwarded }
+
+    private var hasLoopbackHost: Bool {
+        let authority = head.authority?.lowercased() ?? ""
+        if authority.hasPrefix("[") { return authority.hasPrefix("[::1]") }
+        var host = authority.prefix { $0 != ":" }
+        if host.last == "." { host.removeLast() }
+        // RFC 6761, section 6.3, reserves the names below localhost.
+        return host.hasSuffix(".localhost") || Loopback.contains(String(host))
+    }
+
+    private var isForwarded: Bool {
         headers.contains { field in
             let name: String = field.name.canonicalName
             return name == "forwarded" || name == "x-real-ip" || name.hasPrefix("x-forwarded-")

@@ -178,7 +178,7 @@ private struct RequestMiddleware: RouterMiddleware {
             }
         }
         guard needsKey else { return }
-        if let problem = APIKeys.refusal(of: request, with: key, for: scope) {
+        if let problem = keys.refusal(of: request, with: key, for: scope) {
             unauthorized.increment()
             throw problem
         }

@@ -3,6 +3,7 @@ package enum Loopback {
     ///
     /// Other names are not resolved.
     package static func contains(_ host: String) -> Bool {
-        host == "localhost" || host == "::1" || host.wholeMatch(of: /127(\.[0-9]{1,3}){3}/) != nil
+        // This runs for each request, so the usual hosts avoid the regular expression.
+        ["127.0.0.1", "localhost", "::1"].contains(host) || host.wholeMatch(of: /127(\.[0-9]{1,3}){3}/) != nil
     }
 }
