@@ -43,7 +43,7 @@ retry:
   # delays: 1s,5s,30s,2m,10m
 
 catalog:
-  # file: Config/catalog.csv   # the products to start with; later starts add only new products. sample: built in
+  # file: Config/catalog.csv   # the products to start with; later starts add new products, and replace those of the sample. sample: built in
   # columns: none              # headers that are not recognized: sku=Artikelnummer,stock=Bestand
 
 otel:

@@ -17,6 +17,11 @@ enum InventoryWorker {
                 try await worker.requireSharedDatabase()
                 let catalog = try Catalog.starting(settings.file, options: settings.options, logger: worker.logger)
                 let added = try await Stock.add(catalog, to: worker.database, warn: worker.logger.configurationWarning)
+                let replaced = try await SampleProducts.replace(with: catalog, in: worker.database)
+                if !replaced.isEmpty {
+                    let skus = replaced.joined(separator: ", ")
+                    worker.logger.notice("The catalog has replaced sample products", metadata: ["skus": "\(skus)"])
+                }
                 worker.logger.info("Catalog loaded", metadata: ["new_products": "\(added)"])
                 StockRoutes(database: worker.database).add(to: worker.routes)
                 handleOrders(worker)

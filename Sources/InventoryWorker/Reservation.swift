@@ -10,13 +10,15 @@ struct Reservation: Sendable {
     }
 
     static let columns: SQLStatement = "order_id, status, detail, products, uncounted"
+    /// A reservation can have 2,000 products.
+    private static let pageSize: Int = 500
 
     let status: Status
     /// The line for the order's journey.
     let detail: String
     /// What is currently taken out of the stock.
     var products: [Order.Product] = []
-    /// The products that were unlimited. If one is counted now, a cancellation does not add to its stock.
+    /// The products that were unlimited, or were those of the sample. If one is counted now, a cancellation does not add to its stock.
     var uncounted: [Order.Product] = []
 
     /// The result of the order's `order.created`.
@@ -24,6 +26,25 @@ struct Reservation: Sendable {
 
     static func select(_ orderIDs: [String]) -> SQLStatement {
         "SELECT \(sql: columns) FROM reservations WHERE order_id \(in: orderIDs)"
+    }
+
+    /// Visits the orders that are reserved and not shipped.
+    static func forEachOpen(in tx: Transaction, _ body: (_ orderID: String, Reservation) throws -> Void) throws {
+        var last = ""
+        while case let rows = try tx.query(sql: selectOpen(after: last)), !rows.isEmpty {
+            for row in rows {
+                last = try row.text("order_id")
+                try body(last, Reservation(row))
+            }
+        }
+    }
+
+    private static func selectOpen(after orderID: String) -> SQLStatement {
+        """
+        SELECT \(sql: columns) FROM reservations WHERE order_id > \(orderID) AND status = 'reserved'
+            AND NOT EXISTS (SELECT 1 FROM shipments WHERE shipments.order_id = reservations.order_id)
+        ORDER BY order_id LIMIT \(unescaped: String(pageSize))
+        """
     }
 
     static func store(_ reservations: [ExactText: Reservation], in tx: Transaction) throws {

@@ -10,9 +10,6 @@ struct ShelfCount: Sendable {
         let reserved: Int64
     }
 
-    /// A reservation can have 2,000 products.
-    private static let pageSize: Int = 500
-
     /// Only the products with open orders.
     private(set) var subtractions: [Subtraction] = []
     /// Orders from the time when a product was unlimited. Their units are taken now, so a cancellation returns them.
@@ -23,16 +20,12 @@ struct ShelfCount: Sendable {
         for product in products where product.stock != nil && product.stock != CatalogProduct.unlimited {
             reserved[product.sku] = 0
         }
-        var last = ""
-        while case let rows = try tx.query(sql: Self.openReservations(after: last)), !rows.isEmpty {
-            for row in rows {
-                var reservation = try Reservation(row)
-                last = try row.text("order_id")
-                for product in reservation.products { reserved[product.sku]? += Int64(product.quantity) }
-                guard reservation.uncounted.contains(where: { reserved[$0.sku] != nil }) else { continue }
-                reservation.uncounted.removeAll { reserved[$0.sku] != nil }
-                updated[last] = reservation
-            }
+        try Reservation.forEachOpen(in: tx) { orderID, reservation in
+            var reservation = reservation
+            for product in reservation.products { reserved[product.sku]? += Int64(product.quantity) }
+            guard reservation.uncounted.contains(where: { reserved[$0.sku] != nil }) else { return }
+            reservation.uncounted.removeAll { reserved[$0.sku] != nil }
+            updated[orderID] = reservation
         }
         for (index, product) in products.enumerated() {
             guard let onHand = product.stock, let units = reserved[product.sku], units > 0 else { continue }
@@ -43,13 +36,5 @@ struct ShelfCount: Sendable {
 
     func store(in tx: Transaction) throws {
         try Reservation.store(updated, in: tx)
-    }
-
-    private static func openReservations(after orderID: String) -> SQLStatement {
-        """
-        SELECT \(sql: Reservation.columns) FROM reservations WHERE order_id > \(orderID) AND status = 'reserved'
-            AND NOT EXISTS (SELECT 1 FROM shipments WHERE shipments.order_id = reservations.order_id)
-        ORDER BY order_id LIMIT \(unescaped: String(pageSize))
-        """
     }
 }

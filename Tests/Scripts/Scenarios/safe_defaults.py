@@ -10,7 +10,7 @@ import uuid
 from pathlib import Path
 
 from aiosmtpd.controller import Controller
-from harness.basics import TIMEOUT, eventually, http, process
+from harness.basics import ROOT, TIMEOUT, eventually, http, process
 from harness.jobs import SECRET
 from harness.ports import reserve
 from harness.scenario import ShopTest, receiver
@@ -288,6 +288,33 @@ class Workers(unittest.TestCase):
                     pattern = r"(established).*worker consume|(Not consuming).*another database"
                     match = stack.enter_context(process([program], pattern, system.settings | settings, folder))
                     self.assertEqual(match[1] or match[2], expected)
+
+
+class OwnCatalog(ShopTest):
+    def stock(self):
+        return {product["sku"]: (product["name"], product["stock"]) for product in self.system.report("stock")}
+
+    def test_the_file_replaces_the_products_of_the_sample(self):
+        self.system = self.enterContext(System.current(None))
+        catalog = self.system.settings["CATALOG_FILE"] = self.system.directory / "catalog.csv"
+        catalog.write_bytes((ROOT / "Tests/Support/SampleData/catalog.csv").read_bytes())
+        with self.system.up():
+            laptops = self.place(items=[{"sku": "1", "quantity": 12, "price": 1}])
+            self.await_status(laptops, "reserved")
+            self.system.orderctl("stock", "2", "--set=7")
+        own = {str(sku): (f"Shelf {sku}", sku) for sku in range(2, 12)} | {"1": ("Oak Table", 2)}
+        rows = "".join(f"{sku},{name},{stock}\n" for sku, (name, stock) in own.items())
+        catalog.write_text(f"product_id,name,stock\n{rows}12,Stool,\n")
+        expected = own | {"2": ("Mouse", 7), "12": ("Stool", 0)}
+        with self.system.up():
+            self.assertEqual(self.stock(), expected)
+            self.await_status(self.place(items=[{"sku": "1", "quantity": 10, "price": 1}]), "rejected")
+            self.system.orderctl("cancel", laptops)
+            eventually("no laptop becomes a table", lambda: "No stock to return" in json.dumps(self.order(laptops)))
+            eventually("the audit is clean", lambda: self.command("audit").returncode, 0)
+        catalog.write_text("product_id,name,stock\n1,Pine Table,9\n")
+        with self.system.up():
+            self.assertEqual(self.stock(), expected)
 
 
 class StockAndAccess(ShopTest):
