@@ -29,7 +29,6 @@ struct CustomerDirectory: Sendable {
             .init("Last Name", "Surname", "Family Name", replacing: "name"),
         ]
     )
-    .sharingWithKey(["email", "phone"])
 
     private let customers: Table<Customer>
 

@@ -14,11 +14,15 @@ public struct Table<Value: Sendable>: Sendable {
         fileprivate let presentColumns: [Bool]
         fileprivate let fields: [String]
         fileprivate let ignored: [Int]
+        fileprivate let usualKeyPosition: Int?
         fileprivate var warnings: [String] = []
         fileprivate var corrections: [String] = []
 
         /// The key as the file has it, if it begins with an apostrophe.
         public var protectedKey: String? { values[0]?.utf8.first == UInt8(ascii: "'") ? values[0] : nil }
+
+        /// The field that is the key unless the user chooses another column. Other rows can refer to it.
+        package var usualKey: String? { usualKeyPosition.flatMap { $0 < fields.count ? fields[$0] : nil } }
 
         /// The field in one of the layout's columns; nil if it is empty or the file does not have the column.
         public subscript(column: Int) -> String? {
@@ -217,6 +221,7 @@ extension Table.Row {
     fileprivate init(_ fields: [String], _ header: TableHeader, _ presentColumns: [Bool]) throws(InvalidValue) {
         values = try header.values(in: fields)
         (self.fields, ignored) = (fields, header.ignored)
+        usualKeyPosition = header.usualKey
         self.presentColumns = presentColumns
         key = values[0] ?? ""
         // Unlike in a name, the apostrophe is never part of an id.

@@ -11,6 +11,8 @@ struct TableHeader {
     let keyName: String
     /// The indexes of the fields that are not read.
     let ignored: [Int]
+    /// The index of the field that is the key unless the user chooses another.
+    let usualKey: Int?
     private let layout: TableLayout
     private let names: [String]
     /// The index in `fields` of each column of the layout.
@@ -81,6 +83,7 @@ struct TableHeader {
                 ? nil
                 : fields.firstIndex(of: header) ?? names.firstIndex { !$0.isEmpty && $0 == Self.normalized(header) }
         }
+        let chosenAsExtras = chosen.filter { $0.key >= layout.columns.count }.values
         let replacing: [String?] = layout.columns.map { _ in nil } + layout.extras.map(\.replaced)
         let all: [Int?] = layout.allNames.enumerated()
             .map { index, column in
@@ -88,7 +91,10 @@ struct TableHeader {
                 if chosen.contains(where: { $1 != nil && layout.labels[$0] == replacing[index] }) { return nil }
                 let candidates: [Int] = column.compactMap { names.firstIndex(of: Self.normalized($0)) }
                 if let free = candidates.first(where: { !chosen.values.contains($0) }) { return free }
-                return layout.sharedWithKey.contains(layout.labels[index]) ? candidates.first { $0 == chosen[0] } : nil
+                // A chosen header keeps its other roles, as with `sku=ID`. But `in_stock=Available` or `last_name=Name` says
+                // that the header is not the main column of that name.
+                let isMain = index < layout.columns.count
+                return candidates.first { !isMain || !chosenAsExtras.contains($0) }
             }
         guard let key = all[0],
             let keyName = layout.chosen.headers[0]?.name
@@ -100,6 +106,7 @@ struct TableHeader {
         self.layout = layout
         self.names = names
         (positions, extraPositions) = (Array(all[..<layout.columns.count]), Array(all[layout.columns.count...]))
+        usualKey = layout.columns[0].compactMap { names.firstIndex(of: Self.normalized($0)) }.first
         ignored = fields.indices.filter { !all.contains($0) && !fields[$0].isEmpty }
     }
 

@@ -26,8 +26,6 @@ public struct TableLayout: Sendable {
     let numericKey: String
     let maxKeyLength: Int
     private(set) var chosen: ColumnNames = ColumnNames()
-    /// The labels of the columns that are still read if a user chooses them as the key, as in `customer_id=email`.
-    private(set) var sharedWithKey: Set<String> = []
 
     /// Whether `01234` under the numeric key is an error, because it can mean `1234`, or another key.
     package var refusesLeadingZeros: Bool = false
@@ -53,12 +51,6 @@ public struct TableLayout: Sendable {
     public func with(_ chosen: ColumnNames) -> TableLayout {
         var layout: TableLayout = self
         layout.chosen = chosen
-        return layout
-    }
-
-    package func sharingWithKey(_ labels: Set<String>) -> TableLayout {
-        var layout: TableLayout = self
-        layout.sharedWithKey = labels
         return layout
     }
 

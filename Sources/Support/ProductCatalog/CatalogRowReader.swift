@@ -44,7 +44,7 @@ struct CatalogRowReader {
             }
         }
         if row.has(.parent), [nil, CatalogProduct.unlimitedName].contains(row[countColumn(row)]?.word) {
-            uncounted.formUnion([row.key, "id:\(row[.id] ?? "")"])
+            uncounted.formUnion([row.usualKey ?? row.key, row.key, "id:\(row[.id] ?? "")"])
         }
         guard row.key.isEmpty else { return true }
         // Shops export further images of a product in rows of their own.
@@ -143,7 +143,9 @@ struct CatalogRowReader {
 
     private func count(_ row: inout Row) throws(InvalidValue) -> Int64? {
         let recount: String? = row[.newOnHand]
-        if recount != nil, !options.isOnHand { row.warn("the column \"On hand (new)\" is read only with --on-hand") }
+        if recount != nil, !options.isOnHand, recount != row[countColumn(row)] {
+            row.warn("the column \"On hand (new)\" is read only with --on-hand")
+        }
         let column: CatalogColumn = options.isOnHand && recount != nil ? .newOnHand : countColumn(row)
         guard let text = row[column] else { return nil }
         switch text.word {

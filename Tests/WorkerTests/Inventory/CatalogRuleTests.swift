@@ -71,6 +71,13 @@ struct CatalogRuleTests {
             ("UGS,Père,stock\nA,,3\nB,A,", "sku=UGS", "error", "parent="),
             ("UGS,Dispo,stock\nA,0,\nB,1,", "sku=UGS,in_stock=Dispo", "A=0 B=∞", ""),
             ("UGS,Poids,stock\nA,0,", "sku=UGS,in_stock=", "A=∞", ""),
+            (
+                "ID,Type,SKU,Name,In stock?,Stock,Parent\n70,variable,,Course,1,,\n71,variation,,Course - Month,1,,id:70",
+                "sku=ID", "70=∞ 71=∞", ""
+            ),
+            ("ID,SKU,In stock?,Stock,Parent\n1,A,1,,\n2,,1,,A\n3,B,1,5,\n4,,1,,B", "sku=ID", "1=∞ 2=∞ 3=5 4=-", ""),
+            ("Title,stock\nTea,1", "sku=Title", "Tea=1", "| Tea"),
+            ("sku,Available\nA,1", "in_stock=Available", "A=-", ""),
             ("Tipo,sku,stock\nvariation,A,", "", "A=-", "not unlimited: A"),
         ]
     )
