@@ -51,7 +51,8 @@ struct PaymentTests {
             (49, "-49 +49", "refunded 49 49"), (49, #"+49,"currency":"EUR""#, "partial 0 0"),
             (49, #"+49,"currency":"usd""#, "paid 49 0"), (49, "cancel", "unpaid 0 0"),
             (49, #"+49,"currency":"USD\t""#, "paid 49 0"), (49, "+null", "partial 0 0"),
-            (49, "+0", "unpaid 0 0"), (49, "+0 +49", "paid 49 0"), (49, "+-49 +0", "partial 0 0"), (0, "+0", "paid 0 0"),
+            (49, "+0", "unpaid 0 0"), (49, "+0 +49", "paid 49 0"), (49, "+-49 +0", "partial 0 0"),
+            (0, "+0", "paid 0 0"),
             (49, "+5 cancel", "refund_due 5 0"), (49, "cancel +49 -", "refunded 49 49"),
         ]
         for (total, steps, expected) in cases {

@@ -35,7 +35,8 @@ struct ErasureTests {
         try await PythonServer.run("smtp_server") { server in
             try server.control(#"{"mode":"550"}"#)
             let environment = [
-                "NOTIFICATION_TRANSPORT": "smtp", "NOTIFICATION_FROM": "shop@x.example", "SMTP_URL": "smtp://127.0.0.1:\(server.port)", "SMTP_TLS": "none",
+                "NOTIFICATION_TRANSPORT": "smtp", "NOTIFICATION_FROM": "shop@x.example",
+                "SMTP_URL": "smtp://127.0.0.1:\(server.port)", "SMTP_TLS": "none",
             ]
             try await OrderSystem.run(environment: environment) { system in
                 let ids = try await placeOrders(system)
@@ -75,7 +76,8 @@ struct ErasureTests {
         try await PythonServer.run("smtp_server") { server in
             try server.control(#"{"mode":"451"}"#)
             let environment = [
-                "NOTIFICATION_TRANSPORT": "smtp", "NOTIFICATION_FROM": "shop@x.example", "SMTP_URL": "smtp://127.0.0.1:\(server.port)", "SMTP_TLS": "none",
+                "NOTIFICATION_TRANSPORT": "smtp", "NOTIFICATION_FROM": "shop@x.example",
+                "SMTP_URL": "smtp://127.0.0.1:\(server.port)", "SMTP_TLS": "none",
                 "RETRY_DELAYS": "2s,3s,4s,5s,6s,7s,8s,9s",
             ]
             try await OrderSystem.run(environment: environment) { system in

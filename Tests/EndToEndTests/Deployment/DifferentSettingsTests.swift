@@ -63,7 +63,8 @@ struct DifferentSettingsTests {
             )
             let logging = try await shop.startReady("notification-worker")
             let settings = [
-                "NOTIFICATION_TRANSPORT": "smtp", "NOTIFICATION_FROM": "shop@x.example", "SMTP_URL": "smtp://127.0.0.1:1/hidden",
+                "NOTIFICATION_TRANSPORT": "smtp", "NOTIFICATION_FROM": "shop@x.example",
+                "SMTP_URL": "smtp://127.0.0.1:1/hidden",
                 "NOTIFICATION_CONFIRM": "reserved",
                 "WORKER_FILTER": #"currency != "hidden""#,
             ]

@@ -74,7 +74,11 @@ struct Caller {
         let address = "127.0.0.1:\(server.port)"
         let settings: [String: String] =
             switch kind {
-            case .email: ["NOTIFICATION_TRANSPORT": "smtp", "NOTIFICATION_FROM": "shop@x.example", "SMTP_URL": "smtp://\(address)", "SMTP_TLS": "none"]
+            case .email:
+                [
+                    "NOTIFICATION_TRANSPORT": "smtp", "NOTIFICATION_FROM": "shop@x.example",
+                    "SMTP_URL": "smtp://\(address)", "SMTP_TLS": "none",
+                ]
             case .webhooks: server.endpointSettings
             case .carrier:
                 [

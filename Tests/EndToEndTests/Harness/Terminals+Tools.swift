@@ -68,6 +68,9 @@ extension Terminals {
 extension PythonServer {
     /// The variables with which `notification-worker` sends to this mail server.
     var mailSettings: [String: String] {
-        ["NOTIFICATION_TRANSPORT": "smtp", "NOTIFICATION_FROM": "shop@x.example", "SMTP_FROM": "shop@x.example", "SMTP_URL": "smtp://127.0.0.1:\(port)", "SMTP_TLS": "none"]
+        [
+            "NOTIFICATION_TRANSPORT": "smtp", "NOTIFICATION_FROM": "shop@x.example", "SMTP_FROM": "shop@x.example",
+            "SMTP_URL": "smtp://127.0.0.1:\(port)", "SMTP_TLS": "none",
+        ]
     }
 }

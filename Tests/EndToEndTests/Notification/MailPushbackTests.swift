@@ -16,8 +16,11 @@ struct MailPushbackTests {
     }
 
     private static func settings(_ server: PythonServer, _ more: [String: String]) -> [String: String] {
-        ["NOTIFICATION_TRANSPORT": "smtp", "SMTP_URL": "smtp://127.0.0.1:\(server.port)", "SMTP_TLS": "none"]
-            .merging(more) { $1 }
+        [
+            "NOTIFICATION_TRANSPORT": "smtp", "NOTIFICATION_FROM": "shop@x.example",
+            "SMTP_URL": "smtp://127.0.0.1:\(server.port)", "SMTP_TLS": "none",
+        ]
+        .merging(more) { $1 }
     }
 
     /// Runs the body when an email to each address waits in the queue. The addresses are also the ids of the events.

@@ -38,7 +38,9 @@ struct WorkerShareTests {
         }
     }
 
-    private static let smtp = ["NOTIFICATION_TRANSPORT": "smtp", "NOTIFICATION_FROM": "shop@x.example", "SMTP_URL": "smtp://127.0.0.1:1"]
+    private static let smtp = [
+        "NOTIFICATION_TRANSPORT": "smtp", "NOTIFICATION_FROM": "shop@x.example", "SMTP_URL": "smtp://127.0.0.1:1",
+    ]
     private static let endpoint = [
         "ENDPOINT_URL": "http://127.0.0.1:1/", "ENDPOINT_SECRET": "whsec_" + String(repeating: "A", count: 32),
     ]
@@ -54,7 +56,10 @@ struct WorkerShareTests {
         ("webhooks-worker", endpoint, 12, 12),
         // Its database handlers are not limited by the carrier.
         ("fulfillment-worker", ["CARRIER_URL": "http://127.0.0.1:1/"], 64, 64),
-        ("Examples", ["EXAMPLE": "daily-sales", "SMTP_FROM": "shop@x.example", "SMTP_URL": "smtp://127.0.0.1:1"], 1, 1),
+        (
+            "Examples", ["EXAMPLE": "daily-sales", "SMTP_FROM": "shop@x.example", "SMTP_URL": "smtp://127.0.0.1:1"], 1,
+            1
+        ),
     ]
 
     @Test("the handlers and their limits decide how many events a worker takes")
