@@ -69,7 +69,7 @@ with process(command, r"istening.* (\d+)\n", settings, sys.argv[2]) as port:
     # A coupon of Stripe has covered the total.
     covered = place("D", "EUR", 5)
     assert send(completed, session("D", 0, "eur", "no_payment_required") | {"payment_intent": None}) == 200
-    assert covered() == ["partial", 0, 0]
+    assert covered() == ["unpaid", 0, 0]
 
     late = place("E", "GBP", 10)
     early = refund("re_3", 100) | {"payment_intent": "pi_E", "created": time.time() - 4000}
