@@ -58,6 +58,11 @@ struct StorageFaultTests {
         await service.stop()
     }
 
+    @Test("an HTTP service's worker is not ready while it can read, but not write", .sqliteOnly)
+    func httpService() async throws {
+        try await Scenario.run("failing_writes", python: Scenario.pythonWithPackages)
+    }
+
     @Test("while the order service cannot store outcomes, its metrics show that they wait", .frozenFiles)
     func outcomes() async throws {
         let system = try await LooseSystem()

@@ -43,6 +43,10 @@ public final class CircuitBreaker: Sendable {
         var recordReadAt: Duration = .zero
         /// Nil after the warning that names it.
         var connectionsSetting: String? = "worker.concurrency"
+        /// The errors of failing calls that bypass the breaker, by their purpose.
+        var otherFailures: [String: String] = [:]
+
+        var isUnavailable: Bool { scheduler.isOpen || !otherFailures.isEmpty }
     }
 
     /// How often waiting events check whether they may continue, or whether the program is stopping.
@@ -91,7 +95,7 @@ public final class CircuitBreaker: Sendable {
     /// The last failure of the server; `nil` while the breaker is closed.
     public var outage: String? {
         state.withLock { state in
-            guard state.scheduler.isOpen else { return nil }
+            guard state.scheduler.isOpen else { return state.otherFailures.values.min() }
             var text: String = state.scheduler.lastFailure.summary
             if let since = state.scheduler.lastFailure.since {
                 let seconds: Int64 = (origin.duration(to: .now) - since).components.seconds
@@ -154,6 +158,15 @@ public final class CircuitBreaker: Sendable {
             guard state.scheduler.isOpen else { return }
             let ticket = state.scheduler.enter(CallHistory(), at: now)
             state.scheduler.accepted(ticket)
+        }
+    }
+
+    /// Records the result of a call that bypasses the breaker. An error delays no event, but ``outage`` and the metric show it
+    /// until a call with the same purpose reports nil.
+    func report(_ error: String?, of purpose: String) {
+        state.withLock { state in
+            state.otherFailures[purpose] = error
+            gauge.set(state.isUnavailable ? 1 : 0)
         }
     }
 
@@ -276,7 +289,7 @@ public final class CircuitBreaker: Sendable {
             let value: Value = change(&state, now)
             next = state.scheduler.candidate(at: now).flatMap { state.pauses[$0] }
             swap(&notices, &state.scheduler.notices)
-            if !notices.isEmpty { gauge.set(state.scheduler.isOpen ? 1 : 0) }
+            if !notices.isEmpty { gauge.set(state.isUnavailable ? 1 : 0) }
             return value
         }
         next?.cancel()

@@ -35,18 +35,27 @@ public final class DatabaseGuard: Sendable {
 
     /// Runs the write that records an external effect, such as a sent email. During an outage, repeats the write for up to 5
     /// minutes, even while the worker drains. If the event returned to its queue instead, the effect would be repeated.
+    ///
+    /// The breaker cannot show that outage, because the reads before the effects can still succeed, and close it.
     package func record<Value>(_ write: () async throws -> Value) async throws -> Value {
         let deadline: ContinuousClock.Instant = .now + .seconds(300)
         while true {
             do {
                 let value: Value = try await write()
                 outage.succeeded()
+                breaker.report(nil, of: "receipts")
                 return value
             } catch let error as DatabaseError where error.isOutage && .now < deadline {
                 outage.failed(["error": "\(error)"])
+                breaker.report("\(error)", of: "receipts")
                 guard (try? await Task.sleep(for: .seconds(1))) != nil else { throw error }
             }
         }
+    }
+
+    /// Records the result of an attempt to send the due timers. If it cannot write, no event reaches a handler to show the outage.
+    func reportTimers(_ error: DatabaseError?) {
+        breaker.report(error.flatMap { $0.isOutage ? "\($0)" : nil }, of: "timers")
     }
 
     /// Like ``run(_:)``, for work that returns something other than the result of its event.

@@ -24,6 +24,7 @@ struct TimerRelay: Sendable {
     /// Set if the schedule is a setting. Returns whether a worker of the service handles a type; nil if that is unknown.
     let isHandled: (@Sendable (_ type: String) async -> Bool?)?
     let database: Database
+    let databaseGuard: DatabaseGuard?
     let publisher: Publisher
     let metrics: PrometheusRegistry
     let logger: Logger
@@ -73,7 +74,9 @@ struct TimerRelay: Sendable {
                     guard count == limit else { continue }
                     if let server = servers[type] { congested.append(server) } else { hasMore = true }
                 }
+                databaseGuard?.reportTimers(nil)
             } catch {
+                databaseGuard?.reportTimers(error as? DatabaseError)
                 if !Task.isCancelled { log.failed(["error": "\(error)"]) }
             }
             if !hasMore { try? await pause(untilACallEndsAt: congested) }

@@ -51,6 +51,7 @@ extension Worker {
             servers: definition.jobs == nil ? servers : [:],
             isHandled: definition.jobs == nil ? nil : definition.isHandledElsewhere,
             database: database,
+            databaseGuard: definition.databaseGuard,
             publisher: publisher,
             metrics: registry,
             logger: logger

@@ -13,6 +13,7 @@ package struct WorkerDefinition: Sendable {
     /// Whether the database has their table.
     package var hasTimers: Bool = false
     var repeatingTimers: [RepeatingTimer] = []
+    var databaseGuard: DatabaseGuard?
     var durableOutcomes: DurableOutcomes?
     var record: ServiceRecord?
     var barrier: DeliveryBarrier?
@@ -46,6 +47,7 @@ extension WorkerDefinition {
         self.init(service: service, handlers: setup.handlers)
         hasTimers = true
         repeatingTimers = setup.repeatingTimers
+        databaseGuard = setup.databaseGuard
         durableOutcomes = setup.durableOutcomes
         record = setup.record
         barrier = setup.barrier
