@@ -1,5 +1,5 @@
 import Logging
-package import RabbitMQ
+import RabbitMQ
 import Synchronization
 
 /// Finds the message that crashes its worker among hundreds that were delivered together with it.
@@ -34,7 +34,7 @@ package final class PoisonMessages: Sendable {
     )
 
     /// The number of returns. A first delivery can have the count of another queue, because a shovel copies the header.
-    package static func returns(of delivery: Delivery) -> Int {
+    static func returns(of delivery: Delivery) -> Int {
         guard delivery.wasRedelivered else { return 0 }
         return Int(clamping: max(0, delivery.headers["x-delivery-count"]?.integer ?? 0))
     }

@@ -4,9 +4,11 @@ import ServiceKit
 
 /// Takes events out of the retry queues of a service before they are due.
 ///
-/// A queue can only be read from its head, so messages other than the wanted one are read, too. RabbitMQ 4.2 counts that as
-/// a delivery, and three make a possible poison message. Therefore, a message is returned only once. After that, a copy
-/// replaces it, at the end of the queue.
+/// A queue can only be read from its head, so messages other than the wanted one are read, too. They return with a nack, which
+/// keeps their time of expiry. The count of nacks does not survive dead-lettering, so it never reaches the worker.
+///
+/// On RabbitMQ 4, the count of lost connections does. After three interrupted searches, the worker handles the event alone, as a
+/// possible poison message.
 struct RetryQueues {
     /// A quorum queue delays a channel with 32 unprocessed commands.
     private static let batchSize: Int = 24
@@ -17,10 +19,6 @@ struct RetryQueues {
     private(set) var queues: [(delay: Duration, count: Int)] = []
     /// Why the broker could not list the queues. They are then those of the setting `retry.delays`.
     let listingError: CommandError?
-
-    /// Whether a message that was returned to its retry queue brings that delivery count to the worker. On RabbitMQ 3, it
-    /// does not, so it can be returned any number of times.
-    private var returnsCountAsDeliveries: Bool = true
 
     var count: Int { queues.reduce(0) { $0 + $1.count } }
 
@@ -50,11 +48,8 @@ struct RetryQueues {
                         + serviceSuggestion(for: service, among: location.servicesWithWorkers)
                 )
             }
-            var queues: RetryQueues = try await RetryQueues(of: service, reader, location)
-            // If the version is unknown, the method for RabbitMQ 4 applies, which is safe on every broker.
-            let overview = try? await ManagementAPI(location, isOptional: true).overview()
-            queues.returnsCountAsDeliveries = overview?.version.major != 3
-            return try await BrokerSession.withPublisher(location.broker) { [queues] in try await body(queues, $0) }
+            let queues = try await RetryQueues(of: service, reader, location)
+            return try await BrokerSession.withPublisher(location.broker) { try await body(queues, $0) }
         }
     }
 
@@ -78,10 +73,8 @@ struct RetryQueues {
                     let event: String = message.properties.event(body: message.body).id ?? ""
                     if id == nil || id == event, replaced.insert(event).inserted {
                         batch.append((message.tag, copy(message)))
-                    } else if !returnsCountAsDeliveries || PoisonMessages.returns(of: message) == 0 {
-                        held.append(message.tag)
                     } else {
-                        batch.append((message.tag, freshCopy(of: message, delay: delay)))
+                        held.append(message.tag)
                     }
                     if batch.count == Self.batchSize { try await commit(exchange(&batch, with: []), publisher) }
                 }
@@ -125,7 +118,7 @@ struct RetryQueues {
     }
 
     /// Returns the messages to their queue, and waits up to 10 s for that, so that the next search finds them. The broker
-    /// counts a consumer while it holds messages. The end of the connection returns the rest.
+    /// counts a consumer while it holds messages. The end of the connection returns the rest, as a lost connection.
     private func putBack(_ held: [DeliveryTag], delay: Duration) async {
         for tag in held { broker.settle(tag, .requeue) }
         let deadline: ContinuousClock.Instant = .now + .seconds(10)
@@ -134,19 +127,6 @@ struct RetryQueues {
             guard let status, status.consumers > 0 else { return }
             try? await Task.sleep(for: .milliseconds(10))
         }
-    }
-
-    /// It expires when the original would have, as far as the messages before it permit.
-    private func freshCopy(of message: Delivery, delay: Duration) -> OutgoingMessage {
-        var copy: OutgoingMessage = message.copy(
-            exchange: topology.failures,
-            routingKey: ServiceTopology.retryKey(delay)
-        )
-        let failedAt: Timestamp? = message.properties.headers[RetryHeaders.lastFailedAt]?.text.flatMap { Timestamp($0) }
-        let remaining: Int64? = failedAt.map { ($0 + delay).milliseconds - Timestamp.now.milliseconds }
-        // A postponed event has the time of an earlier failure, or none.
-        if let remaining, remaining > 0 { copy.properties.expiration = "\(remaining)" }
-        return copy
     }
 
     private func commit(_ batch: [(tag: DeliveryTag, copy: OutgoingMessage)], _ publisher: Publisher) async throws {
