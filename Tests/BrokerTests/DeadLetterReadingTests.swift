@@ -35,10 +35,8 @@ struct DeadLetterReadingTests {
             let taken = try await queue.take(where: { wanted.contains($0.id) })
             #expect(await queue.discard(taken).done == 3)
             try await eventually("the others are back") { try await queue.count() == 4_097 }
-            #expect(try await queue.take(limit: 2).count == 2)
-            try await eventually("only two are held") { try await queue.count() == 4_095 }
             let rest = Set(try await queue.take().map(\.id))
-            #expect(rest.count == 4_095 && rest.isDisjoint(with: wanted))
+            #expect(rest.count == 4_097 && rest.isDisjoint(with: wanted))
         }
     }
 

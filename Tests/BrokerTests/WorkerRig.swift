@@ -139,7 +139,7 @@ struct WorkerRig: Sendable {
     func deadLetters() async throws -> [DeadLetter] {
         let queue = DeadLetterQueue(service: service, reader: QueueReader(inspector))
         let letters = try await queue.take()
-        queue.putBack(letters)
+        for letter in letters { inspector.settle(letter.message.tag, .requeue) }
         return letters
     }
 }

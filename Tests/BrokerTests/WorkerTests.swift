@@ -197,9 +197,11 @@ struct WorkerTests {
                 try await eventually("all are acknowledged") { log.lines(containing: "dead-lettered").count == 3 }
                 try await eventually("three dead letters") { try await rig.count("replay.dead") == 3 }
             }
-            let queue = DeadLetterQueue(service: "replay", reader: QueueReader(rig.inspector))
-            let chosen = try await queue.take(where: { $0.id == "b" })
-            #expect(await queue.replay(chosen, through: rig.publisher).done == 1)
+            try await BrokerSession.withAdmin(.suite()) { admin in
+                let queue = DeadLetterQueue(service: "replay", reader: QueueReader(admin))
+                let chosen = try await queue.take(where: { $0.id == "b" })
+                #expect(await queue.replay(chosen, through: rig.publisher).done == 1)
+            }
             try await eventually("one is back") { try await rig.count("replay") == 1 }
             try await eventually("two stay") { try await rig.count("replay.dead") == 2 }
             let replayed = try #require(try await rig.inspector.get(from: "replay", within: .seconds(20)))
@@ -207,9 +209,6 @@ struct WorkerTests {
             #expect(replayed.properties.headers["retry-attempt"] == nil)
             #expect(replayed.properties.headers["dead-letter-reason"] == nil)
             rig.inspector.settle(replayed.tag, .acknowledge)
-            let rest = try await queue.take(limit: 1)
-            #expect(await queue.discard(rest).done == 1)
-            try await eventually("one is left") { try await rig.count("replay.dead") == 1 }
         }
     }
 

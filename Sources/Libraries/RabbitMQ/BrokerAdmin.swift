@@ -1,5 +1,6 @@
 public import Logging
 public import ServiceLifecycle
+internal import Synchronization
 
 /// Declares, inspects and deletes queues and exchanges, and gets single messages, for command-line tools and tests.
 ///
@@ -20,6 +21,7 @@ public final class BrokerAdmin: Service {
 
     private let connection: ConnectionHandle<AdminChannel>
     private let epoch = ChannelEpoch()
+    private let nextReader = Atomic(1_000_000_000)
 
     /// Creates a client; ``run()`` connects it.
     public init(settings: BrokerSettings, logger: Logger) {
@@ -138,7 +140,8 @@ public final class BrokerAdmin: Service {
         maxDuration: Duration? = nil
     ) async throws(RabbitMQError) -> [Delivery] {
         // RabbitMQ 3.10 closes the connection if a tag is used again while it has unacked messages.
-        let tag = "reader-\(UInt64.random(in: 0...UInt64.max))"
+        // It returns them in the order of the tags, so ascending tags of one length keep the order of the queue.
+        let tag = "reader-\(nextReader.add(1, ordering: .relaxed).oldValue)"
         let batch = AdminChannel.Batch(size: count, consumerTag: tag, timeout: timeout, maxDuration: maxDuration)
         let reply = try await request(.basicConsume(queue: queue, consumerTag: tag), .get, by: .after(timeout), batch)
         return if case .deliveries(let deliveries) = reply { deliveries } else { [] }

@@ -192,9 +192,11 @@ struct DashboardActions: Sendable {
     func restore(_ request: Request, by user: String) async throws -> Response {
         struct Form: Decodable { var id: String }
         let id = try await request.form(Form.self).id
-        let discarded = try await pages.store.discarded(limit: 1_000).filter { $0.id == id }
-        try await DeadLetterRepair(location: pages.location(), store: pages.store, user: user).restore(discarded)
-        for message in discarded { await pages.monitor.forgetFailures(of: message.service) }
+        for message in try await pages.store.discarded(limit: 1_000) where message.id == id {
+            try await DeadLetterRepair(location: pages.location(), store: pages.store, user: user)
+                .restore([message], of: message.service)
+            await pages.monitor.forgetFailures(of: message.service)
+        }
         return .redirect(from: request, to: "failures")
     }
 }

@@ -140,7 +140,7 @@ struct CrashingMessageRig {
     func deadLetters() async throws -> [Operations.DeadLetter] {
         let queue = DeadLetterQueue(service: "inventory", reader: QueueReader(inspector))
         let letters = try await queue.take()
-        queue.putBack(letters)
+        for letter in letters { inspector.settle(letter.message.tag, .requeue) }
         return letters
     }
 

@@ -47,6 +47,11 @@ struct DeadLetterTests {
         }
     }
 
+    @Test("repairs settle dead letters in the order of their delivery, and an interrupted discard is undone exactly")
+    func repairs() async throws {
+        try await Scenario.run("repairs", "DeadLetters", python: Scenario.pythonWithPackages)
+    }
+
     @Test("commands that read the same dead letters at the same time each get all of them")
     func simultaneousReaders() async throws {
         try await publishDeadLetters(200, of: "shared")

@@ -172,6 +172,11 @@ struct JobsTests {
         }
     }
 
+    @Test("a postponed event becomes due although actions keep passing over it")
+    func postponed() async throws {
+        try await Scenario.run("repairs", "Retries", python: Scenario.pythonWithPackages)
+    }
+
     @Test("a retry that actions have passed twice still runs by itself")
     func passedOver() async throws {
         try await BackOffice.run(delays: "1m") { office in
@@ -186,7 +191,7 @@ struct JobsTests {
                 try await office.result(of: id, is: "done")
             }
             #expect(try await office.jobs("retrying", count: 1).map(\.id) == [ids[0]])
-            // A copy can be late by up to its delay.
+            // It can be late by up to its delay.
             try await office.result(of: ids[0], is: "done", within: .seconds(120))
             #expect(try await office.system.deadLetters(of: "jobs").isEmpty && office.system.up.count("poison") == 0)
         }

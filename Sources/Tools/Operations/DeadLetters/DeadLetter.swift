@@ -67,6 +67,14 @@ package struct DeadLetter: Hashable, Sendable {
         headers[RetryHeaders.lastFailedAt] = lastFailedAt.map { .string($0) }
     }
 
+    /// The message that restores this one after a discard. It is the same after each reading, and for the restored message.
+    func copyForRestore(at service: String) -> MessageDetails {
+        // The default exchange, because a service in another language may have no exchange for failures.
+        var copy = MessageDetails(message).message(exchange: "", routingKey: ServiceTopology(service).deadLetters)
+        recordBrokerReason(in: &copy.properties.headers, error: error)
+        return MessageDetails(copy)
+    }
+
     /// False if only a limit of the broker has dead-lettered it. The service may ignore its type, so its replay needs no handler.
     var hasFailedInWorker: Bool { attempts > 0 || !["delivery-limit", "expired", "maxlen"].contains(reason) }
 

@@ -1,7 +1,11 @@
 package import RabbitMQ
 import ServiceKit
+import Synchronization
 
 /// The dead letters of one service.
+///
+/// For each ack or nack, the broker searches the unsettled messages of the channel, beginning with the first delivery. So messages
+/// are settled in the order of their delivery. In another order, 50,000 acks take 30 times as long.
 package struct DeadLetterQueue: Sendable {
     package struct Result: Hashable, Sendable {
         package var done = 0
@@ -13,10 +17,14 @@ package struct DeadLetterQueue: Sendable {
         package var replayed: [DeadLetter] = []
     }
 
+    /// The number of copies that a replay publishes together, and that an interruption can leave in both queues.
+    private static let replayBatchSize = 500
+
     /// Whether the check for a delivery limit was not possible.
     package var hasUnknownLimit: Bool = false
     private let topology: ServiceTopology
     private let reader: QueueReader
+    private let unselected = UnselectedMessages()
     private var broker: BrokerAdmin { reader.broker }
 
     package init(service: String, reader: QueueReader) {
@@ -42,7 +50,7 @@ package struct DeadLetterQueue: Sendable {
         return values
     }
 
-    /// Takes matching messages out of the queue, in its order. The others return to it at once.
+    /// Takes matching messages out of the queue, in its order. The others return when a later message is settled.
     ///
     /// The broker keeps the messages until they are acked, and returns them to the queue if the connection ends.
     ///
@@ -54,18 +62,18 @@ package struct DeadLetterQueue: Sendable {
         progress: (Int) -> Void = { _ in }
     ) async throws -> [DeadLetter] {
         var selected: [DeadLetter] = []
-        var others: [DeliveryTag] = []
+        var read = 0
         try await forEachBatch(while: selected.count < limit) { letters in
             for letter in letters {
                 if selected.count < limit, isSelected(letter) {
                     selected.append(letter)
                 } else {
-                    others.append(letter.message.tag)
+                    unselected.append(letter.message.tag)
                 }
             }
-            progress(selected.count + others.count)
+            read += letters.count
+            progress(read)
         }
-        for tag in others { broker.settle(tag, .requeue) }
         return selected
     }
 
@@ -88,8 +96,10 @@ package struct DeadLetterQueue: Sendable {
         }
     }
 
-    package func putBack(_ letters: [DeadLetter]) {
-        for letter in letters { broker.settle(letter.message.tag, .requeue) }
+    /// The order of the queue, except that each batch begins with its oldest message.
+    static func inReplayOrder(_ letters: [DeadLetter]) -> [DeadLetter] {
+        letters.sorted(by: DeadLetter.isDeliveredEarlier).batches(of: replayBatchSize)
+            .flatMap { $0.sorted(by: DeadLetter.isOlder) }
     }
 
     /// Returns messages to the queue of their service, with the full retry schedule. The broker confirms each copy
@@ -100,8 +110,7 @@ package struct DeadLetterQueue: Sendable {
         progress: (Int) -> Void = { _ in }
     ) async -> Result {
         var result = Result()
-        for start in stride(from: 0, to: letters.count, by: 500) {
-            let batch = letters[start..<min(start + 500, letters.count)]
+        for batch in Self.inReplayOrder(letters).batches(of: Self.replayBatchSize) {
             let copies = batch.map { letter in
                 // The default exchange routes the copy only to the queue with this name.
                 var copy = letter.message.copy(exchange: "", routingKey: topology.queue)
@@ -109,28 +118,22 @@ package struct DeadLetterQueue: Sendable {
                 return copy
             }
             let outcomes = await publisher.publish(skippingOversized: copies, within: .seconds(30))
-            var confirmed: [DeadLetter] = []
-            for (letter, outcome) in zip(batch, outcomes) {
+            let results = zip(batch, outcomes).sorted { DeadLetter.isDeliveredEarlier($0.0, $1.0) }
+            for (letter, outcome) in results {
+                settle(letter, outcome.isConfirmed ? .acknowledge : .requeue)
                 if outcome.isConfirmed {
-                    confirmed.append(letter)
+                    result.replayed.append(letter)
                 } else {
-                    putBack([letter])
-                    result.failed += 1
                     result.lastFailure = "\(outcome)"
                     if outcome.exceedsSizeLimit { result.hasOversized = true }
                 }
             }
-            result.replayed += confirmed
-            await acknowledge(confirmed, &result)
-            progress(result.done)
-            if confirmed.isEmpty, !outcomes.allSatisfy(\.exceedsSizeLimit) {
-                // The broker does not accept messages, for example because its disk is full.
-                let rest = letters[batch.endIndex...]
-                putBack(Array(rest))
-                result.failed += rest.count
-                break
-            }
+            progress(result.replayed.count)
+            // The broker does not accept messages, for example because its disk is full.
+            if !outcomes.contains(where: \.isConfirmed), !outcomes.allSatisfy(\.exceedsSizeLimit) { break }
         }
+        result.failed = letters.count - result.replayed.count
+        await awaitAcks(of: result.replayed, &result)
         return result
     }
 
@@ -149,31 +152,59 @@ package struct DeadLetterQueue: Sendable {
 
     package func discard(_ letters: [DeadLetter]) async -> Result {
         var result = Result()
-        await acknowledge(letters, &result)
+        for letter in letters.sorted(by: DeadLetter.isDeliveredEarlier) { settle(letter, .acknowledge) }
+        await awaitAcks(of: letters, &result)
         return result
     }
 
-    /// Acks messages. An ack has no reply, so a `get` on the same channel shows that the broker has processed the acks
-    /// before it.
+    private func settle(_ letter: DeadLetter, _ settlement: Settlement) {
+        for tag in unselected.remove(before: letter.message.tag) { broker.settle(tag, .requeue) }
+        broker.settle(letter.message.tag, settlement)
+    }
+
+    /// An ack has no reply, so a `get` on the same channel shows that the queue has processed the acks before it.
     ///
-    /// It sends batches of 24, because a quorum queue delays a channel with 32 unprocessed commands.
-    private func acknowledge(_ letters: [DeadLetter], _ result: inout Result) async {
-        for start in stride(from: 0, to: letters.count, by: 24) {
-            let batch = letters[start..<min(start + 24, letters.count)]
-            for letter in batch { broker.settle(letter.message.tag, .acknowledge) }
-            var isProcessed = false
-            do {
-                if let next = try await broker.get(from: topology.deadLetters, within: .seconds(30)) {
+    /// A channel with 32 unprocessed commands holds back further acks. It sends them when the first `get` has ended that backlog,
+    /// so a second one is needed.
+    private func awaitAcks(of letters: [DeadLetter], _ result: inout Result) async {
+        guard !letters.isEmpty else { return }
+        var isProcessed = false
+        do {
+            for _ in 1...2 {
+                if let next = try await broker.get(from: topology.deadLetters, within: .seconds(120)) {
                     broker.settle(next.tag, .requeue)
                 }
-                isProcessed = true
-            } catch {}
-            if isProcessed, batch.allSatisfy({ !broker.isStale($0.message.tag) }) {
-                result.done += batch.count
-            } else {
-                result.failed += batch.count
-                result.lastFailure = "the connection was lost; the messages may still be in the queue"
             }
+            isProcessed = true
+        } catch {}
+        if isProcessed, letters.allSatisfy({ !broker.isStale($0.message.tag) }) {
+            result.done += letters.count
+        } else {
+            result.failed += letters.count
+            result.lastFailure = "the connection was lost; the messages may still be in the queue"
         }
+    }
+}
+
+/// The messages that were read, but not selected, in the order of their delivery.
+private final class UnselectedMessages: Sendable {
+    private let tags: Mutex<ArraySlice<DeliveryTag>> = Mutex([])
+
+    func append(_ tag: DeliveryTag) {
+        tags.withLock { $0.append(tag) }
+    }
+
+    func remove(before tag: DeliveryTag) -> [DeliveryTag] {
+        tags.withLock { tags in
+            let earlier = Array(tags.prefix { $0.number < tag.number })
+            tags.removeFirst(earlier.count)
+            return earlier
+        }
+    }
+}
+
+extension DeadLetter {
+    fileprivate static func isDeliveredEarlier(_ first: DeadLetter, _ second: DeadLetter) -> Bool {
+        first.message.tag.number < second.message.tag.number
     }
 }

@@ -66,13 +66,25 @@ package struct DeadLetterRepair: Sendable {
         }
     }
 
-    /// Returns discarded messages to the dead letters of their services.
-    package func restore(_ discarded: [RepairStore.Discarded]) async throws {
+    /// Returns discarded messages to the dead letters of their service.
+    ///
+    /// After an interrupted discard or restore, some are there already, and are not published again.
+    package func restore(_ discarded: [RepairStore.Discarded], of service: String) async throws {
+        guard !discarded.isEmpty else { return }
+        let keys = Set(discarded.map { DeadLetter($0.message).key })
+        let letters: [String] = try await DeadLetterQueue.withLock(of: service, at: location) { queue, _ in
+            guard try await queue.count() ?? 0 > 0 else { return [] }
+            return try await queue.read {
+                keys.contains($0.key) ? try? $0.copyForRestore(at: service).snakeCaseJSON() : nil
+            }
+        }
+        var present = CountedTexts(letters)
         try await BrokerSession.withPublisher(location.broker) { publisher in
             for entry in discarded {
-                // The default exchange, because a service in another language may have no exchange for failures.
-                let queue = ServiceTopology(entry.service).deadLetters
-                try await publish(entry.message.message(exchange: "", routingKey: queue), through: publisher)
+                let copy = entry.message.message(exchange: "", routingKey: ServiceTopology(service).deadLetters)
+                if try !present.remove(MessageDetails(copy).snakeCaseJSON()) {
+                    try await publish(copy, through: publisher)
+                }
                 try await store.forget(entry, restoredBy: user)
             }
         }

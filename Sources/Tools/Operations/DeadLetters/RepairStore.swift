@@ -191,15 +191,39 @@ package struct RepairStore: Sendable {
     // MARK: - Discarded messages and actions
 
     /// Stores messages before they are deleted from their queue.
+    ///
+    /// An interrupted discard leaves rows for messages that are still in the queue. So each message replaces one equal row.
     func keep(_ letters: [DeadLetter], of service: String, discardedBy user: String) async throws {
-        let messages = try letters.map { letter in
-            (UUIDv7.next().description, try MessageDetails(letter.message).snakeCaseJSON())
-        }
-        try await database.write { tx in
-            for (id, message) in messages {
+        let messages: [String] = try letters.map { try $0.copyForRestore(at: service).snakeCaseJSON() }
+        let replaced: [String] = try await idsOfRows(equalTo: messages, of: service)
+        let rows = messages.map { (id: UUIDv7.next().description, message: $0) }
+        try await database.write(timeout: .seconds(60)) { tx in
+            for id in replaced { try tx.enqueue(sql: "DELETE FROM discarded_messages WHERE id = \(id)") }
+            for (id, message) in rows {
                 try tx.enqueue(sql: "INSERT INTO discarded_messages VALUES (\(id), \(service), \(message))")
             }
             try Self.record(user, "discarded \(counted(letters.count, "dead letter")) of \(service)", in: tx)
+        }
+    }
+
+    /// At most one row per message, because messages without an id can be equal.
+    private func idsOfRows(equalTo messages: [String], of service: String) async throws -> [String] {
+        var unmatched = CountedTexts(messages)
+        var ids: [String] = []
+        var last = ""
+        while true {
+            let rows = try await database.read(timeout: .seconds(60)) { [last] in
+                try $0.query(
+                    sql: """
+                        SELECT id, message FROM discarded_messages WHERE id > \(last) AND service = \(service)
+                        ORDER BY id LIMIT 100
+                        """,
+                    as: (String, String).self
+                )
+            }
+            guard let newest = rows.last else { return ids }
+            for (id, message) in rows where unmatched.remove(message) { ids.append(id) }
+            last = newest.0
         }
     }
 

@@ -171,12 +171,12 @@ package struct ReplayEngine: Sendable {
             }
             let pending = range.filter { !messages[$0].isDone }
             // A message that is missing was replayed before a crash, or someone else has taken it.
-            var letters = Dictionary(grouping: try await queue.take(pending.map { messages[$0] })) {
-                RepairStore.ReplayMessage($0).identity
-            }
-            let found = pending.compactMap { number in
-                letters[messages[number].identity]?.popLast().map { (number: number, letter: $0) }
-            }
+            let letters = try await queue.take(pending.map { messages[$0] })
+            var numbers = Dictionary(grouping: pending) { messages[$0].identity }
+            let found = DeadLetterQueue.inReplayOrder(letters)
+                .compactMap { letter in
+                    numbers[RepairStore.ReplayMessage(letter).identity]?.popLast().map { (number: $0, letter: letter) }
+                }
             return try await BrokerSession.withPublisher(location.broker) { publisher in
                 var done: [Int] = []
                 var deadline = ContinuousClock.now
@@ -192,7 +192,7 @@ package struct ReplayEngine: Sendable {
                         throw CommandError.unavailable(result.lastFailure ?? "the messages were not published")
                     }
                     done += part.map(\.number)
-                    let progress = "step \(step): \((done.last ?? 0) + 1) of \(messages.count)"
+                    let progress = "step \(step): \(range.upperBound - found.count + done.count) of \(messages.count)"
                     try await store.recordProgress(of: replay, done: part.map(\.number), note: progress)
                     deadline += .seconds(1) * part.count / replay.rate
                     try await Task.sleep(until: deadline)
@@ -307,14 +307,9 @@ extension DeadLetterQueue {
     func take(_ messages: [RepairStore.ReplayMessage], progress: (Int) -> Void = { _ in }) async throws -> [DeadLetter]
     {
         // Messages without an id can be equal.
-        var missing = messages.reduce(into: [:]) { $0[$1.identity, default: 0] += 1 }
+        var missing = CountedTexts(messages.map(\.identity))
         return try await take(
-            where: { letter in
-                let identity = RepairStore.ReplayMessage(letter).identity
-                guard let count = missing[identity], count > 0 else { return false }
-                missing[identity] = count - 1
-                return true
-            },
+            where: { missing.remove(RepairStore.ReplayMessage($0).identity) },
             limit: messages.count,
             progress: progress
         )

@@ -158,7 +158,7 @@ struct DeadLettersCommand: AsyncParsableCommand {
                 .withRepair { repair in
                     let discarded = try await repair.store.discarded(of: service, limit: .max)
                         .filter { id == nil || DeadLetter($0.message).orderID == id }
-                    try await repair.restore(discarded)
+                    try await repair.restore(discarded, of: service)
                     return discarded.count
                 }
             guard !location.json else { return try Console.json(["restored": count]) }
