@@ -12,7 +12,6 @@ enum AnalyticsWorker {
             summary: "counts orders, items and revenue by minute, product and cohort",
             migrations: Totals.migrations
         ) { worker in
-            try await worker.requireSharedDatabase()
             addGauges(worker)
             StatisticsRoutes(database: worker.database).add(to: worker.routes)
             countOrders(worker)

@@ -141,6 +141,5 @@ extension Totals {
                 """
         ),
         .comparingBytes("analytics-retention-1", in: ["counted_orders"]),
-        .databaseID,
     ]
 }

@@ -19,7 +19,6 @@ struct Facts {
                 UPDATE fulfillments SET has_booking = 1 WHERE is_reserved = 1 AND is_paid = 1 AND ended_by IS NULL
                 """
         ),
-        .databaseID,
     ]
 
     var isReserved: Bool

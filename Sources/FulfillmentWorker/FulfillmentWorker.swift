@@ -17,7 +17,6 @@ enum FulfillmentWorker {
         migrations: Facts.migrations,
         settings: Settings.init
     ) { settings, worker in
-        try await worker.requireSharedDatabase()
         worker.expireOrders(in: "fulfillments", id: "order_id")
         worker.compareWithOtherWorkers("carrier.url", settings.carrierURL, isSecret: true)
         worker.compareWithOtherWorkers("shipping.manual", "\(settings.isManual)")

@@ -13,8 +13,6 @@ enum InventoryWorker {
             migrations: Stock.migrations,
             settings: { (file: Catalog.file(reading: &$0), options: CatalogFile.Options(reading: &$0)) },
             setUp: { settings, worker in
-                // With two databases, each would sell the whole stock.
-                try await worker.requireSharedDatabase()
                 let catalog = try Catalog.starting(settings.file, options: settings.options, logger: worker.logger)
                 let added = try await Stock.add(catalog, to: worker.database, warn: worker.logger.configurationWarning)
                 let replaced = try await SampleProducts.replace(with: catalog, in: worker.database)

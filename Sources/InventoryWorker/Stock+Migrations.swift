@@ -105,6 +105,5 @@ extension Stock {
                 """
         ),
         .comparingBytes("inventory-retention-2", in: ["shipments"]),
-        .databaseID,
     ]
 }

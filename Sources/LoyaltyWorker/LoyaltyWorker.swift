@@ -6,7 +6,6 @@ enum LoyaltyWorker {
     static func main() async { await program.main() }
 
     static let program = WorkerProgram(service: "loyalty", summary: "awards points", migrations: tables) { worker in
-        try await worker.requireSharedDatabase()
         worker.on(Order.Created.self, key: \.customerID) { order, tx in
             guard let customer = order.customerID else { return .done("No points for a guest") }
             guard (1...1_000).contains(order.units) else {
@@ -34,6 +33,5 @@ enum LoyaltyWorker {
                 DROP TABLE old_points
                 """
         ),
-        .databaseID,
     ]
 }

@@ -90,6 +90,5 @@ extension NotificationClaims {
                 """
         ),
         .comparingBytes("notification-retention-3", in: ["notification_orders"]),
-        .databaseID,
     ]
 }

@@ -24,7 +24,6 @@ enum NotificationWorker {
         migrations: NotificationClaims.migrations,
         settings: NotificationSettings.init(reading:)
     ) { settings, worker in
-        try await worker.requireSharedDatabase()
         settings.compareWithOtherWorkers(worker)
         let composer = try MessageComposer(settings, logger: worker.logger)
         let outlets = try Outlets(settings, worker: worker)

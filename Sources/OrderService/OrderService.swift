@@ -28,6 +28,8 @@ enum OrderService {
         _ context: ProgramContext
     ) async throws -> [any Service] {
         let logger = context.logger
+        let service = OrderEvents.orderService
+        try await DatabaseID.checkNewDatabase(of: service, at: settings.database, broker: settings.broker)
         let database = try await Database.openAtStart(
             settings.database,
             migrations: OrderSchema.migrations,
@@ -36,6 +38,8 @@ enum OrderService {
             connections: settings.databaseConnections,
             logger: logger
         )
+        var databaseID = try await DatabaseID(of: service, in: database)
+        databaseID.storedData = { await unpublishedData(in: database) }
         if settings.eventTypes.countsPayments {
             try await database.runAtStart(storing: "the state of payments") {
                 try await Payments.start(database, logger: logger)
@@ -50,6 +54,7 @@ enum OrderService {
         loss.addMetric(to: context.metrics)
         var settings: OrderServiceSettings = settings
         settings.broker.topologyWatch = loss.watch
+        settings.broker.sharedValue = databaseID.value
         let outbox = try await openOutbox(
             settings,
             declaring: published.order ? [] : MainQueues.topologies(database),
@@ -98,14 +103,14 @@ enum OrderService {
             limits: settings.limits,
             logger: logger,
             onListening: { [host = settings.host] in
-                folder?.register(OrderEvents.orderService, host: host, port: $0, logger: logger)
+                folder?.register(service, host: host, port: $0, logger: logger)
             }
         )
         let consumer: Worker = OutcomeConsumer(database: database, outbox: outbox, journeys: journeys)
             .worker(settings, context)
         // They stop in the reverse order: first the server, so that no order arrives without a database.
         return [
-            DatabaseService(database: database), outbox,
+            DatabaseService(database: database), databaseID, outbox,
             Retention(
                 events: events,
                 journeys: journeys,
@@ -145,6 +150,23 @@ enum OrderService {
             let order: Bool = try hasPublishedRow(in: "orders", id: "event_id")
             return (order, try order || hasPublishedRow(in: "events", id: "id"))
         }
+    }
+
+    /// What the service has accepted before it could compare its database with the broker's record.
+    private static func unpublishedData(in database: Database) async -> [String] {
+        let types: [(String, Int)]? = try? await database.read(timeout: .seconds(10)) {
+            try $0.query(
+                sql: "SELECT type, COUNT(*) FROM outbox JOIN events ON id = event_id GROUP BY type",
+                as: (String, Int).self
+            )
+        }
+        let advice = "Keep it, and see \"A program exits because of its database\" in Troubleshooting.md."
+        guard let types else { return ["It is unknown whether this database holds unpublished orders. \(advice)"] }
+        guard !types.isEmpty else { return [] }
+        let orders = types.first { $0.0 == Order.Created.eventType }?.1 ?? 0
+        let others = types.map(\.1).reduce(0, +) - orders
+        let counts = "\(orders) \(orders == 1 ? "order" : "orders")" + (others > 0 ? " and other events" : "")
+        return ["This database holds \(counts) that no service has received. \(advice)"]
     }
 
     private static func openOutbox(

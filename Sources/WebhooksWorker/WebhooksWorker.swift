@@ -17,10 +17,8 @@ enum WebhooksWorker {
         var program = WorkerProgram<EndpointSettings>(
             service: service,
             summary: "posts events to an HTTP endpoint",
-            migrations: [.databaseID],
             settings: EndpointSettings.init(reading:)
         ) { settings, worker in
-            try await worker.requireSharedDatabase()
             worker.permitRepeats()
             worker.compareWithOtherWorkers("endpoint.url", settings.url, isSecret: true)
             worker.compareWithOtherWorkers("endpoint.events", settings.events?.joined(separator: ","), isSecret: true)

@@ -7,9 +7,8 @@ internal import Synchronization
 /// ``run()`` must be running. Requests are sent one at a time and wait for the connection. If the broker refuses a
 /// request, it closes the channel, and the unsettled deliveries of ``get(from:within:)`` return to their queue.
 ///
-/// Do not end the connection while more than 32 calls of `get` have unsettled messages of one quorum queue. Older brokers, such
-/// as RabbitMQ 3.10, then return the messages in an order that differs when they replay their log after a restart. The later
-/// acks then remove other messages than before.
+/// Do not end the connection while more than 32 calls of `get` have unsettled messages of one quorum queue. RabbitMQ before
+/// 4.1.1 can then lose messages at its next restart, unless it has the plugin of `orderctl broker fix`.
 public final class BrokerAdmin: Service {
     /// The state of a queue.
     public struct QueueStatus: Hashable, Sendable {
@@ -32,6 +31,9 @@ public final class BrokerAdmin: Service {
 
     /// The state of the connection.
     public var status: ConnectionStatus { connection.status }
+
+    /// What the broker has reported about itself, such as its `version`; empty before the first connection.
+    package var serverProperties: FieldTable { connection.serverProperties }
 
     /// Connects, and reconnects after a loss, until graceful shutdown, ``stop()`` or cancellation; it can run only
     /// once.

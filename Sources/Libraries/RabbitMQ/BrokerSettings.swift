@@ -21,8 +21,10 @@ public struct BrokerSettings: Hashable, Sendable {
     package var consumerTag: String = "worker"
     /// Replaces `connectionName` in the management UI, but not in the log.
     package var instanceName: String?
-    /// Compared with the other connections before the first one opens. After a conflict, the client never connects.
+    /// Compared on each connection. If it is refused, the client never connects.
     package var sharedValue: SharedValue?
+    /// Begins the name of an exclusive queue that each connection declares, so that tools can count the connections.
+    package var markerQueuePrefix: String?
     /// Declared before the first connection opens, as far as the broker permits it. If the broker refuses the first
     /// queue of a topology, the rest of that topology is skipped.
     package var optionalTopologies: [Topology] = []

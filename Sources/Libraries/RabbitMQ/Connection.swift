@@ -48,8 +48,6 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
 
     /// Whether a connection has ever been open.
     private var hasOpened: Bool = false
-    /// Connections in a row that have ended while the ``SharedValue`` was compared.
-    private var interruptedComparisons: Int = 0
 
     /// The negotiated interval.
     private var heartbeat: Duration?
@@ -146,7 +144,8 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
 
         step = (.logIn, "the login")
         encoder.writeProtocolHeader()
-        guard case .connectionStart(let mechanisms) = try waitForReply() else { throw unexpectedReply }
+        guard case .connectionStart(let server, let mechanisms) = try waitForReply() else { throw unexpectedReply }
+        handle.serverProperties = server
         let endpoint = endpoint
         let mechanism = endpoint.mechanism(hasCertificate: handle.settings.security.certificate != nil)
         guard mechanisms.split(separator: " ").contains(Substring(mechanism.rawValue)) else {
@@ -198,6 +197,7 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
     /// without naming the declaration. Each request has its own timeout, because a slow broker could exceed a shared
     /// timeout on every attempt.
     private mutating func declareTopology() throws(RabbitMQError) {
+        if let value = handle.settings.sharedValue { try compare(value) }
         let declarations = handle.topology.declarations(renewingBindingsOf: deletedExchanges, renewalID: renewalID)
         let watch: TopologyWatch? = handle.settings.topologyWatch
         if let watch { try check(watch) }
@@ -209,7 +209,7 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
         creation?.markDeclared()
         watch?.markDeclared(handle.topology)
         if !hasOpened { try declareOptionalTopologies() }
-        if let value = handle.settings.sharedValue { try compare(value) }
+        if let prefix = handle.settings.markerQueuePrefix { try declareMarkerQueue(prefix) }
         for method in channel.setup { try declare(method) }
         deletedExchanges = []
         step = nil
@@ -268,42 +268,24 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
         return (code, text)
     }
 
-    /// Makes this connection one of those that hold the value.
-    ///
-    /// - Throws: If others hold another value, and this client has never been open. A client that was open continues,
-    ///   and so does one that cannot compare the value.
+    /// Throws if the value is refused. A client that cannot compare it, for example for lack of a permission, continues.
     private mutating func compare(_ value: SharedValue) throws(RabbitMQError) {
-        interruptedComparisons += 1
-        var reason: String? = "the connection ended twice during the comparison"
-        // The broker needs a moment to remove the queue of a client that has just ended.
-        for pause in hasOpened ? [0] : [0, 250, 750] where interruptedComparisons <= 2 && reason != nil {
-            let end: Deadline = .after(.milliseconds(pause))
-            while !end.isPast(at: .now) { try turn(until: end) }
-            reason = try hold(value)
+        let refusal = try refusal(of: .exchangeDeclare(value.exchange, isPassive: false))
+        value.record(differs: refusal?.text.contains("inequivalent arg 'alternate-exchange'") == true)
+        if value.isRefused {
+            throw RabbitMQError(.refused(.preconditionFailed), during: .declare, "the service has another database")
         }
-        interruptedComparisons = 0
-        guard let reason else { return }
-        handle.hasConflict = !hasOpened && reason.contains("inequivalent arg 'alternate-exchange'")
-        if handle.hasConflict { throw RabbitMQError(.refused(.preconditionFailed), during: .consume, value.conflict) }
-        let error: RabbitMQError = RabbitMQError(.refused(.preconditionFailed), during: .declare, reason)
-        log(.warning, "Cannot confirm that all workers use the same database; continuing", error)
+        guard let refusal else { return }
+        let error = RabbitMQError(.refused(refusal.code), during: .declare, refusal.text)
+        log(.warning, "Cannot confirm that this is the service's database; continuing", error)
     }
 
-    /// Returns the broker's reason if it refuses.
-    ///
-    /// Only the declaration after the binding decides, because the exchange can be replaced until then. An exchange that
-    /// never got a binding would stay forever; deleting the queue removes it, so that the next try succeeds.
-    private mutating func hold(_ value: SharedValue) throws(RabbitMQError) -> String? {
-        let (queue, exchange) = (value.newQueue(), OutboundMethod.exchangeDeclare(value.exchange, isPassive: false))
-        let binding: Binding = Binding(exchange: value.exchange.name, queue: queue.name)
-        if let refusal = try refusal(of: .queueDeclare(queue, isPassive: false)) { return refusal.text }
-        _ = try refusal(of: exchange)
-        for method in [.queueBind(binding), exchange] {
-            guard let reason = try refusal(of: method)?.text else { continue }
-            _ = try refusal(of: .queueDelete(queue.name))
-            return reason
-        }
-        return nil
+    /// A refusal only makes the count less exact.
+    private mutating func declareMarkerQueue(_ prefix: String) throws(RabbitMQError) {
+        // The name differs each time, because the broker may still have the queue of an earlier connection.
+        let name = prefix + String(UInt64.random(in: 0...(.max)), radix: 16)
+        let queue = QueueDeclaration(name, lifetime: .exclusive, arguments: ["x-queue-type": "classic"])
+        _ = try refusal(of: .queueDeclare(queue, isPassive: false))
     }
 
     /// Publishes or consumes until the client stops and no work is pending.
@@ -347,7 +329,8 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
         // Another program may declare the object before the next connection looks for it.
         if error.kind == .refused(.notFound) { handle.settings.topologyWatch?.notFound(error.detail) }
         handle.settings.queueCreation?.markFailed()
-        if isOpen || handle.hasConflict {
+        let isRefused = handle.settings.sharedValue?.isRefused == true
+        if isOpen || isRefused {
             isOpen = false
             // The socket may still work, for example if the broker closed only the channel.
             try? encoder.write(.connectionClose(.success, "reconnecting"))
@@ -367,8 +350,8 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
             return
         }
         handle.status = .waiting(error)
-        if handle.hasConflict {
-            handle.logger.error("Not consuming until the next start", metadata: ["reason": "\(error.detail)"])
+        if isRefused {
+            // The owner of the value reports the refusal, and ends the program.
             while stopDeadline == nil { try? turn() }
             return
         }

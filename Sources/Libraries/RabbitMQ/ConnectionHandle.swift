@@ -19,7 +19,7 @@ final class ConnectionHandle<Channel: BrokerChannel>: Sendable {
     private let threadName: String
     private let currentStatus = Mutex(ConnectionStatus.idle)
     private let hasStarted = Mutex(false)
-    private let conflict: Mutex<Bool> = Mutex(false)
+    private let lastServerProperties = Mutex(FieldTable())
     private let lastCloseReason: Mutex<RabbitMQError?> = Mutex(nil)
 
     /// `purpose` is part of the connection's name in the management UI and of the thread's name.
@@ -43,10 +43,10 @@ final class ConnectionHandle<Channel: BrokerChannel>: Sendable {
         set { currentStatus.withLock { $0 = newValue } }
     }
 
-    /// Whether other clients hold another ``SharedValue``.
-    var hasConflict: Bool {
-        get { conflict.withLock { $0 } }
-        set { conflict.withLock { $0 = newValue } }
+    /// What the broker has reported about itself in the last handshake.
+    var serverProperties: FieldTable {
+        get { lastServerProperties.withLock { $0 } }
+        set { lastServerProperties.withLock { $0 = newValue } }
     }
 
     /// Why the last open connection has ended; nil while one is open.

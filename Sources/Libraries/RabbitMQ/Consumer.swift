@@ -58,9 +58,6 @@ public final class Consumer: Service {
     /// The state of the connection.
     public var status: ConnectionStatus { connection.status }
 
-    /// Whether it never consumes, because the other consumers have another ``SharedValue``.
-    package var hasConflict: Bool { connection.hasConflict }
-
     /// The deliveries that ``next()`` has not returned yet.
     package var prefetched: [Delivery] { configuration.buffer.deliveries }
 

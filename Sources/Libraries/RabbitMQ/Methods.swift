@@ -44,7 +44,7 @@ enum Inbound: Equatable, Sendable {
 
 /// The methods without content that the broker sends, with the fields that this client uses.
 enum InboundMethod: Equatable, Sendable {
-    case connectionStart(mechanisms: String)
+    case connectionStart(serverProperties: FieldTable, mechanisms: String)
     case connectionTune(channelMax: UInt16, frameMax: UInt32, heartbeat: UInt16)
     case connectionClose(ReplyCode, String)
     case connectionCloseOk

@@ -1,28 +1,35 @@
-/// A value that all consumers of a queue must have, such as the id of their database. The broker compares it.
+/// A value that all processes of a service must have, such as the id of their database. The broker stores and compares it.
 ///
-/// The value is an argument of an auto-delete exchange, to which each consumer binds an exclusive queue. The broker
-/// refuses to declare the exchange with another value until the last of these connections has ended. The argument is
-/// `alternate-exchange`, because the broker compares no other. No message passes through any of them.
+/// The value is an argument of a durable exchange, so one declaration either stores it, confirms it, or is refused. The
+/// argument is `alternate-exchange`, because the broker compares no other. No message passes through the exchange.
 ///
-/// The broker is the only thing that workers with different databases share. After a reconnect, a difference causes only a
-/// warning. Otherwise, a consumer with the wrong value that connects first after a restart of the broker would lock out all
-/// others.
-package struct SharedValue: Hashable, Sendable {
-    let exchange: ExchangeDeclaration
-    /// What a consumer with another value logs and reports as its status.
-    package let conflict: String
+/// Each connection of a process compares the value before it does anything else, and the first result holds for all of them.
+/// After a reconnect, a difference therefore causes only a warning. Otherwise, a process with the wrong value that connects
+/// first to a broker that has lost its data would end all others.
+package final class SharedValue: Sendable {
+    package let exchange: ExchangeDeclaration
+    private let isAccepted = Promise<Bool>()
 
     /// - Parameter name: The exchange. The login needs all permissions for the names that begin with it.
-    package init(_ value: String, name: String, conflict: String) {
-        let arguments: FieldTable = ["alternate-exchange": .string("\(name).\(value)")]
-        var exchange = ExchangeDeclaration(name, kind: .fanout, lifetime: .transient, arguments: arguments)
-        exchange.isAutoDelete = true
-        (self.exchange, self.conflict) = (exchange, conflict)
+    package init(_ value: String, name: String) {
+        exchange = ExchangeDeclaration(
+            name,
+            kind: .fanout,
+            arguments: ["alternate-exchange": .string("\(name).\(value)")]
+        )
     }
 
-    /// The name differs each time, because the broker may still have the queue of an earlier connection.
-    func newQueue() -> QueueDeclaration {
-        let name: String = "\(exchange.name).worker-\(String(UInt64.random(in: 0...(.max)), radix: 16))"
-        return QueueDeclaration(name, lifetime: .exclusive, arguments: ["x-queue-type": "classic"])
-    }
+    /// Whether the broker has another value, so that no connection of this process opens.
+    package var isRefused: Bool { isAccepted.value == false }
+
+    /// Returns after the first comparison, or when the task is canceled.
+    package func waitForComparison() async { _ = await isAccepted.wait() }
+
+    func record(differs: Bool) { isAccepted.fulfill(!differs) }
+}
+
+extension SharedValue: Hashable {
+    package static func == (left: SharedValue, right: SharedValue) -> Bool { left === right }
+
+    package func hash(into hasher: inout Hasher) { hasher.combine(ObjectIdentifier(self)) }
 }

@@ -98,8 +98,6 @@ public struct ExchangeDeclaration: Hashable, Sendable {
     public var lifetime: Lifetime
     /// `x-…` arguments.
     public var arguments: FieldTable
-    /// Whether the broker deletes it with its last binding.
-    var isAutoDelete: Bool = false
 
     /// Creates a declaration.
     public init(_ name: String, kind: Kind, lifetime: Lifetime = .durable, arguments: FieldTable = [:]) {

@@ -191,6 +191,7 @@ enum OrderSchema {
             DelayedEvents.migration,
             .comparingBytes("delayed-events-2", in: ["event_timers"]),
             Parcel.migration,
+            .databaseID,
         ]
 
     /// What `data.retention` deletes. An order stays until its event is published.

@@ -336,8 +336,10 @@ package actor Supervisor {
             saveFile()
             guard !surplus.contains(program.name) else { return nil }
             // A restart does not fix invalid settings. A worker whose port is taken ends with the same code, but gets
-            // another port.
-            if exit == .code(ExitCode.settings.rawValue), !isAnnounced, !program.isWorker || FreePort.isFree(port) {
+            // another port. After a refused database, the broker must keep running for `orderctl database accept`.
+            if exit == .code(ExitCode.settings.rawValue), !isAnnounced, !program.isWorker || FreePort.isFree(port),
+                !running.lastError().contains(DatabaseID.refusalText)
+            {
                 throw CommandError.settings("\(program.name) cannot start; see its message above.")
             }
             return exit

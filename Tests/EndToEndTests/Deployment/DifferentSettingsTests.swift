@@ -46,9 +46,8 @@ struct DifferentSettingsTests {
             ] {
                 try await shop.startReady("notification-worker", settings).stop()
             }
-            let other = try await shop.start("notification-worker", ["DATABASE_URL": "sqlite:other.db"])
-            _ = try await other.line(containing: "Not consuming", "another database")
-            await other.stop()
+            let other = try await shop.launch("notification-worker", ["DATABASE_URL": "sqlite:other.db"])
+            #expect(try await other.exit() == .code(78) && other.count("another database") == 1)
             first.process.send(SIGSTOP)
             try await shop.startReady("notification-worker")
         }

@@ -70,7 +70,7 @@ struct ManagementGuideTests {
 
     /// Returns an order for which a statement of inventory fails three times.
     private func watchRetry(_ system: OrderSystem, _ browser: Browser) async throws -> String {
-        try await browser.filterQueues(#"^inventory(?!\.database)"#, count: 7)
+        try await browser.filterQueues("^inventory", count: 7)
         try await system.change(
             "inventory",
             "CREATE TRIGGER failure BEFORE INSERT ON reservations BEGIN SELECT json(''); END"

@@ -196,8 +196,8 @@ struct DoctorTests {
             consumer.stop()
             try await group.waitForAll()
         }
-        // Without this exchange, a worker cannot compare its database with that of the others, and consumes.
-        try await TestBroker.current().host.manage("DELETE", "exchanges/{vhost}/analytics.database")
+        // Without this record, the broker accepts a second database.
+        try await TestBroker.current().host.manage("DELETE", "exchanges/{vhost}/analytics.database-id")
         let other = try await worker("b.db")
         var details: [String] = []
         try await eventually("workers with different databases are named, not \(details)") {

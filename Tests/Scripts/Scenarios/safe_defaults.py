@@ -283,11 +283,12 @@ class Workers(unittest.TestCase):
         }
         for program, settings in programs.items():
             with self.subTest(program.name), contextlib.ExitStack() as stack:
-                for expected in ["established", "Not consuming"]:
-                    folder = stack.enter_context(tempfile.TemporaryDirectory())
-                    pattern = r"(established).*worker consume|(Not consuming).*another database"
-                    match = stack.enter_context(process([program], pattern, system.settings | settings, folder))
-                    self.assertEqual(match[1] or match[2], expected)
+                first, second = (stack.enter_context(tempfile.TemporaryDirectory()) for _ in range(2))
+                environment = system.settings | settings
+                stack.enter_context(process([program], "established.*worker consume", environment, first))
+                refused = subprocess.run([program], env=environment, cwd=second, capture_output=True, timeout=TIMEOUT, check=False)
+                self.assertEqual(refused.returncode, 78)
+                self.assertIn(b"another database", refused.stderr)
 
 
 class OwnCatalog(ShopTest):

@@ -122,6 +122,9 @@ internal import CRabbitMQ
         guard message == nil else { throw Self.malformed("a method within a message") }
         let number = UInt32(Self.integer(payload, at: 0, count: 4))
         let arguments = payload.extracting(4..<payload.count)
+        if number == AMQP_CONNECTION_START_METHOD {
+            return .method(try FieldReader.connectionStart(arguments.indices.map { arguments[$0] }))
+        }
         defer { unsafe recycle_amqp_pool(&pool) }
         var fields: UnsafeMutableRawPointer?
         let status = unsafe arguments.withUnsafeBufferPointer { buffer in
@@ -183,10 +186,6 @@ internal import CRabbitMQ
                 name: text(fields.queue),
                 messages: fields.message_count,
                 consumers: fields.consumer_count
-            )
-        case AMQP_CONNECTION_START_METHOD:
-            return unsafe .connectionStart(
-                mechanisms: text(fields.load(as: amqp_connection_start_t.self).mechanisms)
             )
         case AMQP_CONNECTION_TUNE_METHOD:
             let fields = unsafe fields.load(as: amqp_connection_tune_t.self)
@@ -266,6 +265,16 @@ struct FieldReader {
         if has(AMQP_BASIC_APP_ID_FLAG) { properties.appID = try reader.shortString() }
         if has(AMQP_BASIC_CLUSTER_ID_FLAG) { properties.clusterID = try reader.shortString() }
         return properties
+    }
+
+    /// Reads the arguments of `connection.start`, the only method whose table this client uses.
+    static func connectionStart(_ bytes: [UInt8]) throws(RabbitMQError) -> InboundMethod {
+        var reader = FieldReader(bytes: bytes, end: bytes.count)
+        // The version of the protocol.
+        _ = try reader.take(2)
+        let properties = try reader.table(depth: 0)
+        let mechanisms = String(decoding: bytes[try reader.longField()], as: UTF8.self)
+        return .connectionStart(serverProperties: properties, mechanisms: mechanisms)
     }
 
     private init(bytes: [UInt8], end: Int) {

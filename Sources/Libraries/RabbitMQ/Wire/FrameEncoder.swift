@@ -144,7 +144,6 @@ struct FrameEncoder: ~Copyable, FrameSink {
             unsafe fields.type = pool.bytes(exchange.kind.rawValue)
             unsafe fields.passive = isPassive ? 1 : 0
             unsafe fields.durable = exchange.lifetime == .durable ? 1 : 0
-            unsafe fields.auto_delete = exchange.isAutoDelete ? 1 : 0
             unsafe fields.arguments = pool.table(exchange.arguments)
             return unsafe writeMethod(AMQP_EXCHANGE_DECLARE_METHOD, fields)
         case .exchangeDelete(let name):

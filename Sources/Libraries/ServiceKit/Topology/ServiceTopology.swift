@@ -21,6 +21,10 @@ package struct ServiceTopology: Hashable, Sendable {
     package var queue: String { name }
     package var failures: String { "\(name).failures" }
     package var deadLetters: String { "\(name).dead" }
+    /// The exchange that records the id of the service's database.
+    package var databaseID: String { "\(name).database-id" }
+    /// Begins the name of an empty queue that each worker of an HTTP service has while it is connected.
+    package var markerQueuePrefix: String { "\(name).worker-" }
 
     /// The delivery limit of retry and dead-letter queues.
     ///

@@ -8,9 +8,6 @@ extension Worker {
     /// The state of the connections: that of the consumer, or that of the publisher if the consumer is connected.
     package var status: ConnectionStatus { consumer.status.isOpen ? publisher.status : consumer.status }
 
-    /// The reason if this worker never consumes, because the others use another database.
-    var databaseConflict: String? { consumer.hasConflict ? definition.databaseID?.conflict : nil }
-
     var brokerHealth: HealthCheck {
         // While a queue refuses messages, the publisher reconnects from time to time.
         if consumer.status.isOpen, !copies.refusedDeadLetters.isEmpty {

@@ -20,7 +20,8 @@ extension Worker {
         service = ServiceTopology(definition.service)
         let topology = service.topology(exchange: settings.exchange, retry: settings.retry) + definition.topology
         var consuming = broker
-        consuming.sharedValue = definition.databaseID
+        // After a change of its prefetch, the broker counts a worker as several consumers; see `QueueReader`.
+        if definition.jobs != nil { consuming.markerQueuePrefix = service.markerQueuePrefix }
         consumer = Consumer(
             settings: consuming,
             queue: service.queue,

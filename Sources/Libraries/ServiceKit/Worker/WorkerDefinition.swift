@@ -19,8 +19,6 @@ package struct WorkerDefinition: Sendable {
     var barrier: DeliveryBarrier?
     /// Nil unless `endpoint.mode` is `jobs`.
     var jobs: HTTPJobs?
-    /// If the running workers have another one, this worker never consumes.
-    var databaseID: SharedValue?
     /// Whether another worker has a handler for a type; nil if that is unknown.
     var isHandledElsewhere: @Sendable (_ type: String) async -> Bool? = { _ in false }
     /// Whether an event that no worker handles is a job of one of the ``RemovedTypes``; nil if that is unknown.
@@ -52,7 +50,6 @@ extension WorkerDefinition {
         record = setup.record
         barrier = setup.barrier
         jobs = setup.jobs
-        databaseID = setup.databaseID
         isHandledElsewhere = { await leases.isHandled($0) }
         isJobOfRemovedType = { await leases.isJobOfRemovedType($0) }
         receipt = { [database = setup.database] id in

@@ -106,13 +106,13 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
 
     /// The names of the migrations that no other service has.
     var ownMigrations: Set<String> {
-        Set(migrations.map(\.name)).subtracting((libraryMigrations + [.databaseID, .durableOutcomes]).map(\.name))
+        Set(migrations.map(\.name)).subtracting((libraryMigrations + [.durableOutcomes]).map(\.name))
     }
 
     private var libraryMigrations: [Migration] {
         EventReceipts.migrations + [PoisonMessages.migration] + Outbox.migrations + Timers.migrations
             + [RateLimit.migration, Subscriptions.migration, ServerRecord.migration] + HandlerLeases.migrations
-            + (hasEndpointMode ? [RemovedTypes.migration] : [])
+            + [.databaseID] + (hasEndpointMode ? [RemovedTypes.migration] : [])
     }
 
     func runSetUp(

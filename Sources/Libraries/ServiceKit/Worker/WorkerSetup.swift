@@ -35,8 +35,6 @@ public final class WorkerSetup {
     /// True in a `TestWorker`, and in the trial run before a service joins a shared SQLite file. Calls then wait neither for
     /// rate limits nor for other events, and the mailer records its emails instead of sending them.
     var isOffline: Bool = false
-    /// Set by ``requireSharedDatabase()``.
-    var databaseID: SharedValue?
     var comparedSettings: ComparedSettings = ComparedSettings()
     /// Runs for each other worker before this one consumes. If it throws, the program does not start, so it must not throw if
     /// `orderctl up`, the package's units or Docker Compose supervise the system.
@@ -44,7 +42,6 @@ public final class WorkerSetup {
     package var barrier: DeliveryBarrier?
     /// Nil unless `endpoint.mode` is `jobs`.
     private(set) var jobs: HTTPJobs?
-    let conflictCheck = DatabaseConflictMiddleware()
 
     var service: String { transactional.service }
     var watchdog: HandlerWatchdog { transactional.watchdog }
@@ -95,7 +92,6 @@ public final class WorkerSetup {
         workerSettings = settings
         attempts = RunningAttempts(deadline: settings.deadline)
         routes = Router(keys: keys, metrics: context.metrics)
-        routes.add(middleware: conflictCheck)
         self.database = database
         logger = context.logger
         metrics = context.metrics

@@ -4,7 +4,7 @@ import OrderEvents
 import RabbitMQ
 import ServiceLifecycle
 
-/// The stages in which a ``WorkerProgram`` prepares its services. None of them connects to the broker.
+/// The stages in which a ``WorkerProgram`` prepares its services. None of them needs the broker.
 struct WorkerStart<Settings: Sendable> {
     let program: WorkerProgram<Settings>
     let settings: WorkerProgram<Settings>.AllSettings
@@ -18,7 +18,9 @@ struct WorkerStart<Settings: Sendable> {
     func services() async throws -> [any Service] {
         settings.system?.logUse(broker: settings.broker, database: settings.database, to: logger)
         let database: Database = try await openDatabase()
-        let broker: BrokerSettings = settings.broker.identifying(settings.database)
+        let databaseID = try await DatabaseID(of: service, in: database)
+        var broker: BrokerSettings = settings.broker.identifying(settings.database)
+        broker.sharedValue = databaseID.value
         let outbox = Outbox(database, broker: broker.named("events"), metrics: context.metrics, logger: logger)
         let folder: InstanceFolder? =
             settings.system.map { InstanceFolder(in: $0.directory) } ?? .standalone(broker: settings.broker)
@@ -35,7 +37,8 @@ struct WorkerStart<Settings: Sendable> {
             logger: logger
         )
         let services: [(any Service)?] = [
-            DatabaseService(database: database), makeRetention(setup), RecoveryService(breakers: setup.breakers),
+            DatabaseService(database: database), databaseID, makeRetention(setup),
+            RecoveryService(breakers: setup.breakers),
             SharedFile(subscriptions: setup.subscriptions, hasFilter: hasFilter, database: database, logger: logger),
             leases, firstStart, admin, outbox, deadline, worker,
         ]
@@ -50,6 +53,7 @@ struct WorkerStart<Settings: Sendable> {
             hasFilter: hasFilter,
             handledTypes: { try? await handledTypes() }
         )
+        try await DatabaseID.checkNewDatabase(of: service, at: settings.database, broker: settings.broker)
         let database = try await Database.openAtStart(
             settings.database,
             migrations: program.allMigrations,
@@ -83,7 +87,7 @@ struct WorkerStart<Settings: Sendable> {
     ) async throws -> WorkerSetup {
         var keys: APIKeys = settings.admin.keys
         if settings.system == nil, settings.admin.port != nil { folder?.addKey(to: &keys, host: settings.admin.host) }
-        return try await database.runAtStart(storing: "a new product, database id or other data") {
+        return try await database.runAtStart(storing: "a new product or other data") {
             try await program.runSetUp(settings, database: database, outbox: outbox, keys: keys, context: context)
         }
     }
@@ -144,7 +148,6 @@ struct WorkerStart<Settings: Sendable> {
             databaseGuard.health == .ok ? await database.health() : databaseGuard.health
         }
         setup.routes.addLiveJobRoutes(for: setup, worker: worker, name: settings.broker.consumerTag)
-        setup.conflictCheck.watch(worker)
         return AdminServer(
             settings.admin,
             router: setup.routes,

@@ -1,5 +1,6 @@
 import Logging
 import Operations
+import ServiceKit
 
 /// Checks regularly for missing events and lost timers, also while no page is open.
 actor MissingEventsMonitor {

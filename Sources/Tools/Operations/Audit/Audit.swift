@@ -1,6 +1,6 @@
 import BrokerNode
 package import OrderEvents
-import ServiceKit
+package import ServiceKit
 
 /// Compares all events with all receipts, both in the order of their ids, and then asks three questions:
 ///

@@ -1,3 +1,5 @@
+import ServiceKit
+
 package struct AuditReport: Encodable {
     /// A column of the report's table. The raw values are keys in its JSON.
     package enum Category: String, CaseIterable, Encodable, Sendable {

@@ -54,6 +54,10 @@ package struct DatabaseCopy {
             If the service has stored new data in PostgreSQL, keep that data and do not copy again. Otherwise, run \
             DROP SCHEMA "\(schema)" CASCADE, then repeat this command.
             """
+        // A start that the broker has refused leaves the id of a new database. If it stays, the next step reports why.
+        if case .postgres(let url, _) = location, try !location.hasData() {
+            _ = try? PostgreSQLCatalog(url: url).clear(schema)
+        }
         do throws(DatabaseError) {
             let sql = "\(statements);\n\(Migration.byteOrder(of: tables.map(\.name)))"
             target = try Database.open(location, migrations: [Migration(Migration.copyName, sql: sql)])

@@ -18,12 +18,7 @@ struct DatabaseSnapshot: Sendable {
         }
     }
 
-    func hasData() throws -> Bool {
-        switch location {
-        case .sqlite(let path): FilePath(path).exists
-        case .postgres(let url, let schema): try PostgreSQLCatalog(url: url).hasTables(in: schema)
-        }
-    }
+    func hasData() throws -> Bool { try location.hasData() }
 
     // MARK: - Backup
 

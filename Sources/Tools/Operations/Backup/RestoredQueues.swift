@@ -6,8 +6,11 @@ struct RestoredQueues: Sendable {
     private static let timeout: Duration = .seconds(30)
 
     private let topology: Topology
+    /// The exchanges that record the ids of the replaced databases.
+    private let databaseIDs: [String]
 
     init(of services: [BackupFolder.Manifest.Service], environment: [String: String]) {
+        databaseIDs = services.filter { $0.file != nil }.map { ServiceTopology($0.name).databaseID }
         topology = services.filter { $0.deadLetters != nil }
             .reduce(.sharedExchanges) { all, service in
                 let own = ConfiguredTopology(of: service.name, environment: environment).topology
@@ -39,6 +42,7 @@ struct RestoredQueues: Sendable {
         let names = try await withMessages(at: location)
         try await BrokerSession.withAdmin(location.broker) { broker in
             for name in names { try await broker.deleteQueue(name, within: Self.timeout) }
+            for name in databaseIDs { try await broker.deleteExchange(name, within: Self.timeout) }
         }
         return try await fill(at: location.broker) { try await catchUp.run($0) }
     }

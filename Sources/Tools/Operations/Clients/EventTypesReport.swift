@@ -42,10 +42,9 @@ extension ServiceClient {
         var reports: [(address: WorkerAddress, report: EventTypesReport)] = []
         for url in urls {
             for address in await Self.instances(behind: url) {
-                // With 421, a worker reports that its database is not that of the service.
-                guard let response = try? await send(EventTypesReport.path, to: address, timeout: timeout),
-                    response.status != 421
-                else { continue }
+                guard let response = try? await send(EventTypesReport.path, to: address, timeout: timeout) else {
+                    continue
+                }
                 reports.append((address, try EventTypesReport(response, from: service)))
             }
         }

@@ -121,11 +121,11 @@ package struct QueueReader: Sendable {
             guard let status = try await broker.queue(queue, within: timeout) else { return nil }
             let reported: Entry? = statistics[queue]
             // RabbitMQ 4 keeps an exclusive queue until its node returns.
-            let comparing = Self.workers(of: queue, among: entries.values.filter { $0.outage == nil }.map(\.name))
-            let workers = await workers(of: queue, counted: status.consumers, comparing: comparing)
+            let marked = Self.workers(of: queue, among: entries.values.filter { $0.outage == nil }.map(\.name))
+            let workers = await workers(of: queue, counted: status.consumers, marked: marked)
             return Counts(
                 ready: status.messages,
-                consumers: comparing > 0 ? workers : status.consumers,
+                consumers: marked > 0 ? workers : status.consumers,
                 workers: workers,
                 unacknowledged: status.consumers == 0 ? 0 : reported?.messagesUnacknowledged,
                 total: reported?.messages,
@@ -144,21 +144,21 @@ package struct QueueReader: Sendable {
     /// until its jobs have finished. The management API's list has neither, but shows a new consumer only after seconds, and those
     /// of other users only with the tag `monitoring`. The queue's statistics are missing for seconds after its leader has failed.
     ///
-    /// - Parameter comparing: The workers that compare their databases. This number is up to date, but lacks other consumers.
-    private func workers(of queue: String, counted: Int, comparing: Int) async -> Int {
+    /// - Parameter marked: The workers that have a marker queue. This number is up to date, but lacks other consumers.
+    private func workers(of queue: String, counted: Int, marked: Int) async -> Int {
         struct Consumer: Decodable {
             struct Queue: Decodable { var name: String }
             var queue: Queue
         }
-        guard counted > comparing, comparing > 0 || !offlineNodes.isEmpty, let api,
+        guard counted > marked, marked > 0 || !offlineNodes.isEmpty, let api,
             let listed: [Consumer] = try? await api.list("consumers/\(api.virtualHost)")
         else { return counted }
-        let known = comparing > 0 ? comparing : statistics[queue]?.consumers ?? 0
+        let known = marked > 0 ? marked : statistics[queue]?.consumers ?? 0
         return min(counted, max(known, listed.count { $0.queue.name == queue }))
     }
 
-    /// The number of workers that compare their databases.
+    /// The number of workers that have a marker queue, which those of an HTTP service do.
     package static func workers(of service: String, among queues: some Sequence<String>) -> Int {
-        queues.count { $0.hasPrefix("\(service).database.worker-") }
+        queues.count { $0.hasPrefix(ServiceTopology(service).markerQueuePrefix) }
     }
 }

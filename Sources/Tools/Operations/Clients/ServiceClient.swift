@@ -160,21 +160,17 @@ package struct ServiceClient: Sendable {
             throw .unavailable("No worker of \(service) is running; start one with `orderctl scale \(service)=1`.")
         }
         var reason = ""
-        var misdirected: HTTPResponse?
         for instance in await instancesToTry(of: service, isReading: method == "GET") {
             var request: HTTPRequest = request
             request.url = instance.url + path
             if let host = instance.host { request.headers.append(("Host", host)) }
             do {
-                let response: HTTPResponse = try await send(request)
-                guard response.status == 421 else { return response }
-                misdirected = response
+                return try await send(request)
             } catch {
                 guard error.kind != .badRequest, error.kind != .tooLarge else { throw .settings("\(error)") }
                 reason = " (\(error))"
             }
         }
-        if let misdirected { return misdirected }
         let problem =
             addresses.isEmpty
             ? "The address of \(service) is unknown"
@@ -249,7 +245,7 @@ package struct ServiceClient: Sendable {
                 .refusedKey,
                 "\(service) requires an API key that permits this: \(Installation.adviceOnKey). (\(text))"
             )
-        case 421, 429, 500...: .unavailable("\(service): \(text)")
+        case 429, 500...: .unavailable("\(service): \(text)")
         default: CommandError(.refusedRequest(status: response.status), "\(service): \(text)")
         }
     }

@@ -1,4 +1,5 @@
 import FoundationEssentials
+package import ServiceKit
 
 /// Where each installation keeps its API keys.
 extension Installation {

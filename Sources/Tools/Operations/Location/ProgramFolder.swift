@@ -1,3 +1,4 @@
+import BrokerNode
 import DefaultFiles
 import FoundationEssentials
 import ServiceKit
@@ -14,6 +15,9 @@ package struct ProgramFolder {
         let link = try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe")
         return ProgramFolder(path: FilePath(link ?? CommandLine.arguments[0]).removingLastComponent())
     }()
+
+    /// With the whole path, because `sudo` has its own `PATH`.
+    package var commandToFixBroker: String { "sudo \(path.appending("orderctl").string.shellQuoted) broker fix" }
 
     /// The services that have a worker here, sorted.
     package func builtServices() -> [String] {

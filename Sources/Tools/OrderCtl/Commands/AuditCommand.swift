@@ -1,6 +1,7 @@
 import ArgumentParser
 import Operations
 import OrderEvents
+import ServiceKit
 
 struct AuditCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Operations
+import ServiceKit
 import SystemPackage
 
 struct BackupCommand: AsyncParsableCommand {

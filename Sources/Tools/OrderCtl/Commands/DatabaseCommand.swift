@@ -1,14 +1,38 @@
 import ArgumentParser
 import FoundationEssentials
 import Operations
+import OrderEvents
 import ServiceKit
 
 struct DatabaseCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "database",
-        abstract: "Moves the data of a service to PostgreSQL.",
-        subcommands: [Copy.self]
+        abstract: "Moves the data of a service to PostgreSQL, or lets a service use another database.",
+        subcommands: [Copy.self, Accept.self]
     )
+
+    struct Accept: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Lets a stopped service start with another database than the one that the broker has recorded.",
+            discussion: """
+                A program with another database exits, and prints this command with the id. No data is copied or deleted. \
+                Afterward, programs with the former database exit in the same way.
+                """
+        )
+        @OptionGroup var service: ServiceArgument
+        @Argument(help: "The id of the database, from the message of the program.") var id: String
+        @OptionGroup var location: LocationOptions
+
+        func validate() throws {
+            guard UUIDv7(id)?.description == id else { throw ValidationError("\"\(id)\" is not the id of a database") }
+        }
+
+        func run() async throws {
+            try await DatabaseRecord.replace(of: service.name, with: id, at: location.locate())
+            guard !location.json else { return try Console.json(["service": service.name, "id": id]) }
+            Console.line("\(service.name) can now start with the database \(id).")
+        }
+    }
 
     struct Copy: AsyncParsableCommand {
         static let configuration = CommandConfiguration(

@@ -2,6 +2,7 @@ import ArgumentParser
 import Operations
 import OrderEvents
 import RabbitMQ
+import ServiceKit
 import SystemPackage
 
 struct DeadLettersCommand: AsyncParsableCommand {

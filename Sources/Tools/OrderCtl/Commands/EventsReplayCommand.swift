@@ -1,6 +1,7 @@
 import ArgumentParser
 import Operations
 import OrderEvents
+import ServiceKit
 
 struct EventsReplayCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Operations
+import ServiceKit
 
 struct JobsGroupsCommand: AsyncParsableCommand {
     static let configuration: CommandConfiguration = CommandConfiguration(

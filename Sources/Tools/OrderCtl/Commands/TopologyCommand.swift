@@ -1,6 +1,7 @@
 import ArgumentParser
 import Operations
 import RabbitMQ
+import ServiceKit
 
 struct TopologyCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(

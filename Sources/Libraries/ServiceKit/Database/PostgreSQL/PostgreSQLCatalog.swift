@@ -22,9 +22,11 @@ package struct PostgreSQLCatalog {
             .map { try $0.text("name") }
     }
 
-    /// Whether the schema has a table besides that of the migrations.
-    package func hasTables(in schema: String) throws(DatabaseError) -> Bool {
-        try !query("SELECT 1 FROM \(Self.tables) AND nspname = $1 AND relname <> 'schema_migrations'", schema).isEmpty
+    /// Whether the schema has a table besides those of the migrations and of the database's id.
+    func hasTables(in schema: String) throws(DatabaseError) -> Bool {
+        let sql =
+            "SELECT 1 FROM \(Self.tables) AND nspname = $1 AND relname NOT IN ('schema_migrations', 'database_id')"
+        return try !query(sql, schema).isEmpty
     }
 
     /// Whether the schema exists, and the login may not use it.

@@ -1,31 +1,10 @@
 import BrokerNode
 import FoundationEssentials
 import RabbitMQ
-import ServiceKit
+package import ServiceKit
 
-/// How the system is installed, which determines the commands that its operator can paste into a shell.
-package enum Installation: Sendable {
-    case containers
-    case debianPackage
-    /// `orderctl up`, or programs that were started by hand.
-    case other
-
-    /// The installation that has started this process.
-    package static var current: Installation {
-        if ProcessInfo.processInfo.isContainer { return .containers }
-        return ProcessInfo.processInfo.isDebianPackage ? .debianPackage : .other
-    }
-
-    /// What the operator types to run `orderctl`. For a text that is also printed as JSON, use ``adapted(_:)`` instead.
-    package var orderctl: String {
-        switch self {
-        case .containers: "docker compose exec operator orderctl"
-        case .debianPackage: "sudo order-events-ctl"
-        case .other: "orderctl"
-        }
-    }
-
-    /// The same for a command that opens the databases of the services.
+extension Installation {
+    /// What the operator types to run a command of `orderctl` that opens the databases of the services.
     var orderctlWithDatabases: String {
         self == .containers ? #"docker compose run --rm --user "$(id -u)" backup orderctl"# : orderctl
     }
@@ -38,6 +17,8 @@ package enum Installation: Sendable {
             // `order-events-ctl` takes its variables from this file.
             return "sudoedit \(Self.variablesFile(of: "orderctl"))  # correct \(name)"
         }
+        // This command needs root, so it does not go through `order-events-ctl`.
+        if line.hasPrefix(ProgramFolder.own.commandToFixBroker) { return line }
         // The first alternative skips a quoted argument.
         let commands =
             /[ ]'[^']*'|orderctl up |orderctl |rabbitmqctl |rabbitmq-queues |sudo systemctl start rabbitmq-server/
