@@ -128,6 +128,36 @@ package final class ChildProcess: Sendable {
     }
 }
 
+extension ChildProcess {
+    /// Runs a program for at most a minute, and returns its output. A name without a slash is looked up in the `PATH` of `environment`.
+    ///
+    /// - Throws: ``NodeError`` of kind `commandFailed` with the output, also after the timeout.
+    static func output(
+        of program: String,
+        _ arguments: [String],
+        environment: [String: String]
+    ) async throws(NodeError) -> String {
+        let output = OutputLines()
+        let process = try await start(
+            ChildCommand(
+                executable: "/usr/bin/env",
+                arguments: [program] + arguments,
+                environment: environment,
+                output: .lines { output.append($0) }
+            )
+        )
+        let exit = await process.waitForExit(within: .seconds(60))
+        await process.kill()
+        let text = output.all.joined(separator: "\n")
+        guard exit == .code(0) else {
+            let command = [FilePath(program).stem, arguments.first { !$0.hasPrefix("-") }].compactMap(\.self)
+            let ending = exit?.description ?? "still running after 60 s"
+            throw NodeError(.commandFailed, "\(command.joined(separator: " ")): \(ending)\n\(text)")
+        }
+        return text
+    }
+}
+
 extension ChildCommand {
     /// Runs the program until it has ended.
     fileprivate func run(started: @Sendable (Int32) -> Void) async throws -> ChildProcess.Exit {

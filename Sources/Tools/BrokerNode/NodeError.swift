@@ -16,7 +16,7 @@ package struct NodeError: Error, Equatable, CustomStringConvertible {
         /// The node was not ready before the timeout.
         case notReady
         case noPort
-        /// A `rabbitmqctl` command failed.
+        /// A command such as `rabbitmqctl` failed.
         case commandFailed
     }
 

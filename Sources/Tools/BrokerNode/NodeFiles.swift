@@ -9,6 +9,8 @@ struct NodeFiles {
     var home: FilePath { settings.directory }
     var logs: FilePath { home.appending("log") }
     var outputPath: FilePath { logs.appending("output.log") }
+    var plugins: FilePath { home.appending("plugins") }
+    private var environmentFile: FilePath { home.appending("rabbitmq-env.conf") }
     private var mnesia: FilePath { home.appending("mnesia") }
     private var ownConfiguration: FilePath { home.appending("conf.d") }
 
@@ -35,11 +37,12 @@ struct NodeFiles {
             for folder in [home, mnesia, logs, ownConfiguration] {
                 try files.createDirectory(atPath: folder.string, withIntermediateDirectories: true)
             }
-            for name in ["rabbitmq.conf", "enabled_plugins"] {
-                let source = settings.configuration.appending(name).string
-                let content: Data = try DefaultFiles.read("rabbitmq/\(name)", overriddenBy: source)
-                try PrivateFile.write(content, to: home.appending(name))
-            }
+            try PrivateFile.write(shared("rabbitmq.conf"), to: home.appending("rabbitmq.conf"))
+            let enabled = BrokerPlugin.adding(toEnabled: String(decoding: try shared("enabled_plugins"), as: UTF8.self))
+            try PrivateFile.write(enabled.utf8, to: home.appending("enabled_plugins"))
+            // A shell runs this file. Only there is the folder of the broker's own plugins known.
+            let folders = "\(plugins.string.shellQuoted):\(BrokerPlugin.systemFolder):\"$RABBITMQ_HOME/plugins\""
+            try PrivateFile.write("PLUGINS_DIR=\(folders)\n".utf8, to: environmentFile)
             var definitions = try BrokerDefinitions(inFolder: settings.configuration)
             for user in settings.additionalUsers { definitions.add(worker: user) }
             for user in settings.publishers { definitions.permitPublishing(by: user) }
@@ -59,6 +62,11 @@ struct NodeFiles {
         } catch {
             throw NodeError(.directory, "cannot prepare the broker's directory \(home): \(error)")
         }
+    }
+
+    /// Reads a file of the configuration that all nodes share.
+    private func shared(_ name: String) throws -> Data {
+        try DefaultFiles.read("rabbitmq/\(name)", overriddenBy: settings.configuration.appending(name).string)
     }
 
     /// Writes a `rabbitmqctl` for this node; the installed one looks for the cookie and the port mapper elsewhere.
@@ -99,7 +107,7 @@ struct NodeFiles {
             "HOME": home.string,
             // The start script then replaces itself with the Erlang VM, so that the VM is the child process.
             "RUNNING_UNDER_SYSTEMD": "true",
-            "RABBITMQ_CONF_ENV_FILE": "/dev/null",
+            "RABBITMQ_CONF_ENV_FILE": environmentFile.string,
             // The port mapper makes the name unique.
             "RABBITMQ_NODENAME": "\(settings.cluster?.member ?? "order-events")@localhost",
             "RABBITMQ_NODE_IP_ADDRESS": "127.0.0.1",

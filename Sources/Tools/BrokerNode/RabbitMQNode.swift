@@ -45,6 +45,7 @@ package actor RabbitMQNode {
         guard pid == nil else { return }
         try files.prepare()
         try await checkVersion()
+        try await BrokerPlugin.compile(into: files.plugins, environment: files.environment)
         let earlierOutput = files.output.count
         try await startPortMapper()
         let server = try await ChildProcess.start(
@@ -200,22 +201,10 @@ package actor RabbitMQNode {
     ///
     /// - Throws: ``NodeError`` of kind `commandFailed` with the output, also after the timeout.
     package func rabbitmqctl(_ arguments: [String]) async throws(NodeError) -> String {
-        let output = OutputLines()
-        let process = try await ChildProcess.start(
-            ChildCommand(
-                executable: "/usr/lib/rabbitmq/bin/rabbitmqctl",
-                arguments: ["--quiet"] + arguments,
-                environment: files.environment,
-                output: .lines { output.append($0) }
-            )
+        try await ChildProcess.output(
+            of: "/usr/lib/rabbitmq/bin/rabbitmqctl",
+            ["--quiet"] + arguments,
+            environment: files.environment
         )
-        let exit = await process.waitForExit(within: .seconds(30))
-        await process.kill()
-        let text = output.all.joined(separator: "\n")
-        guard exit == .code(0) else {
-            let ending = exit.map(String.init(describing:)) ?? "still running after 30 s"
-            throw NodeError(.commandFailed, "rabbitmqctl \(arguments.first ?? ""): \(ending)\n\(text)")
-        }
-        return text
     }
 }

@@ -131,7 +131,7 @@ struct InstallTests {
             "systemctl": #"echo "$*" >"$MACHINE/started""#, "rabbitmqctl": "", "rabbitmq-plugins": "",
             "order-events-ctl": "",
             "chgrp": "", "install": #"case "$*" in *'-o rabbitmq'*) ;; *) exec /usr/bin/install "$@" ;; esac"#,
-            "orderctl": #"exec '\#(PackageLayout.programs)/orderctl' "$@""#,
+            "orderctl": #"[ "$2" = fix ] || exec '\#(PackageLayout.programs)/orderctl' "$@""#,
             "order-events-setup": #"exec "$MACHINE/Config/debian/order-events-setup""#,
         ])
         try #require(await machine.run("debian/order-events-setup").exit == .code(0))
@@ -162,9 +162,10 @@ struct InstallTests {
     @Test("order-events-setup enables the broker, and the plugins that the other brokers have")
     func setup() async throws {
         let record = #"case $1 in list | eval) ;; *) echo "${0##*/} $*" >>"$MACHINE/calls" ;; esac"#
-        // The failure of orderctl ends the script after the broker is prepared.
+        // The failure of `orderctl broker logins` ends the script after the broker is prepared.
         let machine = try Machine([
-            "systemctl": record, "rabbitmqctl": record, "rabbitmq-plugins": record, "orderctl": "exit 1",
+            "systemctl": record, "rabbitmqctl": record, "rabbitmq-plugins": record,
+            "orderctl": #"[ "$2" = fix ] && \#(record)"#,
         ])
         _ = try await machine.run("debian/order-events-setup")
         let plugins = try DocumentationPage.read("Config/rabbitmq/enabled_plugins").matches(of: /\w+/).map(\.output)
@@ -174,6 +175,7 @@ struct InstallTests {
                 rabbitmqctl await_startup
                 rabbitmq-plugins enable \(plugins.prefix(2).joined(separator: " "))
                 rabbitmq-plugins enable \(plugins.dropFirst(2).joined(separator: " "))
+                orderctl broker fix
                 """
         )
     }

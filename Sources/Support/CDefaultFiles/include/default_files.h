@@ -15,4 +15,8 @@ const oe_default_file *_Nullable oe_default_file_at(unsigned long index);
 const unsigned char *_Nonnull oe_openapi(void);
 const unsigned char *_Nonnull oe_asyncapi(void);
 
+// The files of Sources/BrokerPlugin. Each ends with a zero byte.
+const unsigned char *_Nonnull oe_plugin_module(void);
+const unsigned char *_Nonnull oe_plugin_application(void);
+
 #endif

@@ -143,12 +143,27 @@ package struct Doctor {
             findings += checks.findings + facts.clock
         }
         guard refusal == nil else { return (findings, facts?.consumers ?? []) }
+        findings += await plugin(isCluster: nodes.count > 1 || location.broker.endpoints.count > 1)
         if let logins = logins() {
             findings += await LoginChecks.findings(of: topology.queues.map(\.name), at: location.broker, with: logins)
         }
         let reported = findings.map(\.check) + health.offlineNodes.map { "node \($0)" }
         let closed = await closedNodes(facts).filter { !reported.contains($0.check) }
         return (closed + findings, facts?.consumers ?? [])
+    }
+
+    private func plugin(isCluster: Bool) async -> [Finding] {
+        do {
+            return BrokerPluginCheck(
+                serverProperties: try await BrokerSession.withAdmin(location.broker) { $0.serverProperties },
+                isCluster: isCluster,
+                installation: location.installation,
+                usesBrokerOfUp: usesBrokerOfUp && logins() != nil
+            )
+            .findings
+        } catch {
+            return [.unknown(BrokerPluginCheck.check, "\(error)", nil)]
+        }
     }
 
     /// Tries each node of the URL, because the API of RabbitMQ 3.10 does not show that one is drained.

@@ -1,5 +1,7 @@
 import ArgumentParser
+import BrokerNode
 import FoundationEssentials
+import Glibc
 import LocalSystem
 import Operations
 import ServiceKit
@@ -8,8 +10,8 @@ import SystemPackage
 struct BrokerCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "broker",
-        abstract: "Prints the broker's URL with a login, or creates logins for another broker.",
-        subcommands: [Address.self, Logins.self]
+        abstract: "Prints the broker's URL, creates logins for another broker, or corrects an older one.",
+        subcommands: [Address.self, Logins.self, Fix.self]
     )
 
     struct Address: AsyncParsableCommand {
@@ -103,6 +105,42 @@ struct BrokerCommand: AsyncParsableCommand {
             }
             guard !json else { return try Console.json(["users": users]) }
             Console.line("Created logins for \(users.joined(separator: ", ")) in \(into).")
+        }
+    }
+
+    struct Fix: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Installs a plugin that keeps the RabbitMQ of this machine from losing messages. Needs root.",
+            discussion: """
+                Before \(BrokerPlugin.fixedVersion), RabbitMQ can lose messages at a restart if you have looked at them in the \
+                management UI. This command compiles a correction into /usr/lib/rabbitmq/plugins, and enables it without a \
+                restart. It leaves a later version unchanged. The broker of `orderctl up` already has the plugin.
+                """
+        )
+
+        @Flag(help: "Print JSON.") var json = false
+
+        func run() async throws {
+            struct Report: Encodable {
+                let version: String
+                let installed: Bool
+            }
+            guard geteuid() == 0 else {
+                throw CommandError.usage("This command needs root: \(ProgramFolder.own.commandToFixBroker)")
+            }
+            let result: (version: String, isInstalled: Bool)
+            do throws(NodeError) {
+                result = try await BrokerPlugin.installInSystem()
+            } catch {
+                throw CommandError.unavailable("Cannot install the plugin in the RabbitMQ of this machine: \(error)")
+            }
+            guard !json else { return try Console.json(Report(version: result.version, installed: result.isInstalled)) }
+            guard result.isInstalled else { return Console.line("RabbitMQ \(result.version) needs no plugin.") }
+            Console.line("Enabled the plugin \(BrokerPlugin.name) in RabbitMQ \(result.version).")
+            Console.line(
+                "If this broker has already held events, its next restart can still lose some: "
+                    + "restart it now, and then run `orderctl audit`."
+            )
         }
     }
 }
