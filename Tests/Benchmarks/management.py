@@ -3,6 +3,7 @@
 management.py UP.JSON purge QUEUE [VIRTUAL_HOST]   empties a queue
 management.py UP.JSON create VIRTUAL_HOST           creates a virtual host, with all permissions for the operator
 management.py UP.JSON delete VIRTUAL_HOST           deletes it with its queues
+management.py UP.JSON forget                        deletes the records of all databases, so that services can start with new ones
 """
 
 import base64
@@ -21,10 +22,11 @@ def main() -> None:
     authorization = "Basic " + base64.b64encode(login.encode()).decode()
     headers = {"Authorization": authorization, "Content-Type": "application/json"}
 
-    def call(method: str, path: str, body: dict[str, str] | None = None) -> None:
+    def call(method: str, path: str, body: dict[str, str] | None = None) -> bytes:
         address = f"{management.scheme}://{management.hostname}:{management.port}/api/{path}"
         request = urllib.request.Request(address, json.dumps(body).encode() if body else None, headers, method=method)
-        urllib.request.urlopen(request, timeout=60).close()
+        with urllib.request.urlopen(request, timeout=60) as response:
+            return response.read()
 
     match sys.argv[2:]:
         case ["purge", queue]:
@@ -36,6 +38,10 @@ def main() -> None:
             call("PUT", f"permissions/{host}/{broker.username}", {"configure": ".*", "write": ".*", "read": ".*"})
         case ["delete", host]:
             call("DELETE", f"vhosts/{host}")
+        case ["forget"]:
+            for exchange in json.loads(call("GET", "exchanges?disable_stats=true")):
+                if exchange["name"].endswith(".database-id"):
+                    call("DELETE", f"exchanges/{urllib.parse.quote(exchange['vhost'], safe='')}/{exchange['name']}")
         case _:
             sys.exit(__doc__)
 

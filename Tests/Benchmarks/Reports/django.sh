@@ -47,4 +47,4 @@ measure_tasks() {
   sql 'DROP DATABASE django'
 }
 
-measure_our_tasks() { measure_tasks "$@" ours "$programs/webhooks-worker" "$order_service" "$(free_port)"; }
+measure_our_tasks() { manage forget && measure_tasks "$@" ours "$programs/webhooks-worker" "$order_service" "$(free_port)"; }

@@ -10,6 +10,7 @@ round_flaky() {
     begin_orders "sqlite:$work/flaky-$service-$round.db"
     for workers in 1 3; do
       for share in 0 10 30; do
+        manage forget
         run "$work/flaky" "$python/python" Tests/Benchmarks/flaky.py "$programs/$service-worker" "$order_service" \
           "$workers" "$share"
         if [ "$share" -eq 0 ]; then

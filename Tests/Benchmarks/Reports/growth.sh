@@ -14,6 +14,7 @@ drained() {
   local x=$1 curve=$2 events=$3 workers=$4 number
   shift 4
   run "$work/filled" "$work/yardstick" fill --queues inventory --messages "$events"
+  manage forget
   for number in $(seq "$workers"); do
     begin "inventory.$number" "$work/inventory.$number.log" env ADMIN_PORT=off \
       DATABASE_URL="sqlite:$work/$curve-$x.db" "$@" "$programs/inventory-worker"
@@ -73,6 +74,7 @@ growth_of_backlog() {
 drained_behind() {
   local events
   events=$(queue_figure inventory messages)
+  manage forget
   begin inventory.1 "$work/inventory.1.log" env ADMIN_PORT=off DATABASE_URL="sqlite:$work/backlog-$1.db" \
     "$programs/inventory-worker"
   run "$work/drained" python3 Tests/Benchmarks/handled.py "$work/backlog-$1.db" $((events < 15000 ? events : 15000))
@@ -87,6 +89,7 @@ growth_of_connections() {
   begin_workers
   for count in 100 1000 10000; do
     port=$(free_port)
+    manage forget
     begin crowded "$work/crowded.log" env HTTP_PORT="$port" HTTP_CONNECTIONS="$count" \
       DATABASE_URL="sqlite:$work/crowded-$count.db" "$programs/order-service"
     await 30 crowded answers "http://127.0.0.1:$port/health/ready"

@@ -33,4 +33,4 @@ round_jobs() {
 # measure_jobs ARGUMENT…: see jobs.py.
 measure_jobs() { run "$work/jobs" "$python/python" Tests/Benchmarks/jobs.py "$work" "$@"; }
 
-measure_our_jobs() { measure_jobs "$@" "$programs/webhooks-worker" "$order_service" "$(free_port)"; }
+measure_our_jobs() { manage forget && measure_jobs "$@" "$programs/webhooks-worker" "$order_service" "$(free_port)"; }

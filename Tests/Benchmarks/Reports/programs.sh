@@ -53,6 +53,7 @@ round_start() {
   local program port
   for program in order-service inventory-worker notification-worker analytics-worker; do
     port=$(free_port)
+    manage forget
     run "$work/started" env HTTP_PORT="$port" ADMIN_PORT="$port" DATABASE_URL="sqlite:$work/start-$program-$round.db" \
       python3 Tests/Benchmarks/started.py "$port" "$programs/$program"
     note "start.${program%-worker}" ours ms "$work/started"

@@ -123,6 +123,7 @@ scale_workers() {
 # scale_instances SERVICE COUNT OUTPUT
 scale_instances() {
   local service=$1 instance instances=()
+  manage forget
   for instance in $(seq "$2"); do
     instances+=("$service.$instance")
     begin "$service.$instance" "$work/$service.$instance.log" env ADMIN_PORT=off DATABASE_URL="$relayed" \

@@ -29,6 +29,7 @@ size_of_directory() {
     print "customer_id,name,email,phone,channel,language"
     for (n = 0; n < count; n++) printf "K-%06d,Customer %06d,k%06d@customers.example,+49 30 %06d,email,en\n", n, n, n, n
   }' >"$work/customers.csv"
+  manage forget
   run "$work/started" env ADMIN_PORT="$port" CUSTOMERS_FILE="$work/customers.csv" \
     DATABASE_URL="sqlite:$work/customers-$2-$round.db" \
     python3 Tests/Benchmarks/started.py "$port" "$programs/notification-worker"

@@ -43,6 +43,7 @@ begin_orders() {
   local port
   port=$(free_port)
   order_service=http://127.0.0.1:$port
+  manage forget
   begin orders "$work/orders.log" env HTTP_PORT="$port" DATABASE_URL="$1" "$programs/order-service"
   await 30 orders answers "$order_service/health/ready"
 }
@@ -53,6 +54,7 @@ begin_worker() {
   local service=$1 database=${2:-sqlite:$work/$1.db} port
   [ -z "${begun[$service]:-}" ] || return 0
   port=$(free_port)
+  manage forget
   begin "$service" "$work/$service.log" env ADMIN_PORT="$port" DATABASE_URL="$database" \
     "$programs/$service-worker"
   await 30 "$service" answers "http://127.0.0.1:$port/health/ready"

@@ -10,6 +10,7 @@ timers() { run "$work/timers" python3 Tests/Benchmarks/timers.py "$@"; }
 begin_fulfillment() {
   local port
   port=$(free_port)
+  manage forget
   begin "$1" "$work/$1.log" env ADMIN_PORT="$port" DATABASE_URL="sqlite:$2" PAYMENT_DEADLINE=366d CARRIER_RATE=20 \
     CARRIER_URL="$carrier" ORDER_SERVICE_URL="$carrier" "$programs/fulfillment-worker"
   await 30 "$1" answers "http://127.0.0.1:$port/health/ready"
