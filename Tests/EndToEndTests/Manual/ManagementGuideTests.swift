@@ -46,7 +46,7 @@ struct ManagementGuideTests {
         let filter = String(try #require(guide.firstMatch(of: /`(\^\(\?![^`]+)`/)).1)
         #expect(try DocumentationPage.read("README.md").contains("`\(filter)`"))
         try await browser.filterQueues(filter, count: 8)
-        try await browser.shows("31, filtered down to 8")
+        try await browser.shows("28, filtered down to 8")
 
         try await system.scale("inventory=0")
         for _ in 1...200 { try await system.order() }

@@ -49,7 +49,7 @@ package struct PostgreSQLCatalog {
     /// Creates the schema, or drops its tables except one. The schema stays, because a service's login cannot create it.
     ///
     /// - Returns: The owner of the schema, if the login can act as that role.
-    package func clear(_ schema: String, keeping table: String) throws -> String? {
+    package func clear(_ schema: String, keeping table: String = "") throws -> String? {
         let session = PostgreSQLSession(url: url, schema: "pg_catalog", lockTimeout: .seconds(10))
         defer { session.connection.close() }
         try session.begin(.none)
