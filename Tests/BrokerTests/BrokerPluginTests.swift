@@ -67,7 +67,7 @@ struct BrokerPluginTests {
     @Test("only a broker that needs the plugin has its server property, and doctor accepts both")
     func property() async throws {
         let properties = try await BrokerSession.withAdmin(location.broker) { $0.serverProperties }
-        let isNeeded = try #require(BrokerPlugin.isNeeded(by: properties["version"]?.text ?? ""))
+        let isNeeded = BrokerPlugin.isNeeded(by: try #require(properties["version"]?.text)) == true
         #expect((properties[BrokerPlugin.name] != nil) == isNeeded)
         let check = BrokerPluginCheck(
             serverProperties: properties,

@@ -36,7 +36,7 @@ package enum BrokerPlugin {
 
     /// Adds the plugin to the Erlang list in the file `enabled_plugins`, whose comments begin with `%`.
     static func adding(toEnabled list: String) -> String {
-        list.replacing(/^(?:%\N*|\s)*\[/) { "\($0.output)\(name), " }
+        list.replacing(/^(?:%.*+|\s)*\[/) { "\($0.output)\(name), " }
     }
 
     /// Installs and enables the plugin in the RabbitMQ of this machine, if that needs it. A running broker loads it at once.
