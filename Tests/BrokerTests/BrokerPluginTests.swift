@@ -78,7 +78,7 @@ struct BrokerPluginTests {
         #expect(check.findings.map(\.state) == (isNeeded ? [.ok] : []))
     }
 
-    @Test("a broker whose code is not as expected starts unchanged, and doctor reports it")
+    @Test("the boot step succeeds on a broker whose code is not as expected, and doctor reports that broker")
     func unexpectedCode() async throws {
         let properties = try await BrokerSession.withAdmin(location.broker) { $0.serverProperties }
         guard properties[BrokerPlugin.name] != nil else { return }
@@ -87,17 +87,15 @@ struct BrokerPluginTests {
         try await broker.rabbitmqctl(
             "eval",
             """
-            {_, Beam, _} = code:get_object_code(rabbit_fifo), {ok, {_, Stripped}} = beam_lib:strip(Beam, ["Attr"]),
+            {_, Beam, _} = code:get_object_code(rabbit_fifo), {ok, {_, Stripped}} = beam_lib:strip(Beam),
             ok = filelib:ensure_dir("\(folder)/"), ok = file:write_file("\(folder)/rabbit_fifo.beam", Stripped),
-            true = code:add_patha("\(folder)"), ok = application:set_env(rabbit, server_properties, []).
+            true = code:add_patha("\(folder)"), ok = application:set_env(rabbit, server_properties, []),
+            ok = rabbit_boot_steps:run_boot_steps([\(BrokerPlugin.name)]).
             """
         )
-        try await broker.rabbitmqctl("stop_app")
-        try await broker.rabbitmqctl("start_app")
-
-        #expect(broker.logLines(containing: "\(BrokerPlugin.name) has changed nothing").count == 1)
-        let doctor = try await ProgramUnderTest.run("orderctl", ["doctor"], environment: broker.host.environment)
-        #expect(doctor.output.contains("can lose messages at a restart"), "\(doctor)")
-        #expect(doctor.output.contains("orderctl broker fix"), "\(doctor)")
+        try await eventually("it is logged") { !broker.logLines(containing: "has changed nothing").isEmpty }
+        let environment = broker.host.environment.merging(["ORDER_SERVICE_URL": "http://127.0.0.1:1"]) { $1 }
+        let doctor = try await ProgramUnderTest.run("orderctl", ["doctor"], environment: environment)
+        #expect(doctor.output.contains(/can lose messages at a restart.*\n.*orderctl broker fix/), "\(doctor)")
     }
 }

@@ -27,8 +27,9 @@ struct InterfaceTests {
     func migrations() throws {
         let lists = [
             OrderSchema.migrations, Stock.migrations, Totals.migrations, NotificationClaims.migrations,
-            // The last list includes the tables that every worker has.
-            RepairStore.migrations, FulfillmentWorker.program.allMigrations,
+            RepairStore.migrations, [RemovedTypes.migration],
+            // This list includes the tables that every worker has.
+            FulfillmentWorker.program.allMigrations,
         ]
         let file = URL(filePath: Release.baseline.folder.appending("migrations.json").string)
         let released = try JSONDecoder().decode([String: String].self, from: Data(contentsOf: file))

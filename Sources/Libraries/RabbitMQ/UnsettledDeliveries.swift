@@ -42,28 +42,25 @@ struct UnsettledDeliveries {
         return true
     }
 
-    /// The fewest frames for all settlements since the last call.
+    /// The frames for all settlements since the last call, in the order of the deliveries. For each frame, the broker searches
+    /// the unsettled deliveries from the oldest one.
     ///
     /// One acknowledgement with the flag `multiple` also covers all earlier deliveries, so it is used only if they are
     /// settled.
     mutating func takeSettlements() -> [OutboundMethod] {
         while oldestPending < nextNumber, !pending.contains(oldestPending) { oldestPending += 1 }
         settlements.sort { $0.number < $1.number }
-        var rejections: [OutboundMethod] = []
-        var single: [OutboundMethod] = []
-        var covered: (last: UInt64, count: Int) = (0, 0)
+        var frames: [OutboundMethod] = []
         for (number, settlement) in settlements {
-            switch settlement {
-            case .acknowledge where number < oldestPending: covered = (number, covered.count + 1)
-            case .acknowledge: single.append(.basicAck(tag: number, multiple: false))
-            case .requeue: rejections.append(.basicNack(tag: number, requeue: true))
-            case .reject: rejections.append(.basicNack(tag: number, requeue: false))
+            if settlement != .acknowledge {
+                frames.append(.basicNack(tag: number, requeue: settlement == .requeue))
+            } else if number < oldestPending, case .basicAck? = frames.last {
+                frames[frames.count - 1] = .basicAck(tag: number, multiple: true)
+            } else {
+                frames.append(.basicAck(tag: number, multiple: false))
             }
         }
         settlements.removeAll(keepingCapacity: true)
-        let multiple =
-            covered.count > 0 ? [OutboundMethod.basicAck(tag: covered.last, multiple: covered.count > 1)] : []
-        // Rejections come first, so that the flag `multiple` does not acknowledge them.
-        return rejections + multiple + single
+        return frames
     }
 }

@@ -22,7 +22,7 @@ class FailingWrites(JobsTest):
         self.assertIn(f'circuit_breaker_open{{transport="database"}} {gauge}', self.system.get("/metrics", "invoice"))
 
     def test_receipts_cannot_be_stored(self):
-        with self.handler("uvicorn"), self.up():
+        with self.handler("uvicorn"), self.up(concurrency=2):
             self.check(self.job())
             with self.write_lock():
                 jobs = [self.job()]
