@@ -39,7 +39,7 @@ struct BrokerPluginTests {
         }
     }
 
-    @Test("a look at 100 messages in the management UI, the removal of 10 and a restart lose none of the others")
+    @Test("a look at 100 messages in the management UI, the removal of 50 and a restart lose none of the others")
     func look() async throws {
         let topology = ServiceTopology("viewed").topology(exchange: "amq.fanout", retry: location.retry)
         _ = try await BrokerSession.withAdmin(location.broker) { try await $0.apply(topology, within: .seconds(60)) }
@@ -52,15 +52,15 @@ struct BrokerPluginTests {
             try #require(Set(outcomes) == [.confirmed])
             #expect(try await get(100, from: queue, requeue: true).count == 100)
             try await waitUntilReady(100, in: queue)
-            remaining[queue] = Set(ids).subtracting(try await get(10, from: queue, requeue: false))
+            remaining[queue] = Set(ids).subtracting(try await get(50, from: queue, requeue: false))
         }
 
         await broker.node.stop()
         try await broker.startAgain()
 
         for (queue, expected) in remaining {
-            try await waitUntilReady(90, in: queue)
-            #expect(Set(try await get(90, from: queue, requeue: false)) == expected, "\(queue)")
+            try await waitUntilReady(50, in: queue)
+            #expect(Set(try await get(50, from: queue, requeue: false)) == expected, "\(queue)")
         }
     }
 

@@ -194,7 +194,7 @@ struct AnalyticsTests {
         for suffix in ["", "-wal", "-shm"] {
             try? FileManager.default.removeItem(atPath: directory.text(of: "analytics.db\(suffix)"))
         }
-        try await TestBroker.current().host.manage("DELETE", "exchanges/{vhost}/analytics.database-id")
+        try await TestBroker.current().host.forgetDatabases()
         try await OrderSystem.run(
             ["--analytics-workers", "2", "--inventory-workers", "1", "--notification-workers", "0"],
             environment: environment,

@@ -13,7 +13,7 @@ package struct BrokerTrait: SuiteTrait, TestTrait, TestScoping {
 
     fileprivate let kind: Kind
 
-    package var isRecursive: Bool { kind == .virtualHost }
+    package var isRecursive: Bool { kind != .installation }
 
     package func prepare(for test: Test) async throws {
         try await SuiteSelection.check(test)
@@ -41,6 +41,10 @@ package struct BrokerTrait: SuiteTrait, TestTrait, TestScoping {
                     try await SharedNodes.current.withVirtualHost { broker in
                         try await TestBroker.$inScope.withValue(broker) { try await function() }
                     }
+                case .node where TestBroker.inScope?.host.name == "/":
+                    // The tests of the suite share its node, but not their databases. An earlier one may have stopped the node.
+                    try? await TestBroker.current().host.forgetDatabases()
+                    try await function()
                 case .node(let users):
                     let broker = try await TestBroker.start(additionalUsers: users)
                     do {

@@ -65,6 +65,14 @@ package struct VirtualHost: Sendable {
         }
     }
 
+    /// Deletes the records of the services' databases, so that they can start with others.
+    package func forgetDatabases() async throws {
+        let exchanges = try await manage("GET", "exchanges/{vhost}?disable_stats=true&columns=name")
+        for name in exchanges.matches(of: /"([^"]+\.database-id)"/) {
+            try await manage("DELETE", "exchanges/{vhost}/\(name.1)")
+        }
+    }
+
     /// Publishes a persistent message that must reach a queue. `headers` is a JSON object.
     package func publish(
         _ payload: String,
