@@ -1,4 +1,4 @@
-import BrokerNode
+import ServiceKit
 import Testing
 
 @Suite("Text in the commands that the tools print")

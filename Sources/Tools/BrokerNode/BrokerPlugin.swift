@@ -39,7 +39,7 @@ package enum BrokerPlugin {
         list.replacing(/^(?:%.*+|\s)*\[/) { "\($0.output)\(name), " }
     }
 
-    /// Installs and enables the plugin in the RabbitMQ of this machine, if that needs it. A running broker loads it at once.
+    /// Installs and enables the plugin in the RabbitMQ of this machine, if that needs it. The broker must run, and loads it at once.
     ///
     /// - Returns: The broker's version, and whether the plugin was installed.
     package static func installInSystem() async throws(NodeError) -> (version: String, isInstalled: Bool) {
@@ -50,6 +50,10 @@ package enum BrokerPlugin {
             throw NodeError(.commandFailed, "rabbitmqctl has printed no version:\n\(output)")
         }
         guard isNeeded(by: version) == true else { return (version, false) }
+        // Without a running broker, `rabbitmq-plugins` does not look into the folder of additional plugins.
+        guard (try? await ChildProcess.output(of: "rabbitmqctl", ["ping"], environment: environment)) != nil else {
+            throw NodeError(.notReady, "it does not respond to `rabbitmqctl ping`; start it, and repeat this command")
+        }
         // The broker runs as another user, and must read the files.
         umask(0o022)
         try await compile(into: systemFolder, environment: environment)

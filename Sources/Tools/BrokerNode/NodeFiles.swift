@@ -1,5 +1,6 @@
 import DefaultFiles
 import FoundationEssentials
+import ServiceKit
 import SystemPackage
 
 /// The files of a node, and its environment.
@@ -40,8 +41,10 @@ struct NodeFiles {
             try PrivateFile.write(shared("rabbitmq.conf"), to: home.appending("rabbitmq.conf"))
             let enabled = BrokerPlugin.adding(toEnabled: String(decoding: try shared("enabled_plugins"), as: UTF8.self))
             try PrivateFile.write(enabled.utf8, to: home.appending("enabled_plugins"))
+            // A colon would separate two folders. The node's working directory is `home`.
+            let own = plugins.string.contains(":") ? "plugins" : plugins.string
             // A shell runs this file. Only there is the folder of the broker's own plugins known.
-            let folders = "\(plugins.string.shellQuoted):\(BrokerPlugin.systemFolder):\"$RABBITMQ_HOME/plugins\""
+            let folders = "\(own.shellQuoted):\(BrokerPlugin.systemFolder):\"$RABBITMQ_HOME/plugins\""
             try PrivateFile.write("PLUGINS_DIR=\(folders)\n".utf8, to: environmentFile)
             var definitions = try BrokerDefinitions(inFolder: settings.configuration)
             for user in settings.additionalUsers { definitions.add(worker: user) }

@@ -183,12 +183,11 @@ struct DatabaseIDTests {
             up in
             _ = try await up.line(containing: "analytics-worker-1 cannot start")
             let line = try await up.line(containing: "orderctl database accept")
-            let arguments = line.split(separator: " ").suffix(4).map(String.init)
-            let system = ["UP_DIRECTORY": directory.text]
+            let arguments = line.split(separator: " ").suffix(6).map(String.init)
             try await eventually("up is announced") {
                 FileManager.default.fileExists(atPath: directory.text(of: "up.json"))
             }
-            let accepted = try await ProgramUnderTest.run("orderctl", arguments, environment: system)
+            let accepted = try await ProgramUnderTest.run("orderctl", arguments)
             #expect(accepted.exit == .code(0), "\(accepted)")
             _ = try await up.line(containing: "established", "analytics-worker consume")
         }

@@ -1,5 +1,6 @@
 import BrokerNode
 import Curl
+import ServiceKit
 import SystemPackage
 import TestSupport
 import Testing

@@ -1,6 +1,7 @@
 import BrokerNode
 import Curl
 import Glibc
+import ServiceKit
 import TestSupport
 import Testing
 

@@ -243,7 +243,7 @@ class Data(JobsTest):
             self.reserved(customer_id="K-1", name="Ann Byron")
             later = self.backup("later")
             self.erase("--customer", "K-1")
-        self.assertNotRegex(self.restore(earlier).stdout, "erasures|orderctl erase")
+        self.assertNotRegex(self.restore(earlier).stdout, "orderctl erase")
         self.assertIn("--customer=K-1", self.restore(later).stdout)
         self.assertNotIn("Ann Byron", self.system.dump("order-service"))
 

@@ -3,6 +3,7 @@ import Logging
 import OrderEvents
 package import RabbitMQ
 import ServiceLifecycle
+import SystemPackage
 
 /// The random id of a service's database. The broker records it, and a process with another database exits.
 ///
@@ -82,9 +83,17 @@ package struct DatabaseID: Service {
                 "To move the data from SQLite to PostgreSQL, first run `orderctl database copy`.",
                 "For a separate system, use another virtual host in RABBITMQ_URL.",
                 "To continue with this database, and without the recorded one's data, run:",
-                "\(orderctl) database accept \(service) \(id)",
+                "\(orderctl) database accept \(service) \(id)\(Self.directoryOption)",
             ]
         return StartError(.settings, lines.joined(separator: "\n  "))
+    }
+
+    /// Selects the `orderctl up` that has started this process, unless it runs in the default directory.
+    private static var directoryOption: String {
+        guard let process = ProcessInfo.processInfo.environment[RunningSystem.processVariable] else { return "" }
+        let directory = FilePath(process).removingLastComponent()
+        let standard = FilePath(FileManager.default.currentDirectoryPath).appending(".run")
+        return directory == standard ? "" : " --directory \(directory.string.shellQuoted)"
     }
 
     /// Begins the message of a refused program.

@@ -1,4 +1,3 @@
-import BrokerNode
 package import OrderEvents
 package import ServiceKit
 

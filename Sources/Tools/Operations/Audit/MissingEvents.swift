@@ -1,4 +1,3 @@
-import BrokerNode
 import OrderEvents
 import ServiceKit
 

@@ -28,14 +28,13 @@ struct ErasedOrders: Sendable {
         )
     }
 
-    /// Returns the ids, including those of an interrupted restore; nil if they are unknown. A missing or damaged database
-    /// must not prevent its restore.
-    func save() async throws -> Set<String>? {
+    /// Returns the ids, including those of an interrupted restore. A missing or damaged database has none, because it must not
+    /// prevent its restore.
+    func save() async throws -> Set<String> {
         let saved = try? await read(store) {
             try $0.query(sql: "SELECT id FROM \(unescaped: Self.table)", as: String.self)
         }
         let current = try? await read(orders, Self.ids)
-        guard saved != nil || current != nil else { return nil }
         let ids = Set((saved ?? []) + (current ?? []))
         guard !ids.isEmpty else { return [] }
         try await write { tx in

@@ -1,4 +1,3 @@
-import BrokerNode
 import Glibc
 import OrderEvents
 import RabbitMQ
@@ -18,8 +17,8 @@ package enum Restore {
         var deletedShipments: Int?
         var deletedCancellations: Int?
         var deletedJobs: Int?
-        /// The number of orders that were erased after the backup, and now again; nil if that is unknown.
-        package var erasedOrders: Int?
+        /// The number of orders that were erased after the backup, and now again. Only the replaced database records them.
+        package var erasedOrders: Int
         /// What completes these erasures when the services run.
         package var eraseCommands: [String]
         /// The timers that fire when the services start.
@@ -83,7 +82,7 @@ package enum Restore {
             deletedShipments: newer.shipments,
             deletedCancellations: newer.cancellations,
             deletedJobs: newer.jobs,
-            erasedOrders: erasedIDs == nil ? nil : summary.erased.orders,
+            erasedOrders: summary.erased.orders,
             eraseCommands: summary.erased.options.map { "\(erase) \($0)" },
             overdueTimers: summary.overdueTimers,
             notes: manifest.notes + earlier

@@ -1,4 +1,3 @@
-import BrokerNode
 import OrderEvents
 package import ProductCatalog
 import ServiceKit

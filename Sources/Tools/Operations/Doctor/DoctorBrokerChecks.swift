@@ -1,5 +1,5 @@
-import BrokerNode
 import RabbitMQ
+import ServiceKit
 
 /// Examines what a broker reports about itself.
 struct BrokerChecks {

@@ -1,4 +1,3 @@
-import BrokerNode
 import RabbitMQ
 import ServiceKit
 

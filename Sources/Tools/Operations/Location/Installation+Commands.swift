@@ -1,4 +1,3 @@
-import BrokerNode
 import FoundationEssentials
 import RabbitMQ
 package import ServiceKit

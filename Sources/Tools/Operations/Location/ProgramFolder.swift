@@ -1,4 +1,3 @@
-import BrokerNode
 import DefaultFiles
 import FoundationEssentials
 import ServiceKit

@@ -36,9 +36,9 @@ struct RestoreCommand: AsyncParsableCommand {
         if !table.rows.isEmpty { lines.append(table.text) }
         lines += report.notes.map(Installation.current.adapted)
         lines.append(Self.nextSteps(for: system, after: report))
-        if let count = report.erasedOrders, count > 0 {
+        if report.erasedOrders > 0 {
             lines.append(
-                "Erased \(counted(count, "order")) again. When all services run, remove these customers' remaining data:"
+                "Erased \(counted(report.erasedOrders, "order")) again. When all services run, remove these customers' remaining data:"
             )
             lines += report.eraseCommands.map { "  \(LogText.escaped($0))" }
         }
@@ -47,7 +47,8 @@ struct RestoreCommand: AsyncParsableCommand {
 
     private static func nextSteps(for system: SystemData, after report: Restore.Report) -> String {
         let hasFulfillment = report.databases.contains("fulfillment")
-        let erasures = report.erasedOrders == nil ? ", erasures" : ""
+        // The replaced database may be a new one, which has no record of the erasures.
+        let erasures = report.erasedOrders == 0 ? ", erasures" : ""
         let up: String =
             "orderctl up --directory \(system.directory)" + (hasFulfillment ? " --workers fulfillment=0" : "")
         let services: String = hasFulfillment ? "all services except fulfillment" : "the services"

@@ -1,5 +1,4 @@
 import ArgumentParser
-import BrokerNode
 import Operations
 import OrderEvents
 import RabbitMQ
