@@ -108,6 +108,7 @@ struct ScaleTests {
                 }
             }
 
+            try await system.host.forgetDatabases()
             let own = "sqlite:\(system.directory.text(of: "own.db"))"
             try await ProgramUnderTest.with("loyalty-worker", ["--database-url", own], environment: environment) {
                 worker in

@@ -123,7 +123,8 @@ struct UpTests {
                 group.addTask {
                     // The two systems share no temporary directory, like those of two users.
                     let home = try TemporaryDirectory("user")
-                    let environment = ["TMPDIR": home.text, "HTTP_PORT": "\(port)"]
+                    let environment = try await TestBroker.current().addVirtualHost().host.environment
+                        .merging(["TMPDIR": home.text, "HTTP_PORT": "\(port)"]) { $1 }
                     let run = try TemporaryDirectory("run", in: home.path)
                     var address = ""
                     try await OrderSystem.run(Self.noWorkers, environment: environment, in: run) { system in

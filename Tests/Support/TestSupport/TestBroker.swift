@@ -107,7 +107,7 @@ package struct TestBroker: Sendable {
 
 extension TestBroker {
     /// Creates an empty virtual host on the same node.
-    func addVirtualHost() async throws -> TestBroker {
+    package func addVirtualHost() async throws -> TestBroker {
         let added = try TestBroker(node: node, path: "/test-\(UInt32.random(in: 0...UInt32.max))")
         try await added.host.manage("PUT", "vhosts/{vhost}")
         try await added.host.manage("PUT", "permissions/{vhost}/\(login.user)", VirtualHost.allPermissions)
