@@ -12,6 +12,8 @@ package enum BrokerPlugin {
     /// Where RabbitMQ's packages look for additional plugins. It survives their upgrades.
     static let systemFolder: FilePath = "/usr/lib/rabbitmq/plugins"
 
+    private static let folderName = "\(name)-1"
+
     /// Whether this version of RabbitMQ has the fault; nil if the text is not a version.
     package static func isNeeded(by version: String) -> Bool? {
         guard let version = BrokerVersion(in: version), let fixed = BrokerVersion(in: fixedVersion) else { return nil }
@@ -21,7 +23,7 @@ package enum BrokerPlugin {
     /// Compiles the plugin into a folder of plugins. It uses the broker's compiler, because each Erlang release loads only the
     /// code of a few earlier ones.
     static func compile(into plugins: FilePath, environment: [String: String]) async throws(NodeError) {
-        let folder = plugins.appending("\(name)-1")
+        let folder = plugins.appending(folderName)
         let source = folder.appending("\(name).erl").string
         let binaries = folder.appending("ebin").string
         do {
@@ -39,7 +41,8 @@ package enum BrokerPlugin {
         list.replacing(/^(?:%.*+|\s)*\[/) { "\($0.output)\(name), " }
     }
 
-    /// Installs and enables the plugin in the RabbitMQ of this machine, if that needs it. The broker must run, and loads it at once.
+    /// Installs and enables the plugin in the RabbitMQ of this machine, if that needs it, and removes it otherwise.
+    /// A running broker loads it at once.
     ///
     /// - Returns: The broker's version, and whether the plugin was installed.
     package static func installInSystem() async throws(NodeError) -> (version: String, isInstalled: Bool) {
@@ -49,14 +52,21 @@ package enum BrokerPlugin {
         guard let version = output.split(separator: "\n").last.flatMap({ BrokerVersion(in: $0) })?.description else {
             throw NodeError(.commandFailed, "rabbitmqctl has printed no version:\n\(output)")
         }
-        guard isNeeded(by: version) == true else { return (version, false) }
-        // Without a running broker, `rabbitmq-plugins` does not look into the folder of additional plugins.
-        guard (try? await ChildProcess.output(of: "rabbitmqctl", ["ping"], environment: environment)) != nil else {
-            throw NodeError(.notReady, "it does not respond to `rabbitmqctl ping`; start it, and repeat this command")
-        }
         // The broker runs as another user, and must read the files.
         umask(0o022)
+        let folder = systemFolder.appending(folderName).string
+        let files = FileManager.default
+        guard isNeeded(by: version) == true else {
+            guard files.fileExists(atPath: folder) else { return (version, false) }
+            _ = try await ChildProcess.output(of: "rabbitmq-plugins", ["disable", name], environment: environment)
+            try? files.removeItem(atPath: folder)
+            return (version, false)
+        }
         try await compile(into: systemFolder, environment: environment)
+        // Debian 13's `rabbitmq-plugins` looks only among the broker's own plugins, and enables none while an enabled one is
+        // missing there. If the link is needed and cannot be created, the next command fails.
+        let link = "/usr/lib/rabbitmq/lib/rabbitmq_server-\(version)/plugins/\(folderName)"
+        try? files.createSymbolicLink(atPath: link, withDestinationPath: folder)
         _ = try await ChildProcess.output(of: "rabbitmq-plugins", ["enable", name], environment: environment)
         return (version, true)
     }

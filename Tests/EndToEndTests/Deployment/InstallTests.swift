@@ -173,9 +173,9 @@ struct InstallTests {
             try await machine.shell("cat calls") == """
                 systemctl enable --now rabbitmq-server
                 rabbitmqctl await_startup
+                orderctl broker fix
                 rabbitmq-plugins enable \(plugins.prefix(2).joined(separator: " "))
                 rabbitmq-plugins enable \(plugins.dropFirst(2).joined(separator: " "))
-                orderctl broker fix
                 """
         )
     }

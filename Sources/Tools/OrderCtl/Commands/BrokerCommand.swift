@@ -113,8 +113,8 @@ struct BrokerCommand: AsyncParsableCommand {
             abstract: "Installs a plugin that keeps the RabbitMQ of this machine from losing messages. Needs root.",
             discussion: """
                 Before \(BrokerPlugin.fixedVersion), RabbitMQ can lose messages at a restart if you have looked at them in the \
-                management UI. This command compiles a correction into /usr/lib/rabbitmq/plugins, and enables it in the \
-                running broker. It leaves a later version unchanged. The broker of `orderctl up` already has the plugin.
+                management UI. This command compiles a correction into /usr/lib/rabbitmq/plugins, and enables it without a \
+                restart. From a later version, it removes the plugin. The broker of `orderctl up` already has the plugin.
                 """
         )
 
