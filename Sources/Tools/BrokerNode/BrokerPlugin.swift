@@ -52,22 +52,20 @@ package enum BrokerPlugin {
         guard let version = output.split(separator: "\n").last.flatMap({ BrokerVersion(in: $0) })?.description else {
             throw NodeError(.commandFailed, "rabbitmqctl has printed no version:\n\(output)")
         }
-        // The broker runs as another user, and must read the files.
-        umask(0o022)
+        let isWanted = isNeeded(by: version) == true
         let folder = systemFolder.appending(folderName).string
         let files = FileManager.default
-        guard isNeeded(by: version) == true else {
-            guard files.fileExists(atPath: folder) else { return (version, false) }
-            _ = try await ChildProcess.output(of: "rabbitmq-plugins", ["disable", name], environment: environment)
-            try? files.removeItem(atPath: folder)
-            return (version, false)
-        }
-        try await compile(into: systemFolder, environment: environment)
+        guard isWanted || files.fileExists(atPath: folder) else { return (version, false) }
+        // The broker runs as another user, and must read the files.
+        umask(0o022)
+        if isWanted { try await compile(into: systemFolder, environment: environment) }
         // Debian 13's `rabbitmq-plugins` looks only among the broker's own plugins, and enables none while an enabled one is
         // missing there. If the link is needed and cannot be created, the next command fails.
         let link = "/usr/lib/rabbitmq/lib/rabbitmq_server-\(version)/plugins/\(folderName)"
         try? files.createSymbolicLink(atPath: link, withDestinationPath: folder)
-        _ = try await ChildProcess.output(of: "rabbitmq-plugins", ["enable", name], environment: environment)
-        return (version, true)
+        let arguments = [isWanted ? "enable" : "disable", name]
+        _ = try await ChildProcess.output(of: "rabbitmq-plugins", arguments, environment: environment)
+        for path in [link, folder] where !isWanted { try? files.removeItem(atPath: path) }
+        return (version, isWanted)
     }
 }
