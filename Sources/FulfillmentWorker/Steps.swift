@@ -102,11 +102,13 @@ struct Steps {
         if state.lacksEvent { return wait(for: Refund.eventType, state, context) }
         var (shipment, note): (Shipment, String) = (Shipment(orderID: id), "No carrier is configured")
         if let url = settings.carrierURL {
-            let reply = try await callCarrier(at: url, for: state.order)
+            let request = booking(at: url, for: state.order)
+            let reply = try await client.call(request, to: "the carrier", urlSetting: "carrier.url")
             guard let booked = Shipment(orderID: id, carrierReply: reply.body) else {
                 return .deadLetter(
-                    "the carrier returned \(reply.status) with a body that has no tracking_number or tracking_url; "
-                        + "the parcel may be booked. If it is, run `orderctl ship`; otherwise, replay this dead letter"
+                    "the carrier returned \(reply.status) without a tracking number or URL; the parcel may be booked. "
+                        + "If it is, run `orderctl ship`, and discard this dead letter; otherwise, replay it. "
+                        + "The response: \(reply.quotation(hidingSecretsOf: request))"
                 )
             }
             shipment = booked
@@ -116,7 +118,7 @@ struct Steps {
         return .done(note)
     }
 
-    private func callCarrier(at url: String, for order: Order) async throws -> HTTPClient.Response {
+    private func booking(at url: String, for order: Order) -> HTTPClient.Request {
         let body: [UInt8] = JSONWriter.object { json in
             json.member("order_id", order.id)
             json.member("reference", order.reference)
@@ -137,7 +139,7 @@ struct Steps {
             timeout: settings.carrierTimeout
         )
         request.timeoutSource = "carrier.timeout"
-        return try await client.call(request, to: "the carrier", urlSetting: "carrier.url")
+        return request
     }
 
     /// Why no parcel may be booked; nil if one may.

@@ -17,6 +17,7 @@ struct DatabaseLoginTests {
         for name in ["database-login", "Second.Database"] {
             let url = try #require(try await TestDatabase.createDatabase(named: name))
             try await createTableAsAdministrator(at: url)
+            try await TestBroker.current().host.forgetDatabases()
             for start in 1...2 {
                 try await OrderSystem.run(environment: ["DATABASE_URL": url], in: directory) { system in
                     try await checkLogins(of: system, url, database: name, orders: start)

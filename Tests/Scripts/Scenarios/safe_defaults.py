@@ -103,6 +103,7 @@ class RefusedBooking(ShopTest):
         order = self.place()
         self.post("payment.completed", {}, order)
         eventually("the dead letter", lambda: "orderctl ship" in self.dead_letters("fulfillment"), timeout=20)
+        self.assertIn("Invalid postcode", self.dead_letters("fulfillment"))
         self.assertEqual(self.order(order)["status"], "reserved")
         self.assertIn("is shipped", self.system.orderctl("ship", order))
 

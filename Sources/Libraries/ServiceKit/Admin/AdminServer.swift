@@ -75,10 +75,13 @@ extension APIKeys {
     /// Logs a warning if clients on other machines need no key.
     package func warnIfOpen(host: String, _ logger: Logger) {
         guard let admission, !Loopback.contains(host) else { return }
-        logger.warning(
-            "Authentication is disabled (http.keys=\(admission.rawValue)): every client that reaches this address can use it",
-            metadata: ["host": "\(host)"]
-        )
+        let message: Logger.Message =
+            switch admission {
+            case .open: "Authentication is disabled (http.keys=open): every client that reaches this address can use it"
+            case .local:
+                "Requests to this address need a key, but any client can avoid that by sending Host: localhost; set http.keys"
+            }
+        logger.warning(message, metadata: ["host": "\(host)"])
     }
 }
 

@@ -23,10 +23,7 @@ extension HTTPClient {
         quotesBody: Bool = true
     ) async throws(CallFailure) -> Response {
         try await call(request, to: server, urlSetting: urlSetting, authoritiesSetting: nil) { response in
-            guard quotesBody else { return "" }
-            var text = String(decoding: response.body.prefix(2_000), as: UTF8.self)
-            for secret in request.secrets where !secret.isEmpty { text = text.replacing(secret, with: "…") }
-            return text.quotation()
+            quotesBody ? response.quotation(hidingSecretsOf: request) : ""
         }
     }
 
@@ -147,5 +144,14 @@ extension HTTPClient.Request {
         // Shorter parts, such as `orders`, are ordinary words.
         let unusual: [Substring] = words.filter { $0.count >= 12 || $0.count >= 5 && $0.contains(where: \.isNumber) }
         return unusual.map(String.init) + [login?.password, (try? WebAddress(url))?.login?.password].compactMap(\.self)
+    }
+}
+
+extension HTTPClient.Response {
+    /// The beginning of the body for an error message: one line, without email addresses and the request's secrets.
+    public func quotation(hidingSecretsOf request: HTTPClient.Request) -> String {
+        var text = String(decoding: body.prefix(2_000), as: UTF8.self)
+        for secret in request.secrets where !secret.isEmpty { text = text.replacing(secret, with: "…") }
+        return text.quotation()
     }
 }

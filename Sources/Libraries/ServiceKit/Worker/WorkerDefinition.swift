@@ -13,6 +13,7 @@ package struct WorkerDefinition: Sendable {
     /// Whether the database has their table.
     package var hasTimers: Bool = false
     var repeatingTimers: [RepeatingTimer] = []
+    /// Set if failures to send timers count as an outage of the database.
     var databaseGuard: DatabaseGuard?
     var durableOutcomes: DurableOutcomes?
     var record: ServiceRecord?
@@ -45,7 +46,8 @@ extension WorkerDefinition {
         self.init(service: service, handlers: setup.handlers)
         hasTimers = true
         repeatingTimers = setup.repeatingTimers
-        databaseGuard = setup.databaseGuard
+        // In other services, a long database handler can keep the timers from being sent, which is not an outage.
+        databaseGuard = setup.jobs == nil ? nil : setup.databaseGuard
         durableOutcomes = setup.durableOutcomes
         record = setup.record
         barrier = setup.barrier

@@ -142,7 +142,7 @@ package struct ServiceClient: Sendable {
         _ = try await send("GET", "/health/live", to: service)
     }
 
-    /// Sends a request to the first instance that responds, unless that one reports that it has the wrong database.
+    /// Sends a request to the first instance that responds.
     func send(
         _ method: String,
         _ path: String,
