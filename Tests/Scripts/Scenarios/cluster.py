@@ -158,7 +158,7 @@ class Guide(ShopTest):
         self.assertIn("is complete", self.backup().stdout)
 
     def test_consumer_of_a_dead_leader_is_not_counted(self):
-        """A service in another language, which has no queue to compare databases, reconnects to another node."""
+        """A service in another language, which has no marker queue, reconnects to another node."""
         urls = self.urls.split(",")
         # The leader is on the node that declares the queue.
         run(self.programs / "orderctl", "topology", "apply", "python", "--rabbitmq-url", urls[2], cwd=ROOT)
