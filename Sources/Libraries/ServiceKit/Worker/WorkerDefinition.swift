@@ -46,7 +46,7 @@ extension WorkerDefinition {
         self.init(service: service, handlers: setup.handlers)
         hasTimers = true
         repeatingTimers = setup.repeatingTimers
-        // In other services, a long database handler can keep the timers from being sent, which is not an outage.
+        // Only for an HTTP service. In any other, a long database handler can block the timers, which is not an outage.
         databaseGuard = setup.jobs == nil ? nil : setup.databaseGuard
         durableOutcomes = setup.durableOutcomes
         record = setup.record
