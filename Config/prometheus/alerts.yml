@@ -20,6 +20,14 @@ groups:
           or queue:messages and on (vhost, queue) last_over_time(rabbitmq_detailed_queue_messages[2m])
           or queue:messages unless on () broker:responding
 
+      # The last known end of each service's pause, so that a pause outlasts a restart of its workers.
+      - record: service:pause_end
+        expr: |
+          max by (service) (service_pause_end_timestamp_seconds)
+          or service:pause_end and on (service) label_replace(queue:messages, "service", "$1", "queue", "(.+)")
+      - record: service:paused
+        expr: label_replace(service:pause_end > time(), "queue", "$1", "service", "(.+)")
+
       # The next three rules compare each instance's counters with their values at the previous evaluation, so their
       # results outlast a restart. This one is 1 if any instance has accepted an order since then.
       - record: orders:just_accepted
@@ -201,7 +209,7 @@ groups:
           summary: '{{ $labels.service }}: its timers or delayed events cannot be read, so none is sent'
           action: 'The log of the service has the error. Check its database, and its privileges on the table event_timers.'
       - alert: EventsHandledLate
-        expr: max by (service) (worker_oldest_event_seconds) > 60
+        expr: max by (service) (worker_oldest_event_seconds) > 60 unless on (service) service:paused
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -213,12 +221,14 @@ groups:
         expr: |
           rabbitmq_detailed_queue_messages_ready{queue!~".+[.](dead|retry[.].+)"} > 0
             and on (instance, vhost, queue) rabbitmq_detailed_queue_consumers == 0
+            unless on (queue) service:paused
           or on (instance, vhost, queue)
           max without (alertname, alertstate, severity) (ALERTS{alertname="NoConsumers",alertstate="firing"})
             * on (vhost, queue) group_left () queue:messages
             and on (vhost, queue)
               (queue:messages > 0 or label_replace(queue:messages{queue=~".+[.]dead"}, "queue", "$1", "queue", "(.+)[.]dead"))
             unless on (vhost, queue) rabbitmq_detailed_queue_consumers > 0
+            unless on (queue) service:paused
         for: 5m
         labels: { severity: critical }
         annotations:
@@ -239,11 +249,21 @@ groups:
           )
           unless on (vhost, queue) rabbitmq_detailed_queue_consumers > 0
           unless on (vhost, queue) ALERTS{alertname="NoConsumers",alertstate="firing"}
+          unless on (queue) service:paused
         for: 5m
         labels: { severity: warning }
         annotations:
           summary: '{{ $labels.queue }}: no worker is running'
           action: *start-worker
+      - alert: PauseWithoutEnd
+        expr: service:pause_end == Inf
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: '{{ $labels.service }}: paused for over an hour, without an end'
+          action: >-
+            Run `orderctl resume {{ $labels.service }}`, or set an end with `orderctl pause {{ $labels.service }} --for 8h`.
+            `orderctl services` shows the reason.
       - alert: WorkerNotScraped
         # The job `workers` can also list stopped workers. After a restart, Prometheus still returns the last scrape of a
         # former address, so it must be recent.
@@ -278,10 +298,10 @@ groups:
           summary: 'Dead letters in {{ $labels.queue }}: {{ $value }}'
           action: *replay
       - alert: RetryRateHigh
-        # By default, one event is retried up to five times.
+        # By default, one event is retried up to five times. Events that are ignored or only wait do not count.
         expr: |
           sum by (service) (rate(worker_events_total{outcome="retried"}[15m]))
-            / sum by (service) (rate(worker_events_total[15m])) > 0.05
+            / sum by (service) (rate(worker_events_total{outcome=~"done|rejected|retried|dead_lettered"}[15m])) > 0.05
           and sum by (service) (increase(worker_events_total{outcome="retried"}[15m])) >= 10
         for: 5m
         labels: { severity: warning }

@@ -766,3 +766,53 @@ tests:
             exp_annotations: { summary: 'invoices: endpoint is unavailable', action: *circuit-open }
           - exp_labels: { severity: warning, transport: database }
             exp_annotations: { summary: 'erp: invoices: database is unavailable', action: *circuit-open }
+  - name: ignored events do not hide that every job fails
+    interval: 1m
+    input_series:
+      - { series: 'worker_events_total{service="invoices",outcome="unknown_type"}', values: '0+1000x30' }
+      - { series: 'worker_events_total{service="invoices",outcome="retried",type="invoice.paid"}', values: '0+5x30' }
+      - { series: 'worker_events_total{service="invoices",outcome="done",type="invoice.paid"}', values: '0x30' }
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: RetryRateHigh
+        exp_alerts:
+          - exp_labels: { severity: warning, service: invoices }
+            exp_annotations:
+              summary: 'invoices: 100% of the events are retried'
+              action: 'Run `orderctl jobs groups`, which counts the retries by cause.'
+  - name: a pause silences the backlog and the consumers until its end, even after its workers have stopped
+    interval: 1m
+    input_series:
+      # Both are paused until minute 30, and their workers stop at minute 15. Only invoices has a backlog.
+      - { series: 'service_pause_end_timestamp_seconds{service="invoices"}', values: &until-30 '1800x14 stale' }
+      - { series: 'service_pause_end_timestamp_seconds{service="reports"}', values: *until-30 }
+      - { series: 'worker_oldest_event_seconds{service="invoices"}', values: '100+60x14 stale' }
+      - { series: 'rabbitmq_detailed_queue_consumers{vhost="/",queue="invoices"}', values: '0x40' }
+      - { series: 'rabbitmq_detailed_queue_messages_ready{vhost="/",queue="invoices"}', values: '3x40' }
+      - { series: 'rabbitmq_detailed_queue_messages{vhost="/",queue="invoices"}', values: '3x40' }
+      - { series: 'rabbitmq_detailed_queue_consumers{vhost="/",queue="reports"}', values: '0x40' }
+      - { series: 'rabbitmq_detailed_queue_messages{vhost="/",queue="reports"}', values: '0x40' }
+      - { series: 'rabbitmq_detailed_queue_consumers{vhost="/",queue="reports.dead"}', values: '0x40' }
+    promql_expr_test:
+      - eval_time: 29m
+        expr: 'count_over_time(ALERTS{alertname=~"NoConsumers|NoWorker|EventsHandledLate|PauseWithoutEnd"}[30m])'
+        exp_samples: []
+      - eval_time: 36m
+        expr: 'count by (alertname, queue) (ALERTS{alertname=~"NoConsumers|NoWorker",alertstate="firing"})'
+        exp_samples:
+          - { labels: '{alertname="NoConsumers",queue="invoices"}', value: 1 }
+          - { labels: '{alertname="NoWorker",queue="reports"}', value: 1 }
+  - name: a pause without an end alerts after an hour
+    interval: 1m
+    input_series:
+      - { series: 'service_pause_end_timestamp_seconds{service="invoices"}', values: '0x4 Inf+0x64 0x5' }
+    alert_rule_test:
+      - { eval_time: 64m, alertname: PauseWithoutEnd, exp_alerts: [] }
+      - eval_time: 66m
+        alertname: PauseWithoutEnd
+        exp_alerts:
+          - exp_labels: { severity: warning, service: invoices }
+            exp_annotations:
+              summary: 'invoices: paused for over an hour, without an end'
+              action: 'Run `orderctl resume invoices`, or set an end with `orderctl pause invoices --for 8h`. `orderctl services` shows the reason.'
+      - { eval_time: 71m, alertname: PauseWithoutEnd, exp_alerts: [] }

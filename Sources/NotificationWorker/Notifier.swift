@@ -105,10 +105,10 @@ final class Notifier: Sendable {
     ) async throws -> Progress {
         let released: CallOutcome<Progress> = .inconclusive(.ended(HandlerReport(.release)))
         return try await waitingForServer(outlet, context) {
-            if Task.isShuttingDownGracefully { return released }
+            if Task.isStoppingOrPaused { return released }
             let progress: Progress = try await claim(message.eventID, for: event)
             guard case .claimed(let granted) = progress else { return .inconclusive(progress) }
-            if Task.isShuttingDownGracefully {
+            if Task.isStoppingOrPaused {
                 try await claims.release(granted, mayHaveBeenSent: false)
                 return released
             }

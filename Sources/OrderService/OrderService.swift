@@ -191,6 +191,7 @@ enum OrderService {
             metrics: context.metrics,
             logger: logger,
             isHeld: { await loss.holdsOutbox() },
+            unwanted: { try await ServiceRecords.unwanted($0, in: database) },
             onPublished: {
                 loss.watch.markUsed()
                 logPublished($0, logger)

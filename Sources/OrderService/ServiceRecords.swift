@@ -60,6 +60,14 @@ enum ServiceRecords {
         try all(in: tx).reduce(into: [:]) { $0[$1.0] = $1.1.flatMap(record(in:)) }
     }
 
+    /// Selects the types that are expected to reach no queue, because no service handles them, and an HTTP service receives
+    /// only its own. Without an HTTP service, an event that reaches no queue shows that the queues are missing.
+    static func unwanted(_ types: Set<String>, in database: Database) async throws -> Set<String> {
+        let records = try await database.read(timeout: .seconds(10)) { try current(in: $0) }.values
+        guard records.contains(where: \.isJobsMode) else { return [] }
+        return types.filter { type in !records.contains { $0.handles(type) } }
+    }
+
     /// The name of each service, and its record in JSON unless it is retired.
     static func all(in tx: Transaction) throws -> [(String, String?)] {
         try tx.query(

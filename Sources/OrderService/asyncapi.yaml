@@ -574,6 +574,12 @@ components:
             has_erasure: { type: boolean }
             is_jobs_mode: { type: boolean, description: Present if its endpoint.mode is jobs. }
             announced_at: { type: string, format: date-time }
+            pause:
+              type: object
+              description: Present while the worker is paused.
+              properties:
+                reason: { type: string }
+                until: { type: string, format: date-time }
         outcomes:
           type: array
           items:
@@ -638,6 +644,8 @@ components:
             retry-error:
               type: string
               description: 'The error of the last attempt: one line, at most 1 KiB.'
+            retry-first-postponed-at: { type: string, format: date-time, description: Since when an HTTP handler has postponed it. }
+            retry-last-postponed-at: { type: string, format: date-time }
             retry-crashes: { type: integer, minimum: 1, description: How many attempts ended with a crash. }
             retry-hung: { const: true, description: A handler of the event has exceeded worker.deadline. }
             retry-call-failures: { type: integer, minimum: 1, description: 'Failed calls to another server, counted or not.' }

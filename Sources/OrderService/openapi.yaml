@@ -579,6 +579,7 @@ paths:
         - { name: service, in: path, required: true, schema: { type: string } }
         - { name: limit, in: query, schema: { type: integer, minimum: 1, maximum: 100000, default: 50 } }
         - { name: subject, in: query, description: Only the jobs with this subject., schema: { type: string } }
+        - { name: type, in: query, description: Only the jobs of this type., schema: { type: string } }
       responses:
         '200':
           description: The last outcomes of the jobs that are due first, and the number of all.
@@ -590,6 +591,31 @@ paths:
                 properties:
                   count: { type: integer }
                   subject: { type: string, description: Repeats the parameter. }
+                  outcomes: { type: array, items: { $ref: '#/components/schemas/JourneyEntry' } }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Problem' }
+        '422': { $ref: '#/components/responses/Invalid' }
+        '429': { $ref: '#/components/responses/TryLater' }
+        '503': { $ref: '#/components/responses/TryLater' }
+  /jobs/{service}/done:
+    get:
+      operationId: listDoneJobs
+      security: [{ key: [] }]
+      summary: Lists the jobs of a service that are done and have no order. Always requires a key with the scope `admin`.
+      parameters:
+        - { name: service, in: path, required: true, schema: { type: string } }
+        - { name: limit, in: query, schema: { type: integer, minimum: 1, maximum: 100001, default: 50 } }
+        - { name: subject, in: query, description: Only the jobs with this subject., schema: { type: string } }
+        - { name: type, in: query, description: Only the jobs of this type., schema: { type: string } }
+      responses:
+        '200':
+          description: Their outcomes, newest first.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [outcomes]
+                properties:
                   outcomes: { type: array, items: { $ref: '#/components/schemas/JourneyEntry' } }
         '401': { $ref: '#/components/responses/Unauthorized' }
         '403': { $ref: '#/components/responses/Problem' }

@@ -4,7 +4,7 @@ import ServiceKit
 
 /// Runs a job by posting it to the endpoint, for `endpoint.mode: jobs`.
 ///
-/// The response decides whether the job is done, is retried, or becomes a dead letter. Every request that was sent uses up one of
+/// The response decides whether the job is done, is postponed, is retried, or becomes a dead letter. Every failure uses up one of
 /// the job's attempts, even if other jobs are failing, too.
 struct JobHandler: Sendable {
     private let settings: EndpointSettings
@@ -60,6 +60,9 @@ struct JobHandler: Sendable {
             return result
         }
         context.reportResponse()
+        if [429, 503].contains(response.status), response.header("Retry-After") != nil {
+            return context.snooze(reason(for: response, to: request), for: response.retryAfter ?? .zero)
+        }
         let result = result(of: context, with: response, to: request)
         jobs.recentCalls.record(result.keepsEffect ? .success : .failure, of: context.eventID)
         return result
@@ -128,8 +131,9 @@ struct JobHandler: Sendable {
 
     /// Reads the body of a `2xx` response, and stores the timers that it sets.
     ///
-    /// A body that claims to be JSON, but is invalid, always fails the job. Any other unexpected body, such as HTML, fails it
-    /// unless `endpoint.strict` is off.
+    /// A body that claims to be JSON, but is invalid, always fails the job. Any other unexpected body fails it unless
+    /// `endpoint.strict` is off. Only HTML is retried, because it is probably an error page. After any other body, the handler has
+    /// probably done its work, and a retry would do it again.
     private func finish(
         _ context: ExternalContext,
         with response: HTTPClient.Response,
@@ -143,7 +147,8 @@ struct JobHandler: Sendable {
         }
         if settings.isStrict, let content = result.otherContent {
             let summary = "the endpoint returned \(response.status) with \(content) instead of a JSON object"
-            return .retry(quoting(response, to: request, after: summary))
+            let error: String = quoting(response, to: request, after: summary)
+            return content == JobResult.html ? .retry(error) : invalidResponse(error)
         }
         if settings.isStrict, let name = result.unknownMembers.first {
             let member =

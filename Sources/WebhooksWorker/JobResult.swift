@@ -12,6 +12,8 @@ struct JobResult: Sendable {
     }
 
     static let maxBodySize: Int = 1 << 20
+    /// A value of ``otherContent``.
+    static let html: String = "HTML"
     /// Each element takes a round trip to the database, during which no other job can store its receipt.
     private static let maxListLength: Int = 1_000
 
@@ -33,8 +35,8 @@ struct JobResult: Sendable {
         case .array: otherContent = "a JSON list"
         case .string: otherContent = "a JSON string"
         case .number, .bool: otherContent = "a single JSON value"
-        case nil where response.body.count > Self.maxBodySize: otherContent = "a body of over 1 MiB"
-        case nil: otherContent = response.hasMarkup ? "HTML" : "text"
+        case nil where response.hasMarkup: otherContent = Self.html
+        case nil: otherContent = response.body.count > Self.maxBodySize ? "a body of over 1 MiB" : "text"
         }
     }
 

@@ -30,6 +30,17 @@ struct LoadChartTests {
         #expect(history([(0, 1), (901, nil)]).services.isEmpty)
     }
 
+    @Test(
+        "the backlog shrinks only if it has not grown in the last two intervals",
+        arguments: [
+            ([19, 60, 132], 0), ([100, 100, 100], 0), ([300, 200, 100, 110], 0), ([0, 200, 150, 100], 10), ([100], nil),
+            ([19, 60, 55], nil),
+        ] as [([Int], Double?)]
+    )
+    func trend(backlogs: [Int], rate: Double?) {
+        #expect(history(backlogs.enumerated().map { (Int64($0) * 5, $1) }).shrinkRate(of: "inventory") == rate)
+    }
+
     @Test("a failed reading and a time without readings are gaps in the curve")
     func gaps() throws {
         let chart = try backlog([(0, 0), (5, 100), (10, nil), (15, 50), (895, 25), (900, 0)])

@@ -130,7 +130,7 @@ struct HealthRulesTests {
 
     private static let unread: [Case] = [
         Case("? mail: cannot read the metrics") { $0.worker.metrics = nil },
-        Case("? mail: a worker does not list its running jobs") { $0.services[0].running.isIncomplete = true },
+        Case("? mail: a worker does not list its running jobs") { $0.services[0].running.unanswered = ["http://mail"] },
         Case("? services: the list may be incomplete") { $0.serviceListError = .unavailable("timeout") },
         Case("? management API: does not respond in time") { $0.management = .slow },
         Case("? skipped: ") { $0.management = .failed(CommandError(.refusedLogin, "no tag")) },

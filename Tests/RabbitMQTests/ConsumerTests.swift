@@ -58,6 +58,21 @@ struct ConsumerChannelTests {
         return sink.methods
     }
 
+    @Test("a paused consumer checks its topology, but does not take waiting messages for a lost subscription")
+    func paused() throws {
+        var channel = try channel()
+        channel.perform(.setPaused(true), at: start)
+        #expect(try written(by: &channel, at: start).count == 1)
+        #expect(try written(by: &channel, at: after(1)) == [.basicCancel(consumerTag: "worker")])
+        try channel.received(.basicCancelOk)
+        for second in [11, 22, 33] {
+            #expect(try written(by: &channel, at: after(second)).starts(with: configuration.checks))
+            try channel.received(.queueDeclareOk(name: "q", messages: 3, consumers: 0))
+        }
+        channel.closed(RabbitMQError(.silent, during: .run, ""))
+        #expect(channel.setup.isEmpty)
+    }
+
     @Test("a quarter of the prefetch is acknowledged at once, with one frame")
     func batch() throws {
         var channel = try channel(deliveries: 64)

@@ -128,6 +128,9 @@ package final class CurlHandle {
         return seconds > 0 ? .seconds(seconds) : nil
     }
 
+    /// Whether the running transfer uses the connection of an earlier one.
+    var isReusingConnection: Bool { unsafe oe_curl_new_connections(handle) == 0 }
+
     /// libcurl's text for an error, such as `Couldn't connect to server`.
     package static func message(_ code: CURLcode) -> String {
         unsafe curl_easy_strerror(code).map { unsafe String(cString: $0) } ?? "error \(code.rawValue)"

@@ -18,7 +18,10 @@ extension HTTPClient {
         /// Canceling its task closes the connection within a second. A response whose head is cut off is an error.
         package struct JobRules: Sendable {
             static let connectTimeout: Duration = .seconds(5)
-            /// If a server closes a connection just as it is reused, that looks like a crash. gunicorn does so after 2 s,
+            /// uWSGI closes a connection after its response without saying so. If a reused connection ends within this time,
+            /// before any response, the request is sent once more on a new one. A later end is probably a crash.
+            static let resendTime: Duration = .seconds(1)
+            /// If a server closes a connection just as it is reused, the request may arrive twice. gunicorn does so after 2 s,
             /// and uvicorn right after a `500`, so only a connection with a recent `2xx` response is reused.
             static let maxIdleTime: Duration = .seconds(1)
 

@@ -229,7 +229,11 @@ private struct HTTPTransfers {
         // An interim response (1xx) does not contain the result of the request.
         let isEnough: Bool = exchange.isTooLarge && isTruncated || !request.needsBody
         let isComplete = code == CURLE_OK || isEnough && exchange.hasFinalStatus
-        guard isComplete else { throw exchange.error(code) }
+        guard isComplete else {
+            guard isJob, exchange.hasMetClosedConnection(code) else { throw exchange.error(code) }
+            // `reusableUntil` has passed, so this call opens a new connection, and does not repeat the request again.
+            return try send(request, trusting: authorities, by: deadline)
+        }
         if isJob, !exchange.hasWholeHead { throw exchange.error(CURLE_PARTIAL_FILE) }
         if (200..<300).contains(exchange.response.status) { reusableUntil = .now + HTTPRequest.JobRules.maxIdleTime }
         exchange.response.retryAfter = handle.retryAfter
@@ -248,6 +252,8 @@ private final class HTTPExchange {
     /// The number of times that libcurl was about to send the request.
     private var sendCount = 0
     private var headerBytes = 0
+    /// When the request was sent, if that was on the connection of an earlier one.
+    private var reusedAt: ContinuousClock.Instant?
 
     var hasFinalStatus: Bool { sendCount > 0 && response.status >= 200 }
 
@@ -286,6 +292,7 @@ private final class HTTPExchange {
                     // libcurl sends every request again if an open connection is closed before the response begins
                     // (Curl_retry_request in lib/transfer.c). Only this callback can prevent it.
                     sendCount += 1
+                    if sendCount == 1, handle.isReusingConnection { reusedAt = .now }
                     request.jobRules?.onConnection()
                     // An earlier status is the reply of a proxy to CONNECT.
                     response.status = 0
@@ -318,6 +325,11 @@ private final class HTTPExchange {
             hasWholeHead = true
         }
         return true
+    }
+
+    func hasMetClosedConnection(_ code: CURLcode) -> Bool {
+        guard let reusedAt, headerBytes == 0, code != CURLE_OPERATION_TIMEDOUT else { return false }
+        return .now < reusedAt + HTTPRequest.JobRules.resendTime
     }
 
     func error(_ code: CURLcode) -> HTTPClientError {

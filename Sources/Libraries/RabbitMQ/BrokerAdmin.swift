@@ -159,6 +159,11 @@ public final class BrokerAdmin: Service {
         epoch.current != tag.epoch
     }
 
+    /// Removes a binding, if it exists.
+    package func unbind(_ binding: Binding, within timeout: Duration) async throws(RabbitMQError) {
+        _ = try await request(.queueUnbind(binding), .delete, by: .after(timeout))
+    }
+
     /// Deletes a queue and its messages, if it exists.
     public func deleteQueue(_ name: String, within timeout: Duration) async throws(RabbitMQError) {
         _ = try await request(.queueDelete(name), .delete, by: .after(timeout))

@@ -282,10 +282,7 @@ struct Connection<Channel: BrokerChannel>: ~Copyable {
 
     /// A refusal only makes the count less exact.
     private mutating func declareMarkerQueue(_ prefix: String) throws(RabbitMQError) {
-        // The name differs each time, because the broker may still have the queue of an earlier connection.
-        let name = prefix + String(UInt64.random(in: 0...(.max)), radix: 16)
-        let queue = QueueDeclaration(name, lifetime: .exclusive, arguments: ["x-queue-type": "classic"])
-        _ = try refusal(of: .queueDeclare(queue, isPassive: false))
+        _ = try refusal(of: .queueDeclare(QueueDeclaration(markerWithPrefix: prefix), isPassive: false))
     }
 
     /// Publishes or consumes until the client stops and no work is pending.

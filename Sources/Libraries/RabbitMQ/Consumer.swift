@@ -37,6 +37,7 @@ public final class Consumer: Service {
         prefetch: Int,
         topology: Topology,
         checkInterval: Duration = .seconds(10),
+        isPaused: Bool = false,
         logger: Logger,
         onArrival: @escaping @Sendable (Delivery) -> Void = { _ in }
     ) {
@@ -51,7 +52,8 @@ public final class Consumer: Service {
             foreignExchangeChecks: topology.foreignExchangeChecks,
             checkInterval: checkInterval,
             logger: logger,
-            onArrival: onArrival
+            onArrival: onArrival,
+            startsPaused: isPaused
         )
     }
 
@@ -78,6 +80,14 @@ public final class Consumer: Service {
     package func setPrefetch(_ prefetch: Int) {
         _ = connection.commands.offer(.channel(.setPrefetch(prefetch)), isUrgent: true)
     }
+
+    /// Ends or renews the subscription. Unlike after ``cancel()``, the checks of the topology go on, and ``next()`` waits.
+    package func setPaused(_ isPaused: Bool) {
+        _ = connection.commands.offer(.channel(.setPaused(isPaused)), isUrgent: true)
+    }
+
+    /// The broker does not count a paused consumer, so each has an empty queue whose name begins with this.
+    package static func pauseMarkerPrefix(of queue: String) -> String { "\(queue).paused-" }
 
     /// Whether the queue is empty and has another consumer; false if that is unknown. Only cancellation limits the wait.
     package func isOtherConsumerWaiting() async -> Bool {

@@ -9,6 +9,7 @@ struct ConsumerChannel: BrokerChannel {
         case settle(DeliveryTag, Settlement)
         case cancel
         case setPrefetch(Int)
+        case setPaused(Bool)
         case findWaitingConsumer(Promise<Bool>)
     }
 
@@ -22,6 +23,7 @@ struct ConsumerChannel: BrokerChannel {
         let checkInterval: Duration
         let logger: Logger
         var onArrival: @Sendable (Delivery) -> Void = { _ in }
+        var startsPaused: Bool = false
         let buffer = DeliveryBuffer()
         let epoch = ChannelEpoch()
         let statistics = Statistics()
@@ -54,6 +56,9 @@ struct ConsumerChannel: BrokerChannel {
     private var isOpen = false
     private var isCancelled = false
     private var mustSendCancel = false
+    /// The name of the queue that shows the pause, while it exists; see ``Consumer/pauseMarkerPrefix(of:)``.
+    private var pauseMarker: String?
+    private var isPauseMarkerRefused = false
     /// When to stop waiting for `basic.cancel-ok`.
     private var cancelDeadline: Deadline?
     /// The latest time at which to send the settlements.
@@ -78,11 +83,11 @@ struct ConsumerChannel: BrokerChannel {
     init(_ configuration: Configuration) {
         self.configuration = configuration
         unsettled = UnsettledDeliveries(configuration.epoch)
-        subscription = Subscription(configuration)
+        subscription = Subscription(configuration, isPaused: configuration.startsPaused)
     }
 
     var setup: [OutboundMethod] {
-        guard !isCancelled else { return [] }
+        guard !isCancelled, subscription.isActive else { return [] }
         return [
             .basicQos(prefetch: configuration.prefetch),
             .basicConsume(queue: configuration.queue, consumerTag: configuration.consumerTag),
@@ -104,7 +109,8 @@ struct ConsumerChannel: BrokerChannel {
         nextCheck = nil
         checkDeadline = nil
         suspiciousChecks = 0
-        subscription = Subscription(configuration)
+        subscription = Subscription(configuration, isPaused: subscription.isPaused)
+        if let name = pauseMarker.take(), error.detail.contains(name) { isPauseMarkerRefused = true }
         search.take()?.reply.fulfill(false)
         if error.kind == .refused(.accessRefused) { checksForeignExchanges = false }
         unsettled.startNewChannel()
@@ -124,6 +130,7 @@ struct ConsumerChannel: BrokerChannel {
             guard isOpen else { return }
             subscription.request(prefetch: prefetch)
             configuration.statistics.prefetch.store(prefetch, ordering: .relaxed)
+        case .setPaused(let isPaused): subscription.isPaused = isPaused
         case .findWaitingConsumer(let reply):
             if isOpen, search == nil { search = (reply, false) } else { reply.fulfill(false) }
         }
@@ -191,6 +198,7 @@ struct ConsumerChannel: BrokerChannel {
             cancelDeadline = now.advanced(by: Self.cancelTimeout)
         }
         if !isCancelled, let method = subscription.next(unsettled, at: now) { try sink.write(method) }
+        if let method = changeOfPauseMarker() { try sink.write(method) }
         // If nothing else is in progress, the next message may depend on this acknowledgement.
         if let flushDeadline, isCancelled || subscription.quietUntil == nil,
             flushDeadline.isPast(at: now) || isCancelled || unsettled.inProgress == 0
@@ -207,6 +215,17 @@ struct ConsumerChannel: BrokerChannel {
         if idleAt?.isPast(at: now) == true { idleAt = nil }
         if cancelDeadline?.isPast(at: now) == true { endReceiving() }
         if !isCancelled { try check(at: now, &sink) }
+    }
+
+    /// The marker appears before the subscription is canceled, and disappears after the next one has begun.
+    private mutating func changeOfPauseMarker() -> OutboundMethod? {
+        guard subscription.isPaused else {
+            return subscription.isActive ? pauseMarker.take().map { .queueDelete($0) } : nil
+        }
+        guard pauseMarker == nil, !isPauseMarkerRefused else { return nil }
+        let marker = QueueDeclaration(markerWithPrefix: Consumer.pauseMarkerPrefix(of: configuration.queue))
+        pauseMarker = marker.name
+        return .queueDeclare(marker, isPassive: false)
     }
 
     mutating func sent() {
@@ -264,7 +283,7 @@ extension ConsumerChannel {
         // A delivery since the request proves that the consumer works.
         guard checkDeadline != nil else { return }
         checkDeadline = nil
-        suspiciousChecks = readyMessages > 0 && unsettled.isEmpty ? suspiciousChecks + 1 : 0
+        suspiciousChecks = readyMessages > 0 && unsettled.isEmpty && subscription.isActive ? suspiciousChecks + 1 : 0
         if suspiciousChecks == 2 {
             throw resubscribe("messages are waiting, but the broker does not deliver them")
         }
@@ -277,8 +296,9 @@ extension ConsumerChannel {
 }
 
 extension Subscription {
-    fileprivate init(_ configuration: ConsumerChannel.Configuration) {
-        self.init(queue: configuration.queue, tag: configuration.consumerTag, prefetch: Int(configuration.prefetch))
+    fileprivate init(_ configuration: ConsumerChannel.Configuration, isPaused: Bool) {
+        let prefetch = Int(configuration.prefetch)
+        self.init(queue: configuration.queue, tag: configuration.consumerTag, prefetch: prefetch, isPaused: isPaused)
     }
 }
 

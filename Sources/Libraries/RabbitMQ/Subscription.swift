@@ -6,6 +6,8 @@
 /// The broker counts the prefetch per subscription. So the channel stays `canceled` until it has fewer deliveries than its first
 /// prefetch, and subtracts those. The queue still counts it as a consumer for as long as it has such deliveries.
 ///
+/// A paused subscription stays `canceled`.
+///
 /// A subscription never gets less than the first prefetch, even though the channel then holds more for a moment. Otherwise, it
 /// would have to be replaced whenever an earlier delivery ends, and its own deliveries would become the earlier ones.
 struct Subscription {
@@ -25,7 +27,8 @@ struct Subscription {
     private let queue: String
     private let firstTag: String
     private let firstPrefetch: Int
-    private var step: Step = .active
+    private var step: Step
+    var isPaused: Bool
     /// The requested prefetch, until it is sent.
     private var wanted: Int?
     /// That of the current subscription, or of the last one.
@@ -34,8 +37,10 @@ struct Subscription {
     /// The first delivery number of each subscription that may have unsettled deliveries, oldest first.
     private var starts: [UInt64] = [1]
 
-    init(queue: String, tag: String, prefetch: Int) {
+    init(queue: String, tag: String, prefetch: Int, isPaused: Bool) {
         self.queue = queue
+        self.isPaused = isPaused
+        step = isPaused ? .canceled : .active
         firstTag = tag
         firstPrefetch = prefetch
         self.prefetch = prefetch
@@ -45,6 +50,8 @@ struct Subscription {
     var tag: String {
         generation == 0 ? firstTag : "\(String(decoding: firstTag.utf8.prefix(230), as: UTF8.self))#\(generation)"
     }
+
+    var isActive: Bool { step == .active }
 
     /// Set while acks must be held back.
     var quietUntil: Deadline? { if case .quiet(let end) = step { end } else { nil } }
@@ -58,19 +65,19 @@ struct Subscription {
         return zip(starts, ends).count { unsettled.count(in: $0..<$1) > 0 } + (step == .active ? 1 : 0)
     }
 
-    /// The next method that changes the prefetch, if one is due.
+    /// The next method that changes the prefetch, pauses or resumes, if one is due.
     mutating func next(_ unsettled: UnsettledDeliveries, at now: Deadline) -> OutboundMethod? {
         switch step {
         case .active:
             if starts.count > 1, unsettled.count(in: starts[0]..<starts[1]) == 0 { starts.removeFirst() }
-            if wanted != nil { step = .quiet(until: now.advanced(by: Self.quietTime)) }
+            if wanted != nil || isPaused { step = .quiet(until: now.advanced(by: Self.quietTime)) }
             return nil
         case .quiet(let end) where end.isPast(at: now):
             step = .canceling
             return .basicCancel(consumerTag: tag)
-        case .canceled where unsettled.inProgress < firstPrefetch:
+        case .canceled where !isPaused && unsettled.inProgress < firstPrefetch:
             step = .settingPrefetch
-            prefetch = max(firstPrefetch, (wanted.take() ?? 0) - unsettled.inProgress)
+            prefetch = max(firstPrefetch, (wanted.take() ?? prefetch) - unsettled.inProgress)
             return .basicQos(prefetch: UInt16(prefetch))
         case .subscribing:
             step = .active

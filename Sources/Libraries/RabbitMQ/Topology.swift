@@ -125,6 +125,15 @@ public struct QueueDeclaration: Hashable, Sendable {
     }
 }
 
+extension QueueDeclaration {
+    /// An empty queue that ends with its connection. Its name shows the state of a client to others.
+    init(markerWithPrefix prefix: String) {
+        // The name differs each time, because the broker may still have the queue of an earlier connection.
+        let name = prefix + String(UInt64.random(in: 0...(.max)), radix: 16)
+        self.init(name, lifetime: .exclusive, arguments: ["x-queue-type": "classic"])
+    }
+}
+
 /// A binding of a queue to an exchange.
 public struct Binding: Hashable, Sendable {
     /// The exchange.

@@ -1,3 +1,4 @@
+import FoundationEssentials
 import OrderEvents
 import ServiceKit
 
@@ -11,9 +12,13 @@ struct EventTypes: Sendable {
     private static let acceptanceTime: Duration = .seconds(300)
 
     let listed: [String]
+    /// The listed types that `orderctl up` has added for its workers. A type can be removed from a service while `up` runs, so
+    /// clients can post these only while a service handles them.
+    private let added: Set<String>
 
     /// Listing a built-in type has no effect, so that a list can name all types that the workers handle.
-    init(_ names: [String] = []) {
+    init(_ names: [String] = [], added: [String] = []) {
+        self.added = Set(added.filter(ServiceRecord.isAnnounceable))
         listed = Set(names).subtracting(OrderEvents.builtInTypes).subtracting([OutcomeBatch.eventType]).sorted()
     }
 
@@ -26,25 +31,29 @@ struct EventTypes: Sendable {
             (1...255).contains(name.utf8.count)
                 && name.utf8.allSatisfy { (0x21...0x7E).contains($0) && !"*#".utf8.contains($0) }
         }
-        self.init(names)
+        let added: String = ProcessInfo.processInfo.environment[RunningSystem.addedTypesVariable] ?? ""
+        self.init(names, added: added.split(separator: ",").map(String.init))
     }
 
     var countsPayments: Bool { listed.contains(PaymentEvent.completed) }
     var publishesReservations: Bool { listed.contains(Order.Reserved.eventType) }
 
-    /// The listed types that clients can post and workers can publish.
+    /// The listed types that come from clients or workers.
     var external: [String] { listed.filter { $0 != Order.Reserved.eventType } }
 
     /// All types that clients can post.
     func accepted(_ records: [String: ServiceRecord]) -> Set<String> {
-        Self.announcedTypes(in: records).union(external)
+        Self.announcedTypes(in: records).union(external.filter { isPostable(listed: $0, records) })
             .filter { !Self.isTimerType($0, in: records) }
+    }
+
+    private func isPostable(listed type: String, _ records: [String: ServiceRecord]) -> Bool {
+        !added.contains(type) || records.values.contains { $0.awaited.contains(type) }
     }
 
     /// The types whose delayed events are sent when they are due. The others are held, because no service would run them.
     ///
-    /// A type that was removed from its HTTP service is also held if it is listed, because `orderctl up` lists the types
-    /// that the workers had at its start.
+    /// That includes a listed type that was removed from its HTTP service.
     func sendable(_ records: [String: ServiceRecord]) -> Set<String> {
         let removed: [String] = records.values.flatMap { record in
             record.announcedTypes.keys.filter { !record.handles($0) }
@@ -56,7 +65,8 @@ struct EventTypes: Sendable {
     /// Why clients cannot post a type; nil if they can.
     func refusal(of type: String, _ records: [String: ServiceRecord]) -> String? {
         if Self.isTimerType(type, in: records) { return "is reserved for the timers of a service" }
-        if external.contains(type) || Self.announcedTypes(in: records).contains(type) { return nil }
+        if external.contains(type), isPostable(listed: type, records) { return nil }
+        if Self.announcedTypes(in: records).contains(type) { return nil }
         if !ServiceRecord.isAnnounceable(type), !PaymentEvent.types.contains(type) {
             return
                 "\(Self.rule); built-in types cannot be posted, so use the routes below /orders, or a type of your own"
@@ -70,6 +80,9 @@ struct EventTypes: Sendable {
                 "must be in endpoint.events of an HTTP service; add it there, and restart that service's worker. For "
                 + "any other service, it \(Self.rule)"
         }
+        if added.contains(type) {
+            return "is not handled by any service; start the worker of a service that handles it"
+        }
         return
             "\(Self.rule); add it there, or to EVENT_TYPES, and restart. `orderctl up` adds the types that its workers "
             + "handle, except those that begin with the name of their service, which it takes for timers "
@@ -77,7 +90,9 @@ struct EventTypes: Sendable {
     }
 
     /// Whether ``refusal(of:_:)`` needs the records to accept the type.
-    func needsRecords(for type: String) -> Bool { !external.contains(type) || type.hasSuffix(EndpointMode.timerSuffix) }
+    func needsRecords(for type: String) -> Bool {
+        !external.contains(type) || added.contains(type) || type.hasSuffix(EndpointMode.timerSuffix)
+    }
 
     func isLogged(_ type: String) -> Bool { listed.contains(type) || OrderEvents.builtInTypes.contains(type) }
 

@@ -91,6 +91,18 @@ enum JobOutcomes {
         return Array(Dictionary(entries.map { ($0.eventID, $0) }) { $1 }.values)
     }
 
+    /// Reads one index entry per type, however many outcomes there are.
+    static func types(of service: String, in tx: Transaction) throws -> [String] {
+        let next: SQLStatement = "SELECT MIN(event_type) FROM job_outcomes WHERE service = \(service)"
+        let select: SQLStatement = """
+            WITH RECURSIVE types (name) AS (
+                \(sql: next) UNION ALL SELECT (\(sql: next) AND event_type > name) FROM types WHERE name IS NOT NULL
+            )
+            SELECT name FROM types WHERE name IS NOT NULL
+            """
+        return try tx.query(sql: select, as: String.self)
+    }
+
     /// Deletes the entries that arrived before a time, oldest first; returns how many. An id need not contain a time.
     static func prune(before time: Timestamp, limit: Int, in database: Database) async throws -> Int {
         let key: SQLStatement = "event_id, service, attempt, state"

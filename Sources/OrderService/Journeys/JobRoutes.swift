@@ -10,6 +10,7 @@ struct JobRoutes: Sendable {
 
     func add(to router: Router<ServiceRequestContext>) {
         router.get("/jobs/{service}/retrying") { try await retrying($0, of: $1.pathParameter("service")) }
+        router.get("/jobs/{service}/done") { try await done($0, of: $1.pathParameter("service")) }
         router.get("/jobs/{service}/last") { try await last($0, of: $1.pathParameter("service")) }
         router.post("/jobs/{service}/last") { request, context in
             try await request.withJSONBody { try await lastOfEach($0, of: context.pathParameter("service")) }
@@ -22,13 +23,14 @@ struct JobRoutes: Sendable {
         var query = QueryReader(request)
         let limit: Int = query.integer("limit", in: 1...100_000, default: 50)
         let wanted: String? = query.text("subject")
+        let ofType: SQLStatement = query.text("type").map { "AND event_type = \($0)" } ?? ""
         try query.finishList()
         let now: Timestamp = .now
         func waiting(in table: SQLStatement, key: SQLStatement, subject: SQLStatement) -> SQLStatement {
             let selection: SQLStatement = wanted.map { "AND \(sql: subject) = \($0)" } ?? ""
             return """
                 FROM \(sql: table) AS failure WHERE service = \(service) AND state = 'retrying' AND next_ms > \(now) \(sql: selection)
-                    AND NOT EXISTS (SELECT 1 FROM \(sql: table) AS later
+                    \(sql: ofType) AND NOT EXISTS (SELECT 1 FROM \(sql: table) AS later
                         WHERE later.\(sql: key) = failure.\(sql: key) AND later.service = failure.service
                             AND later.event_id = failure.event_id AND later.at_ms >= failure.at_ms
                             AND (later.at_ms > failure.at_ms OR later.number > failure.number))
@@ -53,6 +55,32 @@ struct JobRoutes: Sendable {
         return Response.json { json in
             json.member("count", count)
             json.member("subject", wanted)
+            json.member("outcomes", array: { json in for entry in entries { json.value(json: entry.json) } })
+        }
+    }
+
+    /// Lists the jobs without an order that are done, newest first.
+    private func done(_ request: Request, of service: String) async throws -> Response {
+        var query = QueryReader(request)
+        let limit: Int = query.integer("limit", in: 1...100_001, default: 50)
+        let ofSubject: SQLStatement = query.text("subject").map { "AND subject = \($0)" } ?? ""
+        let type: String? = query.text("type")
+        try query.finishList()
+        let entries: [JourneyEntry] = try await database.read(timeout: Self.timeout) { tx in
+            var entries: [JourneyEntry] = []
+            // The index has the entries of each type in the order of their times.
+            for type in try type.map({ [$0] }) ?? JobOutcomes.types(of: service, in: tx) {
+                let select: SQLStatement = """
+                    SELECT subject, \(sql: JourneyEntry.columns) FROM job_outcomes
+                    WHERE service = \(service) AND event_type = \(type) AND state = 'done' \(sql: ofSubject)
+                    ORDER BY at_ms DESC LIMIT \(limit)
+                    """
+                entries += try tx.query(sql: select).compactMap { try JourneyEntry(withSubject: $0) }
+                entries = Array(entries.sorted { $0.at > $1.at }.prefix(limit))
+            }
+            return entries
+        }
+        return Response.json { json in
             json.member("outcomes", array: { json in for entry in entries { json.value(json: entry.json) } })
         }
     }

@@ -28,6 +28,13 @@ static inline long oe_curl_retry_after(CURL *handle) {
     return (long)value;
 }
 
+// The number of connections that the current transfer has opened.
+static inline long oe_curl_new_connections(CURL *handle) {
+    long count = 0;
+    curl_easy_getinfo(handle, CURLINFO_NUM_CONNECTS, &count);
+    return count;
+}
+
 // Sets the callbacks of a transfer. All of them receive the context.
 static inline void oe_curl_set_callbacks(
     CURL *handle, void *_Nonnull context,

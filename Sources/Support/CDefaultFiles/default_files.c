@@ -136,6 +136,9 @@ END
 BEGIN("dashboard/orders.mustache")
 #embed "../../../Config/dashboard/orders.mustache" suffix(,)
 END
+BEGIN("dashboard/pause.mustache")
+#embed "../../../Config/dashboard/pause.mustache" suffix(,)
+END
 BEGIN("dashboard/period.mustache")
 #embed "../../../Config/dashboard/period.mustache" suffix(,)
 END

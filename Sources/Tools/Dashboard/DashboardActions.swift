@@ -148,6 +148,36 @@ struct DashboardActions: Sendable {
         return .redirect(from: request, to: "jobs\(query)")
     }
 
+    func changePause(_ request: Request, by user: String) async throws -> Response {
+        struct Form: Decodable {
+            var action: String
+            var service: String
+            var duration: String?
+            var reason: String?
+        }
+        let form: Form = try await request.form(Form.self)
+        guard form.service.isServiceName, ["pause", "resume"].contains(form.action) else {
+            throw HTTPProblem(.badRequest, "Unknown service or action.")
+        }
+        func filled(_ field: String?) -> String? {
+            field?.withoutOuterSpaces.isEmpty == false ? field?.withoutOuterSpaces : nil
+        }
+        var change: ServicePause.Change = .resume
+        do {
+            if form.action == "pause" {
+                change = try .init(duration: filled(form.duration), reason: filled(form.reason))
+            }
+        } catch {
+            throw HTTPProblem(.unprocessableContent, "The field \(error.rule).")
+        }
+        let client = ServiceClient(try await pages.location(), http: pages.monitor.http).waitingForRateLimit()
+        let report: PauseChange.Report = try await PauseChange(of: form.service, client).perform(change)
+        let text: String = ([report.summary] + report.notes + report.problems).joined(separator: " ")
+        let time: Timestamp = try await pages.store.record(user, text)
+        await pages.monitor.forgetState()
+        return .redirect(from: request, to: "pause" + PageAddress.query(["service": form.service, "done": time.text]))
+    }
+
     /// Replays, edits or discards one message, or all messages of a group that the page showed.
     func change(_ request: Request, _ context: ServiceRequestContext, by user: String) async throws -> Response {
         struct Form: Decodable {

@@ -102,6 +102,7 @@ struct DashboardPages: Sendable {
                 case (nil, _): try await jobsPage(address, state)
                 }
             case ("replays", 3): try await stopReplayPage(address)
+            case ("pause", _): try await pausePage(address, state)
             case ("restore", _): try await restorePage(address)
             case ("failures", 4): try await messagePage(address)
             case ("failures", 3): try await groupPage(address)

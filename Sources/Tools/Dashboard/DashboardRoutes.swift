@@ -17,16 +17,18 @@ struct DashboardRoutes: Sendable {
             router.get(RouterPath(path)) { _, _ in Response.json(Array(#"{"status":"ok"}"#.utf8)) }
         }
         router.get("/metrics") { _, _ in
-            Response(
+            let (name, help) = ServicePause.gauge
+            let pauses: String = MissingEventsMonitor.gauge(name, help: help, await pages.monitor.pauseGauges())
+            return Response(
                 status: .ok,
                 headers: [.contentType: PrometheusRegistry.contentType],
-                body: ResponseBody(byteBuffer: ByteBuffer(string: await pages.monitor.missingEvents.metrics))
+                body: ResponseBody(byteBuffer: ByteBuffer(string: await pages.monitor.missingEvents.metrics + pauses))
             )
         }
         router.get("/assets/{name}") { _, context in try asset(context.parameters.require("name")) }
         for path in [
             "/", "/shop", "/orders", "/orders/{id}", "/jobs", "/failures", "/failures/{service}/{group}",
-            "/failures/{service}/message/{key}", "/replays/{id}/stop", "/restore", "/load",
+            "/failures/{service}/message/{key}", "/replays/{id}/stop", "/restore", "/load", "/pause",
         ] {
             router.get(RouterPath(path)) { request, _ in
                 let page = PageAddress(request.uri, mayChange: access.user(of: request)?.mayChange == true)
@@ -51,6 +53,8 @@ struct DashboardRoutes: Sendable {
         postOnce("/orders/{id}/cancel") { try await actions.cancelOrder($0, $1, by: user(of: $0)) }
         postOnce("/orders/{id}/resend") { try await actions.resend($0, $1, by: user(of: $0)) }
         postOnce("/jobs") { request, _ in try await actions.changeJob(request, by: user(of: request)) }
+        // The same form can be sent again on purpose, and repeating it is safe.
+        router.post("/pause") { request, _ in try await actions.changePause(request, by: user(of: request)) }
         postOnce("/stock") { request, _ in try await actions.addStock(request) }
         for path in ["/failures/{service}/{group}", "/failures/{service}/message/{key}"] {
             postOnce(path) { try await actions.change($0, $1, by: user(of: $0)) }

@@ -209,6 +209,7 @@ package actor Supervisor {
         if !added.isEmpty {
             let types = (listed + added).joined(separator: ",")
             orderService.environment["EVENT_TYPES"] = types
+            orderService.environment[RunningSystem.addedTypesVariable] = added.joined(separator: ",")
             printer.print("The workers wait for \(added.joined(separator: ", ")), so event.types is \(types).")
         }
         // Of two similar types, the sorted order names one as the mistake, so that the warning appears once.
@@ -398,9 +399,16 @@ package actor Supervisor {
         guard missing.count < plan.programs.count else {
             throw CommandError.unavailable("No program has become ready; see the log above.")
         }
+        if !missing.contains(OrderEvents.orderService) { await waitForAnnouncements(except: missing) }
         isAnnounced = true
         saveFile()
         await announce(file, missing)
+    }
+
+    /// The order service accepts the types of a worker only after its announcement has arrived.
+    private func waitForAnnouncements(except missing: [String]) async {
+        let workers: [Running] = programs.values.filter { $0.program.isWorker && !missing.contains($0.program.name) }
+        await AwaitedTypes(at: plan.location).waitUntilAccepted(at: workers.map { "http://127.0.0.1:\($0.port)" })
     }
 
     private enum Readiness {

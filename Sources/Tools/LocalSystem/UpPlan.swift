@@ -42,7 +42,7 @@ package struct UpPlan: Sendable {
     package let unusedFiles: [String]
     private let logins: BrokerLogins
     private let folder: ProgramFolder
-    private let configuration: FilePath
+    let configuration: FilePath
     let httpServices: [String]
     /// The environment of the workers of each service that is built, even if none of them starts with the system.
     private var workerEnvironments: [String: [String: String]] = [:]
@@ -127,7 +127,7 @@ package struct UpPlan: Sendable {
     }
 
     /// Describes the settings in files that have no effect, because `up` itself sets their variables.
-    private func ignoredSettings() -> [String] {
+    func ignoredSettings() -> [String] {
         // A service without workers can get some later.
         var environments = Dictionary(uniqueKeysWithValues: workerEnvironments.map { ("\($0.key)-worker", $0.value) })
         for program in programs { environments[program.executable.lastComponent?.string ?? ""] = program.environment }

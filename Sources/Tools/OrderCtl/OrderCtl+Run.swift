@@ -41,6 +41,7 @@ extension OrderCtl {
         case let command as EventsReplayCommand: !command.dryRun
         case let command as EraseCommand: !command.dryRun
         case is UpCommand, is DashboardCommand, is RestartCommand, is ServicesCommand.Retire: true
+        case is PauseCommand, is ResumeCommand: true
         case is SubmitCommand, is CancelCommand, is ShipCommand, is MessageCommand.Resend: true
         case is DeadLettersCommand.Edit, is DeadLettersCommand.Restore: true
         case is EventsPublishCommand, is TimersCommand.Resend: true

@@ -28,8 +28,8 @@ struct OrderCtl: AsyncParsableCommand {
             CommandGroup(
                 name: "Run the system",
                 subcommands: [
-                    UpCommand.self, DoctorCommand.self, ScaleCommand.self, RestartCommand.self, ServicesCommand.self,
-                    DashboardCommand.self,
+                    UpCommand.self, DoctorCommand.self, ScaleCommand.self, RestartCommand.self, PauseCommand.self,
+                    ResumeCommand.self, ServicesCommand.self, DashboardCommand.self,
                 ]
             ),
             CommandGroup(
@@ -49,7 +49,7 @@ struct OrderCtl: AsyncParsableCommand {
             CommandGroup(
                 name: "Setup",
                 subcommands: [
-                    InitCommand.self, KeyCommand.self, BrokerCommand.self, TopologyCommand.self,
+                    InitCommand.self, CheckCommand.self, KeyCommand.self, BrokerCommand.self, TopologyCommand.self,
                     HTTPServicesCommand.self,
                 ]
             ),

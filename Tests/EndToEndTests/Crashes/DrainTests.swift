@@ -48,7 +48,10 @@ struct DrainTests {
         try await eventually("no handler is busy") {
             try await system.metric(#"worker_busy_handlers{service="inventory"}"#, at: admin) == 0
         }
-        return try await system.metric(#"worker_events_total{outcome="done",service="inventory"}"#, at: admin)
+        return try await system.metric(
+            #"worker_events_total{outcome="done",service="inventory",type="order.created"}"#,
+            at: admin
+        )
             - system.metric(#"inventory_orders_total{outcome="sold"}"#, at: admin)
     }
 

@@ -37,7 +37,9 @@ struct StorageFaultTests {
             }
             let metrics = try await system.get("/metrics", of: worker).text
             #expect(metrics.contains(#"circuit_breaker_open{transport="database"} 1"#))
-            #expect(metrics.contains(#"worker_events_total{outcome="retried",service="inventory"} 0"#))
+            #expect(
+                metrics.contains(#"worker_events_total{outcome="retried",service="inventory",type="order.created"} 0"#)
+            )
             #expect(try await system.messages(in: "inventory.dead") == 0)
         }
         try await eventually("all are sold") {

@@ -1,4 +1,4 @@
-"""A handler for `endpoint.mode: jobs`: `wsgi` for gunicorn, and `api` for uvicorn.
+"""A handler for `endpoint.mode: jobs`: `wsgi` for gunicorn and uWSGI, and `api` for uvicorn.
 
 It records each call in the SQLite file HANDLER_DATABASE, and stores each effect once, with its response. The data of a
 job, or the metadata of an order, says what to do.
@@ -49,7 +49,7 @@ def handle(body, headers, port):
 
 def wsgi(environ, start_response):
     headers = {name[5:].lower().replace("_", "-"): value for name, value in environ.items() if name.startswith("HTTP_")}
-    plan = handle(environ["wsgi.input"].read(), headers, environ["REMOTE_PORT"])
+    plan = handle(environ["wsgi.input"].read(), headers, environ.get("REMOTE_PORT"))
     if "raw" in plan:
         environ["gunicorn.socket"].sendall(plan["raw"].encode())
         environ["gunicorn.socket"].shutdown(socket.SHUT_RDWR)

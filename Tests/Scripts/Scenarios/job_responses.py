@@ -47,7 +47,8 @@ class Bodies(JobsTest):
             self.check(self.job(body={}, size=(1 << 20) + 1, headers=HTML), DEAD, 1, "over 1 MiB")
             self.check(self.job(text="<b>Fatal error</b>"), DEAD, 1, "the body is HTML")
             for plan, error in OTHER_BODIES:
-                self.check(self.job(**plan), DEAD, 2, error)
+                self.check(self.job(**plan), DEAD, 2 if "HTML" in error else 1, error)
+            self.check(self.job(text="OK", headers=HTML), DEAD, 1, "text instead of a JSON object: OK. The job may have run")
             self.assertEqual((self.count("event_timers"), self.warnings()), (1, []))
 
     def test_not_strict(self):

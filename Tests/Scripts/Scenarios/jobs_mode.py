@@ -44,7 +44,7 @@ class Responses(JobsTest):
 
     def test_retry_after_only_lengthens_a_delay(self):
         with self.handler("uvicorn"), self.up(delays="1s,3s"):
-            jobs = [self.job(status=429, headers={"Retry-After": seconds}) for seconds in ["1", "3600"]]
+            jobs = [self.job(status=500, headers={"Retry-After": seconds}) for seconds in ["1", "3600"]]
             for job, delays in zip(jobs, [[1, 3], [3, 3]]):
                 self.check(job, "dead-lettered", 3)
                 for (earlier, later), delay in zip(itertools.pairwise(self.calls(id=job)), delays):

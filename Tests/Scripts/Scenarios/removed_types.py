@@ -88,7 +88,6 @@ class RemovedTypes(JobsTest):
         self.await_dead_letters(*jobs)
 
     def test_a_delayed_event_waits_for_its_type(self):
-        """`orderctl up` has listed the type, so the order service still accepts it."""
         held = [self.delay("1d") for _ in range(101)]
         other = self.delay("2d", type=KEPT)
         self.stop()

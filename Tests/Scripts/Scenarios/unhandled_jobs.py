@@ -1,7 +1,6 @@
 """Jobs whose type no worker handles, or whose replay waits."""
 
 import concurrent.futures
-import re
 import threading
 import unittest
 
@@ -181,8 +180,7 @@ class Deploys(JobsTest):
                 voided.append(self.post("invoice.voided", {}))
 
         def outcomes(name):
-            metrics = self.system.get("/metrics", "invoice")
-            return int(re.search(rf'worker_events_total.*outcome="{name}".* (\d+)', metrics)[1])
+            return self.metric(f'worker_events_total(?={{[^}}]*"{name}")', "invoice")
 
         settings = {"delays": "1s", "concurrency": 4}
         with self.handler("uvicorn"), self.up(events="invoice.requested", **settings):

@@ -59,7 +59,7 @@ struct DispositionTests {
         Case(run: .returned(.release), expected: .requeue),
         Case(run: .returned(.release, failedCall()), expected: .moveToEndOfQueue(detail: nil)),
         Case(run: .returned(.release, failedCall(outage: "e")), expected: .moveToEndOfQueue(detail: waiting)),
-        Case(run: .returned(.release, failedCall()), shutdown: .graceful, expected: .returnBeforeStopping),
+        Case(run: .returned(.release, failedCall()), shutdown: .graceful, expected: .returnAsCopy),
         Case(run: .returned(.release, failedCall()), shutdown: .canceled, expected: .requeue),
 
         Case(run: .undecodable("e"), expected: .deadLetter(.undecodable, error: "e")),

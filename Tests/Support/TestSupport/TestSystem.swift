@@ -45,9 +45,9 @@ extension TestSystem {
     package func outcomes(at admin: String) async throws -> [String: Int] {
         let answer = try await http.send(HTTPRequest("GET", "\(admin)/metrics"))
         guard answer.status == 200 else { throw TestFailure(description: "no metrics: \(answer.text)") }
-        let pattern = /worker_events_total\{outcome="([a-z_]+)",service="[a-z-]+"\} ([0-9]+)/
+        let pattern = /worker_events_total\{outcome="([a-z_]+)",service="[a-z-]+"[^}]*\} ([0-9]+)/
         guard answer.text.contains(pattern) else { throw TestFailure(description: "no worker_events_total") }
-        return answer.text.matches(of: pattern).reduce(into: [:]) { $0[String($1.1)] = Int($1.2) }
+        return answer.text.matches(of: pattern).reduce(into: [:]) { $0[String($1.1), default: 0] += Int($1.2) ?? 0 }
     }
 
     /// The value of a series, such as `name{label="value"}`, which must exist.

@@ -57,6 +57,8 @@ final class HandlerLeases: Service {
     private let lastRead: Mutex<(start: ContinuousClock.Instant, task: Task<Snapshot?, Never>)?> = Mutex(nil)
 
     private var service: String { subscriptions.service }
+    /// An HTTP service receives a type only after ``TypeBindings`` has bound it, which then stores the subscription.
+    private var storesSubscriptions: Bool { !subscriptions.isJobsMode }
 
     init(_ subscriptions: Subscriptions, removals: Removals?, database: Database, logger: Logger) {
         self.subscriptions = subscriptions
@@ -67,7 +69,7 @@ final class HandlerLeases: Service {
 
     /// Stores this worker's types if one is new, and waits until the caches of the other workers have expired.
     ///
-    /// - Returns: The period in which the types were stored; nil if the service already had a lease.
+    /// - Returns: The period in which the types were stored; nil if the service already had a lease, or is an HTTP service.
     @discardableResult
     func acquire() async throws -> ClosedRange<Timestamp>? {
         let select: SQLStatement = """
@@ -87,6 +89,7 @@ final class HandlerLeases: Service {
             return hasOthers
         }
         if hasOthers { try await Task.sleep(for: Self.cacheTime) }
+        guard storesSubscriptions else { return nil }
         try await storeSubscriptions()
         return stored.isEmpty ? start...max(start, .now) : nil
     }
@@ -134,7 +137,7 @@ final class HandlerLeases: Service {
                 if isRenewed == true, let renewedAt, .now < renewedAt + Self.renewalInterval * 2 {
                     _ = await withTimeout(Self.renewalInterval) { try? await self.deleteExpired() }
                 }
-                if isRenewed == true { try? await self.storeSubscriptions() }
+                if isRenewed == true, self.storesSubscriptions { try? await self.storeSubscriptions() }
                 renewedAt = isRenewed == true ? .now : nil
                 try? await Task.sleep(for: isRenewed == true ? Self.renewalInterval : .seconds(1))
             }
@@ -196,7 +199,7 @@ final class HandlerLeases: Service {
 
     /// Stores this worker's types in `event_subscriptions`, and keeps every leased type, also those of other services
     /// in the file.
-    private func storeSubscriptions() async throws {
+    func storeSubscriptions() async throws {
         let leased: [String] = try await database.read(timeout: .seconds(10)) {
             try $0.query(sql: "SELECT type FROM handler_leases", as: String.self)
         }

@@ -374,6 +374,13 @@ struct CallScheduler: Sendable {
         if breaker.pause?.elsewhere == .works, waiting.isEmpty, admitted.isEmpty { close() }
     }
 
+    /// Forgets an outage, as a restart would, if no event waits or calls.
+    mutating func resetIfUnused() {
+        guard waiting.isEmpty, admitted.isEmpty else { return }
+        breaker.close()
+        lastFailure.since = nil
+    }
+
     private mutating func close() {
         if isOpen { notices.append(.closed) }
         breaker.close()

@@ -49,7 +49,7 @@ public final class CircuitBreaker: Sendable {
         var isUnavailable: Bool { scheduler.isOpen || !otherFailures.isEmpty }
     }
 
-    /// How often waiting events check whether they may continue, or whether the program is stopping.
+    /// How often waiting events check whether they may continue, or whether the worker is stopping or paused.
     private static let pollInterval = Duration.milliseconds(250)
 
     /// The value of the label `transport` in the metric `circuit_breaker_open`.
@@ -161,6 +161,13 @@ public final class CircuitBreaker: Sendable {
         }
     }
 
+    func resetIfUnused() {
+        state.withLock { state in
+            state.scheduler.resetIfUnused()
+            gauge.set(state.isUnavailable ? 1 : 0)
+        }
+    }
+
     /// Records the result of a call that bypasses the breaker. An error delays no event, but ``outage`` and the metric show it
     /// until a call with the same purpose reports nil.
     func report(_ error: String?, of purpose: String) {
@@ -242,7 +249,7 @@ public final class CircuitBreaker: Sendable {
         _ ticket: inout CallScheduler.Ticket,
         until deadline: ContinuousClock.Instant
     ) async -> CallScheduler.Step {
-        let isStopping: Bool = Task.isShuttingDownGracefully || Task.isCancelled
+        let isStopping: Bool = Task.isStoppingOrPaused || Task.isCancelled
         if isStopping || .now >= deadline {
             update { state, _ in state.scheduler.remove(ticket) }
             let reason: String = outage.map { "\(name) is unavailable: \($0)" } ?? "waiting behind other calls"
@@ -258,7 +265,7 @@ public final class CircuitBreaker: Sendable {
             if step == .wait { state.pauses[ticket.id] = Task { try? await Task.sleep(for: Self.pollInterval) } }
             return (step, state.pauses[ticket.id])
         }
-        await pause?.value
+        await HandlerClock.excluding { await pause?.value }
         state.withLock { $0.pauses[ticket.id] = nil }
         return step
     }

@@ -1,4 +1,3 @@
-internal import ServiceLifecycle
 internal import Synchronization
 
 /// Spaces the calls to a server evenly, across all instances of a service; see `WorkerSetup.rateLimit(_:perSecond:)`.
@@ -47,9 +46,13 @@ public final class RateLimit: Sendable {
     /// Waits for the turn of one call. `onExternal(_:timeout:breaker:limit:_:)` does this itself.
     ///
     /// - Returns: Nil if the call may begin. Otherwise, the handler's result: `postpone` after the deadline or while the
-    ///   database is unavailable, `release` if the program is stopping.
+    ///   database is unavailable, `release` if the worker is stopping or paused.
     public func wait(until deadline: ContinuousClock.Instant) async -> HandlerResult? {
         guard interval > .zero else { return nil }
+        return await HandlerClock.excluding { await waitForTurn(until: deadline) }
+    }
+
+    private func waitForTurn(until deadline: ContinuousClock.Instant) async -> HandlerResult? {
         let ticket = lastTicket.add(1, ordering: .relaxed).newValue
         waiting.withLock { $0.append(ticket) }
         defer { waiting.withLock { $0.removeAll { $0 == ticket } } }
@@ -69,7 +72,10 @@ public final class RateLimit: Sendable {
     }
 
     private func pause(until time: ContinuousClock.Instant) async throws {
-        try await cancelWhenGracefulShutdown { try await Task.sleep(until: time) }
+        repeat {
+            if Task.isStoppingOrPaused { throw CancellationError() }
+            try await Task.sleep(until: min(time, .now + .milliseconds(250)))
+        } while .now < time
     }
 
     private func takeTurn(before deadline: ContinuousClock.Instant) async throws -> ContinuousClock.Instant {

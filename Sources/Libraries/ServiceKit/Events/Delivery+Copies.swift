@@ -44,6 +44,7 @@ extension Delivery {
         copy.properties.headers[RetryHeaders.firstFailedAt] = first
         copy.properties.headers[RetryHeaders.lastFailedAt] = .string(now)
         copy.properties.headers[RetryHeaders.error] = .string(error.shortenedLine(limit: 1_024))
+        copy.properties.headers[RetryHeaders.firstSnoozedAt] = nil
         return copy
     }
 }

@@ -7,6 +7,11 @@ package struct HandlerReport: Sendable {
     let note: CallNote?
     /// Set if the receipt is not stored yet. The worker must call it, and settle the message only in the completion.
     var pendingCommit: Commit?
+    /// Whether the handler has asked for its `postpone` with ``ExternalContext/snooze(_:for:)``.
+    var isSnooze: Bool = false
+
+    /// False if the event has only waited.
+    var hasRun: Bool { result != .release && (note == nil || note?.failure != nil) }
 
     package init(_ result: HandlerResult) {
         self.init(result, note: nil)

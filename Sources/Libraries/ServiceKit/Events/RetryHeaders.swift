@@ -18,11 +18,14 @@ package enum RetryHeaders {
     static let callFailures: String = "retry-call-failures"
     static let callRefusedAt: String = "retry-call-refused-at"
     static let callsUnknown: String = "retry-calls-unknown"
+    /// See `Snooze`.
+    static let firstSnoozedAt: String = "retry-first-postponed-at"
+    static let lastSnoozedAt: String = "retry-last-postponed-at"
     static let maxCount: Int = 1_000_000
 
     private static let all: Set = [
         attempt, firstFailedAt, lastFailedAt, error, crashes, reason, service, callFailures, callRefusedAt,
-        callsUnknown, hung,
+        callsUnknown, hung, firstSnoozedAt, lastSnoozedAt,
     ]
 
     package static func attempts(in headers: FieldTable) -> Int { count(attempt, in: headers) }

@@ -6,7 +6,7 @@ import Synchronization
 ///
 /// Swift's cooperative pool has one thread per core, which acks, timeouts and probes need, too. This executor starts a
 /// thread whenever all of its own are occupied. Dispatch queues would not do: they share 255 threads with the database.
-final class BlockingExecutor: TaskExecutor {
+package final class BlockingExecutor: TaskExecutor {
     private static let shared: BlockingExecutor = BlockingExecutor()
 
     /// Twice the highest `worker.concurrency`, because a handler can outlive its timeout. Further jobs wait for a thread.
@@ -23,7 +23,7 @@ final class BlockingExecutor: TaskExecutor {
     private let wake: DispatchSemaphore = DispatchSemaphore(value: 0)
 
     /// Runs a handler on one of the threads, from its first line.
-    static func run<Value: Sendable>(_ handler: @Sendable () async throws -> Value) async rethrows -> Value {
+    package static func run<Value: Sendable>(_ handler: @Sendable () async throws -> Value) async rethrows -> Value {
         try await withTaskExecutorPreference(shared) {
             // The preference applies only after a suspension, and a handler may block before its first one.
             await Task.yield()
@@ -31,7 +31,7 @@ final class BlockingExecutor: TaskExecutor {
         }
     }
 
-    func enqueue(_ job: consuming ExecutorJob) {
+    package func enqueue(_ job: consuming ExecutorJob) {
         let job: UnownedJob = UnownedJob(job)
         let needsThread: Bool = state.withLock { state in
             state.jobs.append(job)

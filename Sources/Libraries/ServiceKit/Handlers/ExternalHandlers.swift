@@ -1,6 +1,6 @@
 internal import CrashPoints
 public import OrderEvents
-internal import ServiceLifecycle
+internal import RabbitMQ
 internal import Synchronization
 
 /// Creates handlers whose effect is outside the database.
@@ -39,7 +39,7 @@ struct ExternalHandlers: Sendable {
                 await server.breaker.call(for: context, limits: rates) { hasWaited in
                     // Each call gets a new context, because an earlier call that exceeded its timeout may still add writes.
                     let external: ExternalContext = ExternalContext(context)
-                    if Task.isShuttingDownGracefully || Task.isCancelled { return .inconclusive((.release, external)) }
+                    if Task.isStoppingOrPaused || Task.isCancelled { return .inconclusive((.release, external)) }
                     // The job may have been canceled during the wait.
                     if hasWaited || context.envelope.isTimer, let result = await resultWithoutRunning(event, context) {
                         return .inconclusive((result, external))
@@ -68,6 +68,7 @@ struct ExternalHandlers: Sendable {
                 return HandlerReport(.deadLetter("stopped by an operator; its effect may still have happened"))
             case .returned(let (result, external)):
                 var report = HandlerReport(result)
+                report.isSnooze = external.state.withLock { $0.isSnooze }
                 guard result.keepsEffect else { return report }
                 // The next job must see changed timers, so a call that changes any keeps its handler until the commit.
                 if context.mayDeferReceipt, !context.envelope.isTimer, !transactional.isRepeat(context),
@@ -131,6 +132,7 @@ public final class ExternalContext: Sendable {
     fileprivate struct State {
         var writes: [@Sendable (Transaction) throws -> Void] = []
         var usesTables: Bool = false
+        var isSnooze: Bool = false
     }
 
     fileprivate let event: EventContext
@@ -146,6 +148,15 @@ public final class ExternalContext: Sendable {
     /// Records that the server works, whatever the handler returns. The breakers of the other workers then close, too.
     package func reportResponse() {
         HandlerCalls.current?.recordAcceptance()
+    }
+
+    /// The result for a job whose server has asked for a later call.
+    package func snooze(_ reason: String, for delay: Duration) -> HandlerResult {
+        guard !Snooze.isExhausted(event.envelope.properties.headers) else {
+            return .deadLetter("postponed for \(Snooze.limit.text), which is the limit; \(reason)")
+        }
+        state.withLock { $0.isSnooze = true }
+        return .postpone(reason, after: delay)
     }
 
     /// Publishes an event to all services, once, if the handler returns `done` or `rejected`.

@@ -50,6 +50,7 @@ package final class Outbox: Service {
     private let limit: Int
     private let keepsHistory: Bool
     private let isHeld: @Sendable () async -> Bool
+    private let unwanted: @Sendable (Set<String>) async throws -> Set<String>
     private let onPublished: @Sendable ([StoredEvent]) -> Void
     private let onDatabaseResult: @Sendable (DatabaseError?) -> Void
     private let logger: Logger
@@ -61,6 +62,7 @@ package final class Outbox: Service {
     ///     database every second, which shows whether the database accepts writes. If false, it connects to the broker
     ///     only when an event is stored.
     ///   - isHeld: While it returns true, events are stored, but not published.
+    ///   - unwanted: Selects the types that no service needs. Such an event counts as published even if it reaches no queue.
     ///   - onPublished: Called with the events that the broker has confirmed.
     ///   - onDatabaseResult: Called about every second with the error of the outbox's own writes, or nil.
     package init(
@@ -72,6 +74,7 @@ package final class Outbox: Service {
         metrics: PrometheusRegistry,
         logger: Logger,
         isHeld: @escaping @Sendable () async -> Bool = { false },
+        unwanted: @escaping @Sendable (_ types: Set<String>) async throws -> Set<String> = { _ in [] },
         onPublished: @escaping @Sendable ([StoredEvent]) -> Void = { _ in },
         onDatabaseResult: @escaping @Sendable (DatabaseError?) -> Void = { _ in }
     ) {
@@ -79,6 +82,7 @@ package final class Outbox: Service {
         self.limit = limit
         self.keepsHistory = keepsHistory
         self.isHeld = isHeld
+        self.unwanted = unwanted
         self.onPublished = onPublished
         self.onDatabaseResult = onDatabaseResult
         self.logger = logger
@@ -247,6 +251,7 @@ package final class Outbox: Service {
                 await withGracefulShutdownHandler {
                     await relay.run(
                         isHeld: isHeld,
+                        unwanted: unwanted,
                         onPublished: onPublished,
                         onRemoved: { release($0) },
                         onDatabaseError: onDatabaseResult

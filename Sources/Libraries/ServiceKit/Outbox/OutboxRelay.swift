@@ -98,6 +98,7 @@ final class OutboxRelay: Sendable {
     /// - Parameter onRemoved: Called with the number of confirmed events that were deleted from the outbox.
     func run(
         isHeld: () async -> Bool,
+        unwanted: (Set<String>) async throws -> Set<String>,
         onPublished: ([StoredEvent]) -> Void,
         onRemoved: (Int) -> Void,
         onDatabaseError: (DatabaseError?) -> Void
@@ -123,7 +124,14 @@ final class OutboxRelay: Sendable {
                     continue
                 }
                 let messages = batch.map { $0.message(exchange: OrderEvents.exchange) }
-                let outcomes = await publisher.publish(skippingOversized: messages, within: .seconds(10))
+                var outcomes = await publisher.publish(skippingOversized: messages, within: .seconds(10))
+                let returned: [Int] = batch.indices.filter {
+                    if case .unroutable = outcomes[$0] { true } else { false }
+                }
+                if !returned.isEmpty {
+                    let types: Set<String> = try await unwanted(Set(returned.map { batch[$0].type }))
+                    for index in returned where types.contains(batch[index].type) { outcomes[index] = .confirmed }
+                }
                 let published = zip(batch, outcomes).filter { $0.1.isConfirmed }.map { $0.0 }
                 failure = count(outcomes)
                 if !published.isEmpty {

@@ -123,10 +123,10 @@ final class OutcomeReporter: Sendable {
     }
 
     /// Sends the service's record to the order service: when the worker connects, when the service gets its first
-    /// timer, and each minute. Runs until the task is canceled.
+    /// timer, when its pause changes, and each minute. Runs until the task is canceled.
     ///
-    /// - Parameter isReady: Whether the worker consumes, which shows that the exchanges exist.
-    func announce(_ record: ServiceRecord, database: Database, isReady: () -> Bool) async {
+    /// - Parameter isReady: Whether the worker's queue is bound, which shows that the exchanges exist.
+    func announce(_ record: ServiceRecord, database: Database, pause: PauseState, isReady: () -> Bool) async {
         var record: ServiceRecord = record
         var next: ContinuousClock.Instant = .now
         repeat {
@@ -136,7 +136,8 @@ final class OutcomeReporter: Sendable {
                 record.hasTimers = true
                 next = .now
             }
-            guard .now >= next else { continue }
+            guard .now >= next || record.pause != pause.value else { continue }
+            record.pause = pause.value
             record.announcedAt = .now
             var batch: OutcomeBatch = OutcomeBatch(service: service, outcomes: [])
             batch.record = record

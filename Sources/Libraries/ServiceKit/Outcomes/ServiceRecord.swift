@@ -14,6 +14,8 @@ package struct ServiceRecord: Hashable, Sendable, JSONWritable {
     /// Whether its `endpoint.mode` is `jobs`.
     package var isJobsMode: Bool = false
     package var announcedAt: Timestamp = .now
+    /// As the worker has read it. An operator can change the pause while no worker runs.
+    package var pause: ServicePause?
     /// When a worker in the mode `jobs` last announced each awaited type. Only the order service sets it.
     package var announcedTypes: [String: Timestamp] = [:]
 
@@ -34,6 +36,7 @@ package struct ServiceRecord: Hashable, Sendable, JSONWritable {
             json.member("has_erasure", hasErasure)
             if isJobsMode { json.member("is_jobs_mode", true) }
             json.member("announced_at", announcedAt)
+            json.member("pause", pause)
             guard !announcedTypes.isEmpty else { return }
             let times = JSONObject(members: announcedTypes.sorted(by: <).map { ($0.key, .string($0.value.text)) })
             json.member("announced_types", JSONValue.object(times))
@@ -56,7 +59,8 @@ extension ServiceRecord {
             hasTimers: fields["has_timers"] == .bool(true),
             hasErasure: fields["has_erasure"] == .bool(true),
             isJobsMode: fields["is_jobs_mode"] == .bool(true),
-            announcedAt: time
+            announcedAt: time,
+            pause: ServicePause(fields["pause"])
         )
         // A record of 1.10.0 has only the types of its own announcement.
         for type in awaited where isJobsMode { announcedTypes[type] = time }

@@ -9,6 +9,8 @@ import SystemPackage
 package struct RunningSystem: Sendable {
     /// Each process that `up` starts has this variable, with the value `<directory>/<name of the process>`.
     package static let processVariable: String = "ORDERCTL_UP"
+    /// For the order service: those of its `EVENT_TYPES` that `up` has added, because its workers handle them.
+    package static let addedTypesVariable: String = "ORDERCTL_ADDED_TYPES"
 
     let directory: String
     /// The values for settings that no other source has, by key. They contain secrets.

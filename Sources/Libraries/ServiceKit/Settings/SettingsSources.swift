@@ -91,7 +91,7 @@ package struct SettingsSources: Sendable {
     }
 
     /// `HTTP_PORT` for `http.port`.
-    static func variable(of key: String) -> String {
+    package static func variable(of key: String) -> String {
         String(key.uppercased().map { $0 == "." || $0 == "-" ? "_" : $0 })
     }
 }

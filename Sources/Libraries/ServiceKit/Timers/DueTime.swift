@@ -27,7 +27,7 @@ package enum DueTime {
     // MARK: - Delays
 
     /// Reads `90m`, `9m59.5s`, or ISO 8601 without months and years. A negative delay in ISO 8601 is zero.
-    static func delay(_ text: String) -> Duration? {
+    package static func delay(_ text: String) -> Duration? {
         guard text.utf8.count <= maxLength, let seconds = secondsInUnits(text) ?? secondsInISO8601(text) else {
             return nil
         }

@@ -19,6 +19,7 @@ struct TimerRelay: Sendable {
 
     let service: String
     let repeating: [RepeatingTimer]
+    let pause: PauseState
     /// By the type of the timers that need them.
     let servers: [String: CircuitBreaker]
     /// Set if the schedule is a setting. Returns whether a worker of the service handles a type; nil if that is unknown.
@@ -26,6 +27,7 @@ struct TimerRelay: Sendable {
     let database: Database
     let databaseGuard: DatabaseGuard?
     let publisher: Publisher
+    let countSent: @Sendable (_ count: Int, _ type: String) -> Void
     let metrics: PrometheusRegistry
     let logger: Logger
 
@@ -47,15 +49,12 @@ struct TimerRelay: Sendable {
             help: "How long the oldest due timer has waited to be queued.",
             labels: ["service": service]
         )
-        let sent = metrics.counter(
-            "worker_timers_sent_total",
-            help: "Due timers that were put into the queue.",
-            labels: ["service": service]
-        )
         var storedAt: Timestamp?
         var monitor = TimerReadMonitor(reading: "due timers", of: service, metrics: metrics, logger: logger)
         while !Task.isCancelled {
-            guard let due = await monitor.read(dueTypes) else {
+            // A pause skips the runs of periodic jobs, as a time without workers does.
+            guard let due = await monitor.read(dueTypes), !pause.isActive else {
+                if pause.isActive { overdue.set(0) }
                 try? await Task.sleep(for: Self.interval)
                 continue
             }
@@ -69,7 +68,7 @@ struct TimerRelay: Sendable {
                 for (type, _) in due where publisher.status.isOpen {
                     let limit: Int = min(servers[type]?.capacity.room ?? .max, Self.batchSize)
                     let (count, failure) = limit > 0 ? try await sendBatch(of: type, limit: limit) : (0, nil)
-                    sent.increment(by: count)
+                    countSent(count, type)
                     if let failure { log.failed(["outcome": "\(failure)"]) } else if count > 0 { log.succeeded() }
                     guard count == limit else { continue }
                     if let server = servers[type] { congested.append(server) } else { hasMore = true }
@@ -79,7 +78,7 @@ struct TimerRelay: Sendable {
                 databaseGuard?.reportTimers(error as? DatabaseError)
                 if !Task.isCancelled { log.failed(["error": "\(error)"]) }
             }
-            if !hasMore { try? await pause(untilACallEndsAt: congested) }
+            if !hasMore { try? await wait(untilACallEndsAt: congested) }
         }
     }
 
@@ -114,7 +113,7 @@ struct TimerRelay: Sendable {
     }
 
     /// The room of a server does not reflect the timers that are on their way, so more are sent only as calls end.
-    private func pause(untilACallEndsAt servers: [CircuitBreaker]) async throws {
+    private func wait(untilACallEndsAt servers: [CircuitBreaker]) async throws {
         let (end, calls) = (ContinuousClock.now + Self.interval, servers.map(\.capacity.finishedCalls))
         repeat {
             try await Task.sleep(for: servers.isEmpty ? Self.interval : .milliseconds(10))

@@ -23,6 +23,10 @@ package struct ServiceTopology: Hashable, Sendable {
     package var deadLetters: String { "\(name).dead" }
     /// The exchange that records the id of the service's database.
     package var databaseID: String { "\(name).database-id" }
+    /// The headers exchange that selects the events by their type. Only HTTP services and the order service have one.
+    package var filter: String { "\(name).filter" }
+    /// The alternate exchange of an HTTP service's ``filter``.
+    package var untyped: String { "\(name).untyped" }
     /// Begins the name of an empty queue that each worker of an HTTP service has while it is connected.
     package var markerQueuePrefix: String { "\(name).worker-" }
 
@@ -39,8 +43,45 @@ package struct ServiceTopology: Hashable, Sendable {
     package static func retryKey(_ delay: Duration?) -> String { delay.map { "retry.\($0.text)" } ?? retryKey }
     package func retryQueue(_ delay: Duration) -> String { "\(name).\(Self.retryKey(delay))" }
 
+    /// - Parameter types: The queue receives only these types; nil for all.
+    package func topology(
+        exchange: String = OrderEvents.exchange,
+        retry: RetrySchedule,
+        types: [String]? = nil
+    ) -> Topology {
+        // The route from the exchange is declared last, because events arrive as soon as it exists.
+        let all = Topology(bindings: [Binding(exchange: exchange, queue: queue)])
+        return queues(retry: retry) + (types.map { filteredRoute(from: exchange, types: $0) } ?? all)
+    }
+
+    ///     orders.events ──▶ invoices.filter ── cloudEvents_type is one of the types ──────▶ invoices
+    ///                              └────────── no such header ──▶ invoices.untyped ───────▶
+    ///
+    /// An event without that header has its type in a property or in its body, so only the worker can select it. The alternate
+    /// exchange takes the events that match no binding. To keep the other types out of it, a binding for any value of the
+    /// header leads back to the filter, where the broker ends the cycle.
+    func filteredRoute(from exchange: String, types: some Sequence<String>) -> Topology {
+        Topology(
+            exchanges: [
+                ExchangeDeclaration(untyped, kind: .fanout),
+                ExchangeDeclaration(filter, kind: .headers, arguments: ["alternate-exchange": .string(untyped)]),
+            ],
+            exchangeBindings: [
+                ExchangeBinding(source: filter, destination: filter, arguments: Self.matching(type: .void)),
+                ExchangeBinding(source: exchange, destination: filter),
+            ],
+            bindings: [Binding(exchange: untyped, queue: queue)] + types.sorted().map(binding(of:))
+        )
+    }
+
+    func binding(of type: String) -> Binding {
+        Binding(exchange: filter, queue: queue, arguments: Self.matching(type: .string(type)))
+    }
+
+    private static func matching(type: FieldValue) -> FieldTable { ["x-match": "all", "cloudEvents_type": type] }
+
     /// Every argument is explicit, because defaults differ between RabbitMQ 3.10 and 4.
-    package func topology(exchange: String = OrderEvents.exchange, retry: RetrySchedule) -> Topology {
+    private func queues(retry: RetrySchedule) -> Topology {
         let delays = retry.queueDelays
         let deadLetterQueue = QueueDeclaration(
             deadLetters,
@@ -81,8 +122,6 @@ package struct ServiceTopology: Hashable, Sendable {
                 + delays.map {
                     Binding(exchange: failures, queue: retryQueue($0), routingKey: Self.retryKey($0))
                 }
-                // The binding to the fanout exchange is declared last, because events arrive as soon as that binding exists.
-                + [Binding(exchange: exchange, queue: queue)]
         )
     }
 

@@ -23,20 +23,12 @@ extension Topology {
     package static func orderService(retry: RetrySchedule, types: [String] = []) -> Topology {
         let own = OrderEvents.builtInTypes + [Order.Reserved.eventType]
         let service = ServiceTopology(OrderEvents.orderService)
-        let filter = "\(service.name).filter"
         return sharedExchanges
             + service.topology(exchange: OrderEvents.outcomesExchange, retry: retry)
             + Topology(
-                exchanges: [ExchangeDeclaration(filter, kind: .headers)],
-                exchangeBindings: [ExchangeBinding(source: OrderEvents.exchange, destination: filter)],
-                bindings: (OrderEvents.typesFromWorkers + types.filter { !own.contains($0) })
-                    .map { type in
-                        Binding(
-                            exchange: filter,
-                            queue: service.queue,
-                            arguments: ["x-match": "all", "cloudEvents_type": .string(type)]
-                        )
-                    }
+                exchanges: [ExchangeDeclaration(service.filter, kind: .headers)],
+                exchangeBindings: [ExchangeBinding(source: OrderEvents.exchange, destination: service.filter)],
+                bindings: (OrderEvents.typesFromWorkers + types.filter { !own.contains($0) }).map(service.binding(of:))
             )
     }
 }

@@ -124,7 +124,7 @@ final class CopyPublisher: Sendable {
                 delivery.tag,
                 index < outcomes.count && outcomes[index].isConfirmed ? .acknowledge : .requeue
             )
-            metrics.count(.requeued)
+            metrics.count(.requeued, of: delivery.shared.value.event(body: delivery.body).type)
         }
     }
 }

@@ -13,23 +13,24 @@ enum Disposition: Equatable {
     case retry(error: String, delay: Duration)
     /// Retries without counting the attempt. The reason is for the log, and the detail for the journey.
     case postpone(reason: String, detail: String, pause: Duration, delay: Duration?)
-    /// Publishes a copy for another worker, which may have the handler. No outcome is reported: if the handler has been
+    /// Publishes a copy for later, or for another worker, which may have the handler. No outcome is reported: if the handler has been
     /// removed, no final outcome would follow, and the job would be shown as retrying forever.
     case passOn(pause: Duration, delay: Duration?)
     /// Publishes a copy at the end of the queue. During an outage, the detail reports that the event waits for its server.
     case moveToEndOfQueue(detail: String?)
     case deadLetter(DeadLetterReason, error: String)
     /// Publishes a copy, because the broker counts a requeued message like one of a worker that has crashed.
-    case returnBeforeStopping
+    case returnAsCopy
     case requeue
     case leaveUnsettled
 
     enum Shutdown {
+        /// A pause counts as `graceful`.
         case notBegun, graceful, canceled
 
         /// The shutdown state of the current task. A graceful shutdown stays graceful when the drain timeout cancels the task.
         static var current: Shutdown {
-            if Task.isShuttingDownGracefully { .graceful } else if Task.isCancelled { .canceled } else { .notBegun }
+            if Task.isStoppingOrPaused { .graceful } else if Task.isCancelled { .canceled } else { .notBegun }
         }
     }
 
@@ -58,15 +59,23 @@ enum Disposition: Equatable {
             let detail: String = note == nil ? reason : Outcome.detail(waitingForServer: reason)
             let pause: Duration = Self.pause(requested: requested, delay: delay, note)
             self = .postpone(reason: reason, detail: detail, pause: pause, delay: delay)
+        case .snoozed(let reason, let requested):
+            let delay: Duration? = schedule.delay(roundingUp: max(requested, Snooze.minimum))
+            self = .postpone(
+                reason: reason,
+                detail: Outcome.detail(waitingForServer: reason),
+                pause: .zero,
+                delay: delay
+            )
         case .returned(.deadLetter(let error), _): self = .deadLetter(.permanent, error: error)
-        case .returned(.release, _) where shutdown == .graceful: self = .returnBeforeStopping
+        case .returned(.release, _) where shutdown == .graceful: self = .returnAsCopy
         case .returned(.release, let note?) where shutdown == .notBegun:
             self = .moveToEndOfQueue(detail: note.outage.map(Outcome.detail(waitingForServer:)))
         case .returned(.release, _): self = .requeue
         case .undecodable(let error): self = .deadLetter(.undecodable, error: error)
         case .filtered: self = .skip
         case .unknownType: self = .ignore
-        case .otherWorker:
+        case .otherWorker, .notDue:
             let delay: Duration? = schedule.delay(roundingUp: .zero)
             self = .passOn(pause: delay == nil ? .milliseconds(100) : .zero, delay: delay)
         case .stale, .pending: self = .leaveUnsettled

@@ -3,6 +3,10 @@ enum HandlerRun {
     case returned(HandlerResult, CallNote? = nil)
     /// The handler has succeeded, but its receipt is not stored yet.
     case pending(HandlerReport.Commit)
+    /// The handler has asked for a later call; see ``Snooze``.
+    case snoozed(String, Duration)
+    /// The job has left its retry queue before the shortest snooze has ended.
+    case notDue
     case undecodable(String)
     /// `worker.filter` does not select the event.
     case filtered

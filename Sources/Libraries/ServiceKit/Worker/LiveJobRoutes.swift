@@ -76,6 +76,8 @@ struct LiveJobRoutes: Sendable {
             json.member("since_last_failure_ms", stalls.compactMap(\.sinceLastFailure).min()?.milliseconds)
             json.member("refused_dead_letters", refused.count)
             worker.definition.jobs?.writeMembers(to: &json)
+            json.member("can_pause", true)
+            json.member("pause", worker.pause.value)
             json.member("is_connected", worker.consumer.status.isOpen)
             json.member("prefetched", prefetched.map { JSONValue.array($0.map { .string($0) }) })
             json.member("prefetched_jobs", prefetchedJobs)

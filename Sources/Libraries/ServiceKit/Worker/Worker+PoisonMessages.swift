@@ -42,7 +42,7 @@ extension Worker {
             await poisonMessages.end(event.id)
             await recordCrash(delivery, event)
         } else {
-            metrics.count(.isolated)
+            metrics.count(.isolated, of: event.type)
             let run = await runHandler(delivery, event)
             await poisonMessages.end(event.id)
             await settle(delivery, event, after: run)
@@ -52,7 +52,7 @@ extension Worker {
     /// Publishes a copy in place of a message that was returned often, before the broker dead-letters the original.
     private func republish(_ delivery: Delivery, _ event: EventEnvelope) async {
         await replace(delivery, event, with: copies.freshCopy(of: delivery)) {
-            metrics.count(.republished)
+            metrics.count(.republished, of: event.type)
             logger.warning(
                 "High redelivery count, no crash recorded: republished with a fresh count",
                 metadata: ["event": "\(event.id)"]
@@ -67,13 +67,13 @@ extension Worker {
         let error = "the worker crashed \(crashes == 1 ? "once" : "\(crashes) times") while handling only this event"
         let delay = settings.retry.delay(afterAttempts: attempts)
         if delay == nil, crashes >= PoisonMessages.minimumCrashes {
-            metrics.count(.crashLimitReached)
+            metrics.count(.crashLimitReached, of: event.type)
             return await deadLetter(delivery, event, .deliveryLimit, error)
         }
         var delivery = delivery
         delivery.properties.headers[RetryHeaders.crashes] = .int64(Int64(crashes))
         await retry(delivery, event, error, after: delay) {
-            metrics.count(.crashed)
+            metrics.count(.crashed, of: event.type)
             logger.warning(
                 "Event crashed its worker and is scheduled for retry",
                 metadata: metadata(event.id, attempts, error)

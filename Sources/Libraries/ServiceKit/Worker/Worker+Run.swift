@@ -13,8 +13,11 @@ extension Worker {
         if consumer.status.isOpen, !copies.refusedDeadLetters.isEmpty {
             return .failing("waiting for room in \(service.deadLetters)")
         }
-        return status.isOpen ? .ok : .failing("\(status)")
+        guard status.isOpen else { return .failing("\(status)") }
+        return isBound ? .ok : .failing("the types of the jobs are not bound yet")
     }
+
+    private var isBound: Bool { definition.jobs?.isBound ?? true }
 
     /// Runs until a graceful shutdown or cancellation.
     ///
@@ -32,13 +35,15 @@ extension Worker {
                 reporting.addTask { [reporter] in await reporter?.run() }
                 if let record = definition.record, let reporter {
                     reporting.addTask {
-                        await reporter.announce(record, database: self.database) { self.status.isOpen }
+                        await reporter.announce(record, database: self.database, pause: self.pause) {
+                            self.status.isOpen && self.isBound
+                        }
                     }
                 }
                 await withGracefulShutdownHandler {
                     await withTaskGroup { sending in
                         sending.addTask { [timers] in await timers?.run() }
-                        await handleDeliveries()
+                        await PauseState.$current.withValue(pause) { await handleDeliveries() }
                         sending.cancelAll()
                     }
                 } onGracefulShutdown: { [consumer] in
@@ -104,6 +109,7 @@ extension Worker {
     /// Processes a delivery, and again for as long as a full queue refuses its copy.
     func handle(_ delivery: Delivery) async {
         await process(delivery)
+        // During a pause, `process` returns the event to the queue.
         while let kept = copies.takeKeptEvent(delivery.tag), !Task.isShuttingDownGracefully, !Task.isCancelled {
             await process(kept)
         }

@@ -18,7 +18,10 @@ extension Worker {
         self.database = database
         self.logger = logger
         service = ServiceTopology(definition.service)
-        let topology = service.topology(exchange: settings.exchange, retry: settings.retry) + definition.topology
+        pause = PauseState(definition.pause)
+        let types: [String]? = definition.jobs == nil ? nil : Array(definition.handlers.keys)
+        let topology: Topology =
+            service.topology(exchange: settings.exchange, retry: settings.retry, types: types) + definition.topology
         var consuming = broker
         // After a change of its prefetch, the broker counts a worker as several consumers; see `QueueReader`.
         if definition.jobs != nil { consuming.markerQueuePrefix = service.markerQueuePrefix }
@@ -27,6 +30,7 @@ extension Worker {
             queue: service.queue,
             prefetch: max(settings.prefetch, settings.concurrency),
             topology: topology,
+            isPaused: pause.isActive,
             logger: logger,
             onArrival: { [barrier = definition.barrier, jobs = definition.jobs] delivery in
                 barrier?.note(delivery)
@@ -44,26 +48,29 @@ extension Worker {
             )
         }
         poisonMessages = PoisonMessages(database, logger: logger)
+        metrics = WorkerMetrics(
+            service: definition.service,
+            handledTypes: Set(definition.handlers.keys),
+            periodicTypes: Set(definition.repeatingTimers.map(\.type)),
+            concurrency: settings.concurrency,
+            metrics: registry
+        )
         let servers = definition.handlers.compactMapValues { $0.server?.isDeclared == true ? $0.server?.breaker : nil }
         let relay = TimerRelay(
             service: definition.service,
             repeating: definition.repeatingTimers,
+            pause: pause,
             // In the mode `jobs`, a backlog occupies all handlers, so timers that wait for room would never be sent.
             servers: definition.jobs == nil ? servers : [:],
             isHandled: definition.jobs == nil ? nil : definition.isHandledElsewhere,
             database: database,
             databaseGuard: definition.databaseGuard,
             publisher: publisher,
+            countSent: metrics.countSentTimers,
             metrics: registry,
             logger: logger
         )
         timers = definition.hasTimers ? relay : nil
-        metrics = WorkerMetrics(
-            service: definition.service,
-            handledTypes: Set(definition.handlers.keys),
-            concurrency: settings.concurrency,
-            metrics: registry
-        )
         inProgress = DeliveriesInProgress(metrics: metrics)
         copies = CopyPublisher(
             service: service,

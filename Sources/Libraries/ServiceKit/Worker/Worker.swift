@@ -28,6 +28,7 @@ package struct Worker: Service {
     let poisonMessages: PoisonMessages
     let inProgress: DeliveriesInProgress
     let timers: TimerRelay?
+    let pause: PauseState
     let database: Database
     let metrics: WorkerMetrics
     let logger: Logger
@@ -100,17 +101,22 @@ package struct Worker: Service {
     func runHandler(_ delivery: Delivery, _ event: EventEnvelope, mayDeferReceipt: Bool = false) async -> HandlerRun {
         defer { definition.barrier?.release(delivery.tag) }
         guard !consumer.isStale(delivery.tag) else { return .stale }
+        guard !pause.isActive else { return .returned(.release) }
         CrashPoint.reached(.deliveryReceived)
+        guard !Snooze.hasTimeLeft(event.properties.headers, settings.retry) else { return .notDue }
         guard let handler = definition.handler(for: event.type) else { return await resultWithoutHandler(event) }
         var context = EventContext(envelope: event)
         context.mayDeferReceipt = mayDeferReceipt
-        let start = ContinuousClock.now
+        let clock = HandlerClock()
         do throws(UndecodableEvent) {
             // Tracing is off for the one `Worker` without a `reporter`: the one in the order service, which consumes the other
             // services' results.
-            let report: HandlerReport = try await handler.call(context, from: service.queue, isTraced: reporter != nil)
-            metrics.recordDuration(start.duration(to: .now))
+            let report: HandlerReport = try await clock.measure { [context] () throws(UndecodableEvent) in
+                try await handler.call(context, from: service.queue, isTraced: reporter != nil)
+            }
+            if report.hasRun { metrics.recordDuration(clock.elapsed, of: event.type) }
             CrashPoint.reached(.outcomeDecided)
+            if report.isSnooze, case .postpone(let reason, let delay) = report.result { return .snoozed(reason, delay) }
             return report.pendingCommit.map { .pending($0) } ?? .returned(report.result, report.note)
         } catch {
             return .undecodable(error.description)
@@ -123,6 +129,7 @@ package struct Worker: Service {
     func settle(_ delivery: Delivery, _ event: EventEnvelope, after run: HandlerRun) async {
         var delivery = delivery
         if case .returned(_, let note?) = run { note.history.write(to: &delivery.properties.headers) }
+        if case .snoozed = run { Snooze.record(in: &delivery.properties.headers) }
         let disposition = Disposition(
             after: run,
             attempt: event.attempts + 1,
@@ -134,22 +141,22 @@ package struct Worker: Service {
         case .acknowledge(let state, let detail):
             consumer.settle(delivery.tag, .acknowledge)
             CrashPoint.reached(.settlementHandedOver)
-            metrics.count(state == .rejected ? .rejected : .done)
+            metrics.count(state == .rejected ? .rejected : .done, of: event.type)
             metrics.recordAge(delivery)
             reporter?.report(event, state, detail: detail)
         case .skip:
             consumer.settle(delivery.tag, .acknowledge)
-            metrics.count(.filtered)
+            metrics.count(.filtered, of: event.type)
             metrics.recordIgnored(delivery)
             reporter?.report(event, .skipped)
         case .ignore:
             await Timers.remove(event, from: database)
             consumer.settle(delivery.tag, .acknowledge)
-            metrics.count(.unknownType)
+            metrics.count(.unknownType, of: nil)
             metrics.recordIgnored(delivery)
         case .retry(let error, let delay):
             await retry(delivery, event, error, after: delay) {
-                metrics.count(.retried)
+                metrics.count(.retried, of: event.type)
                 var metadata = metadata(event.id, event.attempts + 1, error)
                 metadata["delay"] = "\(delay.text)"
                 logger.warning("Event scheduled for retry", metadata: metadata)
@@ -158,7 +165,7 @@ package struct Worker: Service {
             if pause > .zero { try? await cancelWhenGracefulShutdown { try await Task.sleep(for: pause) } }
             let copy = copies.delayedCopy(of: delivery.needingHandler(), by: delay)
             await replace(delivery, event, with: copy, dueIn: delay) {
-                metrics.count(.postponed)
+                metrics.count(.postponed, of: event.type)
                 reporter?.report(event, .retrying, after: delay ?? .zero, detail: detail)
                 // This line is only for debugging, because an outage postpones every event. The outage itself is logged once.
                 logger.debug("Event postponed", metadata: metadata(event.id, event.attempts, reason))
@@ -166,19 +173,19 @@ package struct Worker: Service {
         case .passOn(let pause, let delay):
             if pause > .zero { try? await Task.sleep(for: pause) }
             await replace(delivery, event, with: copies.delayedCopy(of: delivery, by: delay), dueIn: delay) {
-                metrics.count(.postponed)
+                metrics.count(.postponed, of: event.type)
             }
         case .moveToEndOfQueue(let detail):
             let copy = copies.freshCopy(of: detail == nil ? delivery : delivery.needingHandler())
             await replace(delivery, event, with: copy) {
-                metrics.count(.requeued)
+                metrics.count(.requeued, of: event.type)
                 if let detail { reporter?.report(event, .retrying, after: .zero, detail: detail) }
             }
         case .deadLetter(let reason, let error): await deadLetter(delivery, event, reason, error)
-        case .returnBeforeStopping: await copies.returnToQueue([delivery])
+        case .returnAsCopy: await copies.returnToQueue([delivery])
         case .requeue:
             consumer.settle(delivery.tag, .requeue)
-            metrics.count(.requeued)
+            metrics.count(.requeued, of: event.type)
         case .leaveUnsettled: break
         }
     }
@@ -219,7 +226,7 @@ package struct Worker: Service {
         let copy: OutgoingMessage = service.deadLetter(delivery, reason, attempts: attempts, error: error, at: now)
         await replace(delivery, event, with: copy) {
             if let event, let timers { await Timers.remove(event, from: timers.database) }
-            metrics.count(.deadLettered)
+            metrics.count(.deadLettered, of: event?.type)
             if let event { reporter?.report(event, .deadLettered, at: now, detail: error) }
             let id = event?.id ?? delivery.properties.event(body: delivery.body).id
             var metadata = metadata(id ?? "none", attempts, error)
@@ -243,9 +250,9 @@ package struct Worker: Service {
         definition.barrier?.release(delivery.tag)
         switch await copies.replace(delivery, with: copy, dueIn: delay) {
         case .replaced, .kept: await onSuccess()
-        case .interrupted: metrics.count(.requeued)
+        case .interrupted: metrics.count(.requeued, of: event?.type)
         case .rejected(let outcome):
-            metrics.count(.deadLettered)
+            metrics.count(.deadLettered, of: event?.type)
             if let event { reporter?.report(event, .deadLettered, detail: "\(outcome)") }
             logger.error(
                 "Event dead-lettered without failure headers",

@@ -20,6 +20,8 @@ package struct WorkerDefinition: Sendable {
     var barrier: DeliveryBarrier?
     /// Nil unless `endpoint.mode` is `jobs`.
     var jobs: HTTPJobs?
+    /// The pause at the worker's start.
+    var pause: ServicePause?
     /// Whether another worker has a handler for a type; nil if that is unknown.
     var isHandledElsewhere: @Sendable (_ type: String) async -> Bool? = { _ in false }
     /// Whether an event that no worker handles is a job of one of the ``RemovedTypes``; nil if that is unknown.

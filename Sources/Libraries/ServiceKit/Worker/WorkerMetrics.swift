@@ -21,11 +21,40 @@ final class WorkerMetrics: Sendable {
         case crashLimitReached = "convicted"
     }
 
-    private let events: [Event: Counter]
-    private let poisonEvents: [PoisonEvent: Counter]
+    /// The series of a type that the worker handles. They exist from the start, so that Prometheus sees their first increase.
+    private struct Series {
+        let events: [Event: Counter]
+        let poisonEvents: [PoisonEvent: Counter]
+        let sentTimers: Counter
+        let duration: Metrics.Timer
+
+        /// A handler for all types gets no label `type`, because any publisher can invent types.
+        init(service: String, type: String, metrics: PrometheusRegistry) {
+            let labels: [(String, String)] =
+                [("service", service)] + (type == EventEnvelope.anyType ? [] : [("type", type)])
+            func counters<Key: RawRepresentable<String>>(_ name: String, _ keys: [Key]) -> [Key: Counter] {
+                keys.reduce(into: [:]) { counters, key in
+                    counters[key] = Counter(
+                        label: name,
+                        dimensions: labels + [("outcome", key.rawValue)],
+                        factory: metrics
+                    )
+                }
+            }
+            events = counters("worker_events_total", Event.allCases.filter { $0 != .unknownType })
+            poisonEvents = counters("worker_suspects_total", PoisonEvent.allCases)
+            sentTimers = Counter(label: "worker_timers_sent_total", dimensions: labels, factory: metrics)
+            duration = Metrics.Timer(label: "worker_handle_seconds", dimensions: labels, factory: metrics)
+        }
+    }
+
+    private let byType: [String: Series]
+    private let ignored: Counter
+    private let periodicTypes: Set<String>
+    private let service: String
+    private let registry: PrometheusRegistry
     private let resubscriptions: Counter
     private let countedResubscriptions = Atomic<Int>(0)
-    private let duration: Metrics.Timer
     private let age: Metrics.Timer
     private let busyHandlers: Meter
     private let oldestEvent: Meter
@@ -35,8 +64,24 @@ final class WorkerMetrics: Sendable {
     /// An event without a handler is in progress only for an instant, so it counts for a second afterward.
     private let lastIgnored: Mutex<(time: Int64, until: ContinuousClock.Instant)?> = Mutex(nil)
 
-    init(service: String, handledTypes: Set<String>, concurrency: Int, metrics: PrometheusRegistry) {
+    init(
+        service: String,
+        handledTypes: Set<String>,
+        periodicTypes: Set<String>,
+        concurrency: Int,
+        metrics: PrometheusRegistry
+    ) {
+        self.service = service
         self.handledTypes = handledTypes
+        self.periodicTypes = periodicTypes
+        registry = metrics
+        metrics.describe("worker_events_total", as: "Events by outcome.")
+        metrics.describe("worker_suspects_total", as: "Possible poison messages by outcome.")
+        metrics.describe("worker_timers_sent_total", as: "Due timers that were put into the queue.")
+        metrics.describe("worker_handle_seconds", as: "Time that the handler took.")
+        byType = handledTypes.reduce(into: [:]) { $0[$1] = Series(service: service, type: $1, metrics: metrics) }
+        let labels: [(String, String)] = [("service", service), ("outcome", Event.unknownType.rawValue)]
+        ignored = Counter(label: "worker_events_total", dimensions: labels, factory: metrics)
         age = metrics.timer(
             "worker_event_age_seconds",
             help: "Time from an event to its effect.",
@@ -58,34 +103,47 @@ final class WorkerMetrics: Sendable {
             labels: ["service": service]
         )
         .set(concurrency)
-        func counters<Key: CaseIterable & RawRepresentable<String>>(_ name: String, help: String) -> [Key: Counter] {
-            Dictionary(
-                uniqueKeysWithValues: Key.allCases.map { key in
-                    (key, metrics.counter(name, help: help, labels: ["service": service, "outcome": key.rawValue]))
-                }
-            )
-        }
-        events = counters("worker_events_total", help: "Events by outcome.")
-        poisonEvents = counters("worker_suspects_total", help: "Possible poison messages by outcome.")
         resubscriptions = metrics.counter(
             "worker_resubscriptions_total",
             help: "Times that the consumer subscribed again because it received nothing.",
             labels: ["service": service]
         )
-        duration = metrics.timer(
-            "worker_handle_seconds",
-            help: "Time that the handler took.",
-            labels: ["service": service]
-        )
         metrics.addCollector { self.update() }
     }
 
-    func count(_ event: Event) { events[event]?.increment() }
-    func count(_ event: PoisonEvent) { poisonEvents[event]?.increment() }
+    private func series(of type: String?) -> Series? { type.flatMap { byType[$0] } ?? byType[EventEnvelope.anyType] }
 
-    func recordDuration(_ duration: Duration) {
-        self.duration.record(duration: duration)
+    /// For a type without a handler, or a message that cannot be decoded.
+    private func counterWithoutType(_ name: String, outcome: String?) -> Counter {
+        let labels: [(String, String)] = [("service", service)] + (outcome.map { [("outcome", $0)] } ?? [])
+        return Counter(label: name, dimensions: labels, factory: registry)
     }
+
+    func count(_ event: Event, of type: String?) {
+        guard event != .unknownType else { return ignored.increment() }
+        (series(of: type)?.events[event] ?? counterWithoutType("worker_events_total", outcome: event.rawValue))
+            .increment()
+        guard event == .done, let type, periodicTypes.contains(type) else { return }
+        // The series begins with the first success, because an earlier one is unknown.
+        registry.gauge(
+            "worker_periodic_last_success_timestamp_seconds",
+            help: "When this worker last finished a run of the periodic job, since 1970.",
+            labels: ["service": service, "type": type]
+        )
+        .set(Double(Timestamp.now.milliseconds) / 1_000)
+    }
+
+    func count(_ event: PoisonEvent, of type: String) {
+        (series(of: type)?.poisonEvents[event] ?? counterWithoutType("worker_suspects_total", outcome: event.rawValue))
+            .increment()
+    }
+
+    func countSentTimers(_ count: Int, of type: String) {
+        (series(of: type)?.sentTimers ?? counterWithoutType("worker_timers_sent_total", outcome: nil))
+            .increment(by: count)
+    }
+
+    func recordDuration(_ duration: Duration, of type: String) { series(of: type)?.duration.record(duration: duration) }
 
     func begin(_ delivery: Delivery) {
         let properties: MessageProperties = delivery.shared.value

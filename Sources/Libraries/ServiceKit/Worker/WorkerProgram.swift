@@ -112,7 +112,7 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
     private var libraryMigrations: [Migration] {
         EventReceipts.migrations + [PoisonMessages.migration] + Outbox.migrations + Timers.migrations
             + [RateLimit.migration, Subscriptions.migration, ServerRecord.migration] + HandlerLeases.migrations
-            + [.databaseID] + (hasEndpointMode ? [RemovedTypes.migration] : [])
+            + [.databaseID, ServicePause.migration] + (hasEndpointMode ? [RemovedTypes.migration] : [])
     }
 
     func runSetUp(

@@ -350,7 +350,7 @@ public final class WorkerSetup {
         _ handle: @escaping @Sendable (Event, EventContext) async -> HandlerReport
     ) {
         var handler = EventHandler(reporting: type) { [database] event, context in
-            if Task.isShuttingDownGracefully { return HandlerReport(.release) }
+            if Task.isStoppingOrPaused { return HandlerReport(.release) }
             let report: HandlerReport = await handle(event, context)
             if report.result.keepsEffect { await Timers.remove(context.envelope, from: database) }
             return report

@@ -28,7 +28,10 @@ struct WorkerStart<Settings: Sendable> {
         let compared: [String: String] = try await compareWithOtherWorkers(setup, in: folder)
         let (leases, firstStart) = try await acquireLeases(setup)
         let consuming: BrokerSettings = broker.forConsumer(compared: compared, firstStart: firstStart)
-        let worker: Worker = makeWorker(setup, broker: consuming, leases: leases)
+        let worker: Worker = try await makeWorker(setup, broker: consuming, leases: leases)
+        let bindings: TypeBindings? = setup.jobs.map { TypeBindings(of: worker, $0, leases: leases, broker: broker) }
+        let pauses = PauseWatch(worker, breakers: setup.breakers, metrics: context.metrics)
+        pauses.addRoute(to: setup.routes)
         let admin: AdminServer = makeAdminServer(setup, worker: worker, outbox: outbox, folder: folder)
         let deadline = DeadlineService(
             watchdog: setup.watchdog,
@@ -40,7 +43,7 @@ struct WorkerStart<Settings: Sendable> {
             DatabaseService(database: database), databaseID, makeRetention(setup),
             RecoveryService(breakers: setup.breakers),
             SharedFile(subscriptions: setup.subscriptions, hasFilter: hasFilter, database: database, logger: logger),
-            leases, firstStart, admin, outbox, deadline, worker,
+            leases, firstStart, bindings, pauses, admin, outbox, deadline, worker,
         ]
         return services.compactMap(\.self)
     }
@@ -121,11 +124,16 @@ struct WorkerStart<Settings: Sendable> {
         return (leases, SubscriptionStart(types: types, stored: stored, creation: creation, database: setup.database))
     }
 
-    private func makeWorker(_ setup: WorkerSetup, broker: BrokerSettings, leases: HandlerLeases) -> Worker {
+    private func makeWorker(_ setup: WorkerSetup, broker: BrokerSettings, leases: HandlerLeases) async throws -> Worker
+    {
         let adapted: WorkerSettings = settings.worker(for: setup)
         setup.shareHandlers(adapted.concurrency)
+        var definition = WorkerDefinition(service: service, setup, leases: leases)
+        definition.pause = try await setup.database.runAtStart(storing: "nothing") {
+            try await ServicePause.read(of: service, in: setup.database)
+        }
         return Worker(
-            WorkerDefinition(service: service, setup, leases: leases),
+            definition,
             settings: adapted,
             broker: broker,
             database: setup.database,

@@ -38,6 +38,20 @@ struct LoadHistory: Sendable {
     /// The sample of the last reading, if it has one.
     func latest(of service: String) -> Sample? { readings.last?.samples[service] }
 
+    /// By how many events per second the backlog has shrunk since it last grew, within the last minute. Nil if that is
+    /// unknown: the statistics of a queue are irregular, so it takes three samples to show a trend.
+    func shrinkRate(of service: String) -> Double? {
+        guard latest(of: service) != nil, let samples = segments(of: service).last?.suffix(13), let last = samples.last
+        else { return nil }
+        var start: Int = samples.endIndex - 1
+        while start > samples.startIndex, samples[start - 1].sample.backlog >= samples[start].sample.backlog {
+            start -= 1
+        }
+        guard samples.endIndex - start >= 3 else { return start == samples.endIndex - 1 && samples.count > 1 ? 0 : nil }
+        let seconds = Double(last.at.milliseconds - samples[start].at.milliseconds) / 1_000
+        return Double(samples[start].sample.backlog - last.sample.backlog) / seconds
+    }
+
     /// The samples of a service, split at each gap: a reading without a sample, or a time without readings.
     func segments(of service: String) -> [[(at: Timestamp, sample: Sample)]] {
         var segments: [[(at: Timestamp, sample: Sample)]] = []

@@ -42,10 +42,11 @@ actor LoadRecorder {
             let retrying = queues.filter { $0.name.hasPrefix("\(queue.name).retry.") }.compactMap(\.messages)
             // A worker that has changed its prefetch can count as several consumers.
             let workers: Int = QueueReader.workers(of: queue.name, among: names)
+            let paused: Int = QueueReader.pausedWorkers(of: queue.name, among: names)
             samples[queue.name] = LoadHistory.Sample(
                 backlog: retrying.reduce(messages, +),
                 rate: max(0, queue.messageStats?.ackDetails?.rate ?? 0),
-                workers: workers > 0 ? min(workers, consumers) : consumers
+                workers: max(paused, workers > 0 ? min(workers, consumers) : consumers)
             )
         }
         return samples

@@ -106,7 +106,7 @@ actor MissingEventsMonitor {
             )
     }
 
-    private static func gauge(_ name: String, help: String, _ counts: [String: Int]) -> String {
+    static func gauge(_ name: String, help: String, _ counts: [String: some Numeric]) -> String {
         let series: [String] = counts.filter(\.key.isServiceName).map { "\(name){service=\"\($0)\"} \($1)\n" }
         return "# HELP \(name) \(help)\n# TYPE \(name) gauge\n" + series.sorted().joined()
     }

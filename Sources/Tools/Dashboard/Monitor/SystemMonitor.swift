@@ -30,8 +30,9 @@ actor SystemMonitor {
         var metrics = MetricSamples()
         /// The number of workers that `metrics` covers. The address of a worker that was started by hand is unknown.
         var measuredWorkers: Int = 0
-        /// Events handled per second, by all workers.
-        var rate = 0.0
+        /// Events handled per second, by all workers; nil if that is unknown.
+        var rate: Double?
+        var pause: ServicePause?
         /// The age of the oldest event that a worker holds.
         var oldest: Duration?
 
@@ -51,7 +52,8 @@ actor SystemMonitor {
         var isManagementSilent: Bool = false
         var isOrderServiceDown = false
         var orders = MetricSamples()
-        var orderRate = 0.0
+        /// Nil in the first state that is read.
+        var orderRate: Double?
         /// In seconds.
         var responseTime: Double?
         var services: [Service] = []
@@ -124,6 +126,22 @@ actor SystemMonitor {
         state = await task.value
         reading = nil
         return state
+    }
+
+    /// Makes the next call of ``current()`` read the state.
+    func forgetState() {
+        state.at -= .seconds(1)
+    }
+
+    /// The pauses for `/metrics`, which Prometheus cannot get from a service whose workers it does not reach.
+    func pauseGauges() async -> [String: Double] {
+        guard let location = try? await locate(), let samples = await recorder.history.readings.last?.samples else {
+            return [:]
+        }
+        return await ServicePause.gaugeValues(
+            workers: samples.mapValues(\.workers),
+            ServiceClient(location, http: probes)
+        )
     }
 
     private func read() async -> State {
@@ -210,8 +228,12 @@ actor SystemMonitor {
             }
         }
         // The broker counts the acks of all workers, but its rate is several seconds older than their own metrics.
-        for (index, service) in new.services.enumerated() where service.workers > service.measuredWorkers {
-            if let sample = new.load.latest(of: service.name) { new.services[index].rate = sample.rate }
+        for (index, service) in new.services.enumerated() {
+            guard let rate = new.load.latest(of: service.name)?.rate else { continue }
+            // A rate of 0 may only be too old.
+            if service.workers > service.measuredWorkers || service.rate == nil && rate > 0 {
+                new.services[index].rate = rate
+            }
         }
         history.append(new)
     }
@@ -307,6 +329,7 @@ extension SystemMonitor.Service {
     fileprivate init(_ service: HealthFacts.Service, _ facts: HealthFacts, record: ServiceRecord?) {
         self.init(name: service.name, types: record?.types, running: service.running, metrics: service.metrics)
         hasTimers = record?.hasTimers ?? !service.instances.isEmpty
+        pause = service.pause
         isQueueMissing = facts.queues[name] == .missing
         hasOutage = facts.queues.contains {
             $0.key.split(separator: ".").first == service.name[...] && !$0.value.isKnown

@@ -7,7 +7,9 @@ extension DashboardPages {
     /// `/`
     func flowPage(_ address: PageAddress, _ state: SystemMonitor.State) async -> Page {
         let root = address.root
-        var regions = [region("flow", Flow(state, root: root, hasExamples: hasExamples && address.mayChange))]
+        var flow = Flow(state, root: root, hasExamples: hasExamples && address.mayChange)
+        flow.mayChange = address.mayChange
+        var regions = [region("flow", flow)]
         var orders: OrderList? = try? await orders(limit: 8, [:], state, root: root)
         orders?.hasResults = true
         if let id = address.query["order"], let order = try? await order(id) {
@@ -36,6 +38,7 @@ struct Flow {
         let isRetrying: Bool
         let hasDead: Bool
         let rate: String
+        let pause: String?
     }
 
     let root: String
@@ -45,10 +48,11 @@ struct Flow {
     let services: [Service]
     /// Whether the page has buttons that place example orders.
     let hasExamples: Bool
+    var mayChange: Bool = false
 
     init(_ state: SystemMonitor.State, root: String, hasExamples: Bool) {
         self.root = root
-        rate = state.orderRate.shortText
+        rate = state.orderRate?.shortText ?? "?"
         responseTime = state.responseTime.map { "99% within \(Duration.seconds($0).shortText)" }
         outbox = state.outbox
         services = state.services.filter { $0.name != OrderEvents.orderService }
@@ -66,7 +70,8 @@ struct Flow {
                     waitForServer: service.load.waitForServer,
                     isRetrying: service.retrying > 0,
                     hasDead: service.dead > 0,
-                    rate: service.rate.shortText
+                    rate: service.rate?.shortText ?? "?",
+                    pause: service.pause?.text
                 )
             }
         self.hasExamples = hasExamples && state.location?.isUp == true

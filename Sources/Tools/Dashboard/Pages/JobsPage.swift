@@ -17,13 +17,15 @@ extension DashboardPages {
             shown
             .map {
                 let isKnown: Bool = $0.isCounted && !$0.hasOutage
-                return JobList.Service(
+                var service = JobList.Service(
                     $0.name,
                     workers: isKnown ? $0.workers : nil,
                     retrying: isKnown ? $0.retrying : nil,
                     queued: isKnown && !$0.isQueueMissing ? $0.waiting : nil,
                     hasTimers: $0.hasTimers
                 )
+                service.isPaused = $0.pause != nil
+                return service
             }
         let subject: String? = address.query["subject"]?.withoutOuterSpaces
         let lastPage: Int = JobList.Selection.maxEnd / Self.jobsPerPage

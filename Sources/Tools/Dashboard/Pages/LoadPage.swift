@@ -25,32 +25,32 @@ struct Load {
     let services: [Service]
 
     init(_ state: SystemMonitor.State) {
-        rate = state.orderRate.shortText
+        rate = state.orderRate?.shortText ?? "?"
         services = state.services.map { service in
             let metrics = service.metrics
             let handled = metrics.sum("worker_handle_seconds_count")
-            let waiting = Double(service.waiting)
-            let surplus = service.rate - state.orderRate
-            let drain: String =
-                if waiting == 0 {
-                    "–"
-                } else if surplus > 0 {
-                    Duration.seconds(waiting / surplus).shortText
-                } else {
-                    "not shrinking"
-                }
             return Service(
                 name: service.name,
                 workers: service.isCounted ? "\(service.workers)" : "?",
-                rate: service.rate.shortText,
+                rate: service.rate?.shortText ?? "?",
                 waiting: service.isCounted ? "\(service.waiting)" : "?",
                 oldest: service.oldest?.shortText ?? "–",
                 handling: handled > 0
                     ? Duration.seconds(metrics.sum("worker_handle_seconds_sum") / handled).shortText : "–",
-                drain: drain,
+                drain: Self.timeToDrain(service, state.load),
                 memory: service.measuredWorkers > 0
                     ? "\(Int(metrics.sum("process_resident_memory_bytes") / 1_000_000)) MB" : "–"
             )
         }
+    }
+
+    /// Follows from the trend of the backlog, because no rate shows all events that arrive.
+    private static func timeToDrain(_ service: SystemMonitor.Service, _ history: LoadHistory) -> String {
+        if service.pause != nil { return "paused" }
+        guard service.waiting > 0 else { return service.isCounted ? "–" : "?" }
+        // The count of waiting events is seconds newer than the history.
+        if let sample = history.latest(of: service.name), service.waiting > sample.backlog { return "not shrinking" }
+        guard let rate = history.shrinkRate(of: service.name) else { return "?" }
+        return rate > 0 ? Duration.seconds(Double(service.waiting) / rate).shortText : "not shrinking"
     }
 }

@@ -48,6 +48,13 @@ package struct Finding: Codable, Equatable, Sendable {
     package var instance: String?
     package var topic: Topic?
 
+    package init(check: String, state: State, detail: String, remedy: String? = nil) {
+        self.check = check
+        self.state = state
+        self.detail = detail
+        self.remedy = remedy
+    }
+
     static func ok(_ check: String, _ detail: String) -> Finding {
         Finding(check: check, state: .ok, detail: detail)
     }

@@ -1,10 +1,10 @@
 package import OrderEvents
 package import ServiceKit
 
-/// One event at one service, while it is running, waits for a retry, or is a timer or a delayed event that is not due yet.
+/// One event at one service that is running, waits for a retry, is a timer or a delayed event that is not due yet, or is done.
 package struct Job: Codable, Sendable {
     package var service: String
-    /// One of `JobState.listed`.
+    /// One of `JobState.listed`, or `done`.
     package var state: JobState
     package var id: String
     package var type: String
@@ -33,6 +33,10 @@ package struct Job: Codable, Sendable {
     package var key: String?
     package var lastResult: Journey.Entry?
 
+    // Only a job that is done has these.
+    package var finishedAt: Timestamp?
+    package var detail: String?
+
     /// The subject, if it can be the id of an order.
     package var orderID: String? { subject.flatMap { UUIDv7($0) }?.description }
 
@@ -42,6 +46,7 @@ package struct Job: Codable, Sendable {
         job.subject = subject.flatMap { $0.isEmpty ? nil : PersonalData.withoutAddresses($0) }
         job.key = key.map(PersonalData.withoutAddresses)
         job.error = error.map(PersonalData.withoutAddresses)
+        job.detail = detail.map(PersonalData.withoutAddresses)
         job.lastResult?.detail = lastResult?.detail.map(PersonalData.withoutAddresses)
         job.lastResult?.subject = nil
         return job
@@ -74,16 +79,20 @@ package struct Job: Codable, Sendable {
 }
 
 extension Job {
-    init(retrying entry: Journey.Entry) {
+    /// From an outcome `retrying` or `done`.
+    init(_ entry: Journey.Entry) {
+        let isDone: Bool = entry.state == .done
         self.init(
             service: entry.service,
-            state: .retrying,
+            state: isDone ? .done : .retrying,
             id: entry.eventId ?? "",
             type: entry.eventType ?? "",
             subject: entry.subject,
             attempt: entry.attempt,
             dueAt: entry.nextAt,
-            error: entry.detail
+            error: isDone ? nil : entry.detail,
+            finishedAt: isDone ? entry.at : nil,
+            detail: isDone ? entry.detail : nil
         )
     }
 }

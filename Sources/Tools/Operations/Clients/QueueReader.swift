@@ -9,10 +9,14 @@ package struct QueueReader: Sendable {
     package struct Counts: Sendable {
         /// The messages that no consumer holds.
         package let ready: Int
-        /// May include those of nodes that are down, so this is the number to check before deleting anything.
+        /// Includes paused workers, and may include those of nodes that are down. Check this number before deleting anything.
         package let consumers: Int
-        /// The consumers that can receive messages.
+        /// The consumers that can receive messages, and the paused workers.
         package let workers: Int
+        /// The broker's own number, which includes a paused worker only while it still has a job.
+        var subscribed: Int = 0
+        /// It needs the management API.
+        var paused: Int = 0
         /// From the broker's statistics; nil if they were not read.
         package let unacknowledged: Int?
         let total: Int?
@@ -121,12 +125,17 @@ package struct QueueReader: Sendable {
             guard let status = try await broker.queue(queue, within: timeout) else { return nil }
             let reported: Entry? = statistics[queue]
             // RabbitMQ 4 keeps an exclusive queue until its node returns.
-            let marked = Self.workers(of: queue, among: entries.values.filter { $0.outage == nil }.map(\.name))
-            let workers = await workers(of: queue, counted: status.consumers, marked: marked)
+            let names: [String] = entries.values.filter { $0.outage == nil }.map(\.name)
+            let marked = Self.workers(of: queue, among: names)
+            let paused = Self.pausedWorkers(of: queue, among: names)
+            let consumers = max(status.consumers, paused)
+            let workers = max(await workers(of: queue, counted: status.consumers, marked: marked), paused)
             return Counts(
                 ready: status.messages,
-                consumers: marked > 0 ? workers : status.consumers,
+                consumers: marked > 0 ? workers : consumers,
                 workers: workers,
+                subscribed: status.consumers,
+                paused: paused,
                 unacknowledged: status.consumers == 0 ? 0 : reported?.messagesUnacknowledged,
                 total: reported?.messages,
                 held: reported?.messagesUnacknowledged ?? 0,
@@ -160,5 +169,9 @@ package struct QueueReader: Sendable {
     /// The number of workers that have a marker queue, which those of an HTTP service do.
     package static func workers(of service: String, among queues: some Sequence<String>) -> Int {
         queues.count { $0.hasPrefix(ServiceTopology(service).markerQueuePrefix) }
+    }
+
+    package static func pausedWorkers(of service: String, among queues: some Sequence<String>) -> Int {
+        queues.count { $0.hasPrefix(Consumer.pauseMarkerPrefix(of: service)) }
     }
 }

@@ -11,6 +11,9 @@ package struct RunningJobs: Sendable {
         /// The ids of the events that wait for a handler, if they were requested.
         var prefetched: [String]?
         var isConnected: Bool = true
+        /// Nil for a worker of 2.0.0.
+        var canPause: Bool?
+        var pause: ServicePause?
         /// The number of prefetched events that have a handler, and the requested subject. A worker of 1.12.0 does not report it.
         var prefetchedJobs: Int?
         /// The age of the newest event among its jobs.
@@ -32,14 +35,16 @@ package struct RunningJobs: Sendable {
     }
 
     var workers: [Worker] = []
-    /// Whether a worker may be running, but has not responded with a list: it is frozen, or in another language.
-    var isIncomplete: Bool = false
+    /// The base URLs at which a worker may be running, but has not responded with a list: it is frozen, or in another language.
+    var unanswered: [String] = []
 
     package init() {}
 
     init(workers: [Worker]) {
         self.workers = workers
     }
+
+    var isIncomplete: Bool { !unanswered.isEmpty }
 
     package var jobs: [Job] { workers.flatMap(\.jobs) }
 

@@ -14,7 +14,7 @@ extension ServiceClient {
         case list(RunningJobs.Worker)
         /// Nothing listens at the address, so no job runs there.
         case noWorker
-        case noList
+        case noList(url: String)
     }
 
     private static let listTimeout: Duration = .seconds(5)
@@ -42,7 +42,7 @@ extension ServiceClient {
                 switch response {
                 case .list(let list): workers[replaced.first { $0 == list.address?.url } ?? list.worker] = list
                 case .noWorker: break
-                case .noList: running.isIncomplete = true
+                case .noList(let url): running.unanswered.append(url)
                 }
             }
             running.workers = Array(workers.values)
@@ -54,19 +54,19 @@ extension ServiceClient {
         do {
             let response: HTTPResponse = try await send(path, to: address, timeout: timeout)
             guard response.status == 200, var list = try? RunningJobs.Worker(snakeCaseJSON: response.body) else {
-                return .noList
+                return .noList(url: address.url)
             }
             list.address = address
             for index in list.jobs.indices { list.jobs[index].worker = list.worker }
             return .list(list)
         } catch {
-            return error.kind == .unreachable ? .noWorker : .noList
+            return error.kind == .unreachable ? .noWorker : .noList(url: address.url)
         }
     }
 
     /// The timers that are not due yet: the next ones of each type or of one subject.
     func scheduledJobs(of service: String, subject: String?, limit: Int) async throws(CommandError) -> StoredJobs {
-        let query: String = "limit=\(limit)" + (subject.map { "&subject=\($0.percentEncoded)" } ?? "")
+        let query: String = Self.query(subject: subject, limit: limit)
         return try await get(StoredJobs.self, "/live-jobs/scheduled?\(query)", from: service, timeout: Self.listTimeout)
     }
 
@@ -147,12 +147,29 @@ extension ServiceClient {
     func retries(
         of service: String,
         subject: String? = nil,
+        type: String? = nil,
         limit: Int,
         timeout: Duration = Self.timeout
     ) async throws(CommandError) -> Retries {
-        let query: String = "limit=\(limit)" + (subject.map { "&subject=\($0.percentEncoded)" } ?? "")
-        let path = "/jobs/\(service.percentEncoded)/retrying?\(query)"
+        let path = "/jobs/\(service.percentEncoded)/retrying?\(Self.query(subject: subject, type: type, limit: limit))"
         return try await get(Retries.self, path, from: OrderEvents.orderService, timeout: timeout)
+    }
+
+    /// The newest outcomes `done` of the jobs that have no order.
+    func finishedJobs(
+        of service: String,
+        subject: String?,
+        type: String?,
+        limit: Int
+    ) async throws(CommandError) -> [Journey.Entry] {
+        struct List: Decodable { var outcomes: [Journey.Entry] }
+        let path = "/jobs/\(service.percentEncoded)/done?\(Self.query(subject: subject, type: type, limit: limit))"
+        return try await get(List.self, path, from: OrderEvents.orderService).outcomes
+    }
+
+    private static func query(subject: String?, type: String? = nil, limit: Int) -> String {
+        "limit=\(limit)" + (subject.map { "&subject=\($0.percentEncoded)" } ?? "")
+            + (type.map { "&type=\($0.percentEncoded)" } ?? "")
     }
 }
 

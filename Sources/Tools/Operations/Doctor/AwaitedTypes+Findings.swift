@@ -41,7 +41,7 @@ extension AwaitedTypes {
         for service in httpServices.sorted() {
             let announced: Set<String> = awaited[service, default: []].filter(ServiceRecord.isAnnounceable)
             awaited[service]?.subtract(announced)
-            let missing: [String] = announced.subtracting((report.accepted ?? []) + (report.listed ?? [])).sorted()
+            let missing: [String] = announced.subtracting(report.accepted ?? []).sorted()
             guard !missing.isEmpty else { continue }
             let detail = "waits for \(missing.joined(separator: ", ")), which the order service does not accept yet"
             let remedy = "orderctl doctor  # after the worker and the order service have connected to the broker"

@@ -1,7 +1,7 @@
 import Curl
 import OrderEvents
 package import RabbitMQ
-import ServiceKit
+package import ServiceKit
 
 /// What `doctor` and the dashboard have read about a system. `HealthRules.swift` turns it into findings.
 ///
@@ -30,6 +30,9 @@ package struct HealthFacts: Sendable {
         package var running = RunningJobs()
         /// The base URLs at which a request has timed out. Unlike `instances`, it tells apart the replicas behind one name.
         var timedOut: [String] = []
+        /// Also nil if it is unknown.
+        package var pause: ServicePause?
+        var record: ServiceRecord?
         /// See ``LongRetries``.
         var hasLongRetries = false
         /// Describes why its jobs are retried. Only `doctor` can afford to read that.
@@ -102,7 +105,9 @@ extension HealthFacts {
                     async let running = client.runningJobs(of: name, withPrefetched: true, within: timeout)
                     async let timedOut = client.workersThatTimeOut(of: name, after: timeout)
                     let instances = await client.instances(of: name, timeout: timeout)
-                    return await Service(name: name, instances: instances, running: running, timedOut: timedOut)
+                    var service = await Service(name: name, instances: instances, running: running, timedOut: timedOut)
+                    service.record = known?.records[name]
+                    return service
                 }
             }
             return await group.reduce(into: []) { $0.append($1) }.sorted { $0.name < $1.name }
@@ -110,12 +115,19 @@ extension HealthFacts {
         orderService.instances = await instances
     }
 
-    /// Adds the queues, and reads whether their retries are long.
+    /// Adds the queues, and reads the pauses and whether the retries are long.
     package mutating func add(_ queues: [String: Queue], _ client: ServiceClient) async {
         self.queues = queues
         let lengths = queues.compactMapValues(\.ready)
-        for index in services.indices {
-            services[index].hasLongRetries = await LongRetries.exist(at: services[index].name, lengths: lengths, client)
+        for (index, service) in services.enumerated() {
+            services[index].hasLongRetries = await LongRetries.exist(at: service.name, lengths: lengths, client)
+            services[index].pause = try? await ServicePause.find(
+                of: service.name,
+                running: service.running,
+                workers: queues[service.name]?.workers,
+                record: service.record,
+                at: location
+            )
         }
     }
 }

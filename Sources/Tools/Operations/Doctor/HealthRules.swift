@@ -10,6 +10,7 @@ extension HealthFacts {
     package var findings: [Finding] {
         // Without the broker, no program is ready, so the cause comes first.
         var findings = brokerError == nil ? programs + outbox + broker : broker + programs + outbox
+        findings += services.flatMap(pause(of:))
         findings += queueContents + services.flatMap { consumers(of: $0) + retries(of: $0) + delays(of: $0) }
         findings += lostEvents + unhandledTypes
         findings += settingDifferences.map {
@@ -274,10 +275,22 @@ extension HealthFacts {
         return numbers.isEmpty ? [] : [.ok(check, prefix + numbers.joined(separator: ", "))]
     }
 
+    private func pause(of service: Service) -> [Finding] {
+        guard let pause = service.pause else { return [] }
+        let name = service.name
+        let lacksWorker: Bool = queues[name]?.workers == 0 && service.running.workers.isEmpty
+        let others: [Finding] = service.running.workers.filter { $0.canPause != true }
+            .map { worker in
+                let detail = "\(worker.worker) cannot pause, because it was built with an earlier release"
+                return .warning(name, detail, "orderctl doctor  # after you have stopped that worker")
+            }
+        return [.ok(name, pause.text + (lacksWorker ? "; no worker is running" : ""))] + others
+    }
+
     /// A service without a consumer is a problem only if messages wait for it.
     private func consumers(of service: Service) -> [Finding] {
         let name = service.name
-        guard let queue = queues[name], queue.isKnown, queue.workers ?? 0 == 0 else { return [] }
+        guard service.pause == nil, let queue = queues[name], queue.isKnown, queue.workers ?? 0 == 0 else { return [] }
         let waiting = (queue.ready ?? 0) + retrying(at: name)
         let backlog = "\(counted(waiting, "message")), but no consumer"
         var finding = Finding(check: "queue \(name)", state: waiting > 0 ? .problem : .warning, detail: backlog)
@@ -337,6 +350,7 @@ extension HealthFacts {
             let detail = "a job has been running for \(load.longestRun.shortText)"
             findings.append(.warning(name, detail, "orderctl jobs list \(name) --state running").about(.jobs(of: name)))
         }
+        guard service.pause == nil else { return findings }
         let addWorker = location.commandToAddWorker(of: name, running: queues[name]?.workers ?? 0)
         return findings + [load.backlogWarning(addWorker: addWorker)].compactMap(\.self)
     }

@@ -1,10 +1,10 @@
 import FoundationEssentials
 import OrderEvents
 import ServiceKit
-import SystemPackage
+package import SystemPackage
 
 /// Finds the settings files that no program reads, so that a service is left out or runs with its defaults.
-struct SettingsFileChecks {
+package struct SettingsFileChecks {
     let location: SystemLocation
 
     var findings: [Finding] {
@@ -13,8 +13,11 @@ struct SettingsFileChecks {
         let environment = own.merging(location.workerEnvironments.values.first ?? [:]) { $1 }
         guard let folder = try? ProgramFolder.own.configuration(environment: environment) else { return [] }
         let remedy = "orderctl doctor  # after you have corrected or removed the file, and started its service again"
-        return (ProgramFolder.own.httpServices(in: folder).problems + Self.misnamedFiles(in: folder))
-            .map { .problem("settings file", $0, remedy) }
+        return Self.problems(in: folder).map { .problem("settings file", $0, remedy) }
+    }
+
+    package static func problems(in folder: FilePath) -> [String] {
+        ProgramFolder.own.httpServices(in: folder).problems + misnamedFiles(in: folder)
     }
 
     /// ``HTTPServices`` covers the file of `webhooks-worker`.

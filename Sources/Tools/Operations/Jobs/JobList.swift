@@ -12,10 +12,12 @@ package struct JobList: Sendable {
         /// The messages in its queue that no worker holds.
         var queued: Int?
         let hasTimers: Bool
+        package var isPaused: Bool = false
 
         /// For example `inventory: 12 events queued, and no worker is consuming.`
         package var queueSummary: String {
             guard let queued, let workers else { return "\(name): the number of queued events is unknown." }
+            if isPaused { return "\(name): \(counted(queued, "event")) queued, and the service is paused." }
             let consumers: String =
                 workers == 0 ? "no worker is" : workers == 1 ? "1 worker is" : "\(workers) workers are"
             return "\(name): \(counted(queued, "event")) queued, and \(consumers) consuming."
@@ -36,6 +38,7 @@ package struct JobList: Sendable {
         package static let maxEnd: Int = 100_000
 
         let subject: String?
+        let type: String?
         let offset: Int
         let limit: Int
         /// Adds the delayed events that no service handles.
@@ -43,7 +46,11 @@ package struct JobList: Sendable {
 
         var end: Int { offset + limit }
 
-        package init(subject: String?, offset: Int = 0, limit: Int, isOfAllServices: Bool = false) {
+        func hasType(of job: Job) -> Bool { type == nil || job.type == type }
+
+        package init(subject: String?, type: String? = nil, offset: Int = 0, limit: Int, isOfAllServices: Bool = false)
+        {
+            self.type = type
             self.isOfAllServices = isOfAllServices
             self.subject = subject
             self.offset = offset
@@ -56,9 +63,9 @@ package struct JobList: Sendable {
     /// Several orders can have the same reference, and each costs a request per service.
     private static let maxOrders: Int = 10
 
-    /// One of `JobState.listed`.
+    /// One of `JobState.listed`, or `done`.
     package let state: JobState
-    /// Those that have run for the longest time, or are due first.
+    /// Those that have run for the longest time, are due first, or have finished last.
     package private(set) var jobs: [Job] = []
     /// What the list leaves out, and how it differs from the broker's numbers.
     package private(set) var notes: [String] = []
@@ -75,6 +82,7 @@ package struct JobList: Sendable {
         switch state {
         case .running: "Running"
         case .retrying: "Retrying: \(queued.map(String.init) ?? "an unknown number") in the retry queues"
+        case .done: "Done, without an order"
         default: "Scheduled"
         }
     }
@@ -136,12 +144,13 @@ package struct JobList: Sendable {
             }
         }
         return ids.subtracting([subject]).sorted()
-            .map { Selection(subject: $0, offset: selection.offset, limit: selection.limit) }
+            .map { Selection(subject: $0, type: selection.type, offset: selection.offset, limit: selection.limit) }
     }
 
     /// Jobs that are due at the same time keep the order of their source, so that no job is missing between two pages.
     private static func isBefore(_ first: Job, _ second: Job) -> Bool {
-        (second.runningMs ?? 0, first.dueAt?.milliseconds ?? 0, first.service) < (
+        if let time = first.finishedAt, let other = second.finishedAt { return time > other }
+        return (second.runningMs ?? 0, first.dueAt?.milliseconds ?? 0, first.service) < (
             first.runningMs ?? 0, second.dueAt?.milliseconds ?? 0, second.service
         )
     }
@@ -149,8 +158,9 @@ package struct JobList: Sendable {
     /// Returns how many jobs the service is known to have.
     private mutating func read(_ service: Service, _ selection: Selection, _ client: ServiceClient) async -> Int {
         switch state {
-        case .running: await readRunning(of: service, subject: selection.subject, client)
+        case .running: await readRunning(of: service, selection, client)
         case .retrying: return await readRetries(of: service, selection, client)
+        case .done: await readFinished(of: service.name, selection, client)
         default:
             if service.name != OrderEvents.orderService { await readTimers(of: service, selection, client) }
             await readDelayedEvents(of: service.name, selection, client)
@@ -158,14 +168,14 @@ package struct JobList: Sendable {
         return jobs.count
     }
 
-    private mutating func readRunning(of service: Service, subject: String?, _ client: ServiceClient) async {
+    private mutating func readRunning(of service: Service, _ selection: Selection, _ client: ServiceClient) async {
         let name: String = service.name
-        let running: RunningJobs = await client.runningJobs(of: name, subject: subject)
+        let running: RunningJobs = await client.runningJobs(of: name, subject: selection.subject)
         let workers: [RunningJobs.Worker] = running.workers
         if let wait = running.waitForRoom(of: name) { notes.append("\(wait).") }
-        jobs = running.jobs.sorted { $0.id < $1.id }
+        jobs = running.jobs.filter(selection.hasType).sorted { $0.id < $1.id }
         let prefetched: Int = workers.compactMap(\.prefetchedJobs).reduce(0, +)
-        if prefetched > 0 {
+        if prefetched > 0, selection.type == nil {
             notes.append("\(name): \(counted(prefetched, "job")) prefetched, and waiting in a worker.")
         }
         guard let consumers = service.workers else {
@@ -188,14 +198,19 @@ package struct JobList: Sendable {
         guard service.retrying != 0 else { return 0 }
         let retries: ServiceClient.Retries
         do {
-            retries = try await client.retries(of: name, subject: selection.subject, limit: selection.end)
+            retries = try await client.retries(
+                of: name,
+                subject: selection.subject,
+                type: selection.type,
+                limit: selection.end
+            )
         } catch {
             lacksServer = true
             notes.append("\(name): its retries are unknown. \(error)")
             return 0
         }
-        jobs = retries.outcomes.map(Job.init(retrying:))
-        if selection.subject == nil, let queued = service.retrying, queued != retries.count {
+        jobs = retries.outcomes.map(Job.init)
+        if selection.subject == nil, selection.type == nil, let queued = service.retrying, queued != retries.count {
             notes.append(
                 "\(name): the retry queues have \(counted(queued, "event")), but the stored outcomes show \(retries.count). "
                     + "Outcomes arrive a little later, a crash can lose some, and a retry that is overdue or canceled is not listed."
@@ -204,10 +219,29 @@ package struct JobList: Sendable {
         return retries.count
     }
 
+    private mutating func readFinished(of service: String, _ selection: Selection, _ client: ServiceClient) async {
+        do {
+            jobs =
+                try await client.finishedJobs(
+                    of: service,
+                    subject: selection.subject,
+                    type: selection.type,
+                    limit: selection.end + 1
+                )
+                .map(Job.init)
+        } catch {
+            lacksServer = true
+            notes.append("\(service): its finished jobs are unknown. \(error)")
+        }
+    }
+
     private mutating func readTimers(of service: Service, _ selection: Selection, _ client: ServiceClient) async {
         let name: String = service.name
+        // The worker applies the limit to each type, unless a subject is selected.
+        let limit: Int = selection.subject != nil && selection.type != nil ? Selection.maxEnd : selection.end
         do {
-            jobs = try await client.scheduledJobs(of: name, subject: selection.subject, limit: selection.end + 1).jobs
+            jobs = try await client.scheduledJobs(of: name, subject: selection.subject, limit: limit + 1).jobs
+                .filter(selection.hasType)
         } catch {
             guard service.hasTimers else { return }
             notes.append("\(name): its timers are unknown. \(error)")
@@ -223,7 +257,13 @@ package struct JobList: Sendable {
 
     private mutating func readDelayedEvents(of service: String, _ selection: Selection, _ client: ServiceClient) async {
         do {
-            jobs += try await client.delayedEvents(of: service, subject: selection.subject, limit: selection.end + 1)
+            jobs +=
+                try await client.delayedEvents(
+                    of: service,
+                    type: selection.type,
+                    subject: selection.subject,
+                    limit: selection.end + 1
+                )
                 .map { $0.job(at: service) }
         } catch {
             // The timers do not need the order service, so this does not count as a failure.
@@ -252,6 +292,7 @@ extension JobList.Service {
                 for (index, service) in uncounted.enumerated() {
                     let counts: QueueReader.Counts? = try await reader.counts(of: service.name)
                     services[index].workers = counts?.workers ?? 0
+                    services[index].isPaused = counts?.paused ?? 0 > 0
                     services[index].queued = counts?.ready ?? 0
                     services[index].retrying = try await RetryQueues(of: service.name, reader, client.location).count
                 }

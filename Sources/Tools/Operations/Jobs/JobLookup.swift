@@ -39,7 +39,7 @@ struct JobLookup {
     var timer: Job? { stored?.jobs.first ?? delayed?.job }
 
     /// Nil unless the job is running, retrying or scheduled.
-    var job: Job? { running?.job ?? retry.map(Job.init(retrying:)) ?? timer }
+    var job: Job? { running?.job ?? retry.map(Job.init) ?? timer }
 
     /// Why the state is unknown.
     ///

@@ -1,4 +1,3 @@
-import FoundationEssentials
 import ServiceKit
 
 /// Runs a `JobCancellation` through a worker of the service. If none can do that, it opens the service's database itself,
@@ -70,8 +69,7 @@ final class ServiceReceipts {
         let location: DatabaseLocation = try system.database(of: service)
         var problem: String = "\(location) does not have today's table of receipts"
         do {
-            if try hasMigrations(location) {
-                let database: Database = try .open(location, migrations: [], lockTimeout: JobCancellation.timeout)
+            if let database = try Database.openExisting(location, lockTimeout: JobCancellation.timeout) {
                 if let cancellation = try await JobCancellation(database) {
                     direct = (database, cancellation)
                     return cancellation
@@ -93,15 +91,5 @@ final class ServiceReceipts {
         }
         let reason: String = failure.map { "\nThe request to a worker failed: \($0)" } ?? ""
         throw CommandError.unavailable("No worker of \(service) can cancel jobs, and \(problem). \(remedy)\(reason)")
-    }
-
-    /// Opening another database would create it, or its table of migrations.
-    private func hasMigrations(_ location: DatabaseLocation) throws -> Bool {
-        switch location {
-        case .sqlite(let path):
-            FileManager.default.fileExists(atPath: path)
-                && (try? SQLiteFile(path).text(selectedBy: "SELECT MIN(name) FROM schema_migrations")) != nil
-        case .postgres(let url, let schema): try PostgreSQLCatalog(url: url).workerSchemas().contains(schema)
-        }
     }
 }

@@ -16,7 +16,7 @@ package struct HTTPServices: Sendable {
     /// One for each file that looks like the settings of an HTTP service, but is not read or has an error.
     package private(set) var problems: [String] = []
     /// One for each file that defines no HTTP service, but may belong to a webhook endpoint.
-    private var possibleWebhooks: [String] = []
+    package private(set) var possibleWebhooks: [String] = []
     package var warnings: [String] { (problems + possibleWebhooks).sorted() }
 
     /// The services in the configuration directory of this process.

@@ -20,6 +20,18 @@ package struct AwaitedTypes: Sendable {
         await reports(at: address)?.flatMap { $0.awaited ?? [] }.filter(Self.isListable)
     }
 
+    /// Waits up to 10 s until the order service accepts the types of these workers. `doctor` reports those that it does not.
+    package func waitUntilAccepted(at addresses: [String]) async {
+        var types: Set<String> = []
+        for address in addresses { types.formUnion(await ofWorker(at: address) ?? []) }
+        types = types.filter(ServiceRecord.isAnnounceable)
+        let deadline: ContinuousClock.Instant = .now + .seconds(10)
+        while !types.isEmpty, .now < deadline, (try? await Task.sleep(for: .milliseconds(50))) != nil {
+            let report = try? await client.eventTypes(of: OrderEvents.orderService, timeout: .seconds(2))
+            types.subtract(report?.accepted ?? [])
+        }
+    }
+
     func reports(at address: String) async -> [EventTypesReport]? {
         guard let workers = try? await client.eventTypes(of: "a worker", behind: [address], timeout: .seconds(5)) else {
             return []

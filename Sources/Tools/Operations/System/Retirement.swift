@@ -50,7 +50,8 @@ package struct Retirement: Encodable, Sendable {
             // First, because it needs a key. The service stays in the list until its last queue is gone.
             try await client.retire(service)
             for queue in known.queues(of: service) { try await reader.broker.deleteQueue(queue, within: .seconds(30)) }
-            for exchange in [ServiceTopology(service).failures, ServiceTopology(service).databaseID] {
+            let topology = ServiceTopology(service)
+            for exchange in [topology.filter, topology.untyped, topology.failures, topology.databaseID] {
                 try await reader.broker.deleteExchange(exchange, within: .seconds(30))
             }
             return Retirement(service: service, deletedQueues: known.queues(of: service), deletedMessages: messages)

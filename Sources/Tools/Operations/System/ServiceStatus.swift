@@ -1,6 +1,6 @@
 import OrderEvents
 import RabbitMQ
-import ServiceKit
+package import ServiceKit
 
 /// A known service with its current numbers.
 package struct ServiceStatus: Encodable, Sendable {
@@ -19,6 +19,8 @@ package struct ServiceStatus: Encodable, Sendable {
     package var deadLetters: Int?
     /// Also nil without the broker's statistics.
     package var unacknowledged: Int?
+    /// Also nil if it is unknown.
+    package var pause: ServicePause?
 
     /// - Parameter unavailable: Receives the queues that could not be counted.
     package init(
@@ -48,5 +50,15 @@ package struct ServiceStatus: Encodable, Sendable {
                 if queue != name { retrying = counts.flatMap { counts in retrying.map { $0 + counts.ready } } }
             }
         }
+    }
+
+    package mutating func readPause(_ known: KnownServices, _ client: ServiceClient) async {
+        pause = try? await ServicePause.find(
+            of: name,
+            running: client.runningJobs(of: name, within: .seconds(1)),
+            workers: workers,
+            record: known.records[name],
+            at: client.location
+        )
     }
 }

@@ -1,4 +1,6 @@
+import OrderEvents
 package import RabbitMQ
+import ServiceKit
 
 /// Compares the exchanges, queues and bindings of a broker with the expected ones. Other objects are ignored.
 package struct TopologyCheck {
@@ -45,10 +47,19 @@ package struct TopologyCheck {
         let exchangeBindings = expected.exchangeBindings.flatMap {
             binding("exchange", $0.destination, from: $0.source, $0.routingKey, $0.arguments)
         }
-        let bindings = expected.bindings.flatMap {
-            binding("queue", $0.queue, from: $0.exchange, $0.routingKey, $0.arguments)
-        }
+        let bindings = expected.bindings.filter { !isReplacedByFilter($0) }
+            .flatMap {
+                binding("queue", $0.queue, from: $0.exchange, $0.routingKey, $0.arguments)
+            }
         return exchanges + queues + exchangeBindings + bindings
+    }
+
+    /// The workers of an HTTP service replace the binding to the fanout exchange.
+    private func isReplacedByFilter(_ binding: Binding) -> Bool {
+        let filter: String = ServiceTopology(binding.queue).filter
+        return binding.exchange == OrderEvents.exchange
+            && found.bindings.contains { $0.source == binding.exchange && $0.destination == filter }
+            && found.bindings.contains { $0.source == filter && $0.destination == binding.queue }
     }
 
     private func binding(

@@ -3,7 +3,7 @@ import Operations
 import ServiceKit
 
 extension JobState: ExpressibleByArgument {
-    package static var allValueStrings: [String] { listed.map(\.rawValue) }
+    package static var allValueStrings: [String] { (listed + [.done]).map(\.rawValue) }
 
     package init?(argument: String) {
         guard Self.allValueStrings.contains(argument) else { return nil }
@@ -15,7 +15,7 @@ struct JobsCommand: AsyncParsableCommand {
     static let configuration: CommandConfiguration = CommandConfiguration(
         commandName: "jobs",
         abstract:
-            "Lists the jobs that are running, retrying or scheduled, groups the retries by cause, runs jobs now, gives them up, or cancels them.",
+            "Lists the jobs that are running, retrying, scheduled or done, groups the retries by cause, runs jobs now, gives them up, or cancels them.",
         discussion: "A job is one event at one service.",
         subcommands: [List.self, JobsGroupsCommand.self, Run.self, Fail.self, JobsCancelCommand.self]
     )
@@ -26,7 +26,11 @@ struct JobsCommand: AsyncParsableCommand {
         )
 
         @Argument(help: "Only the jobs of this service.", transform: serviceName) var service: String?
-        @Option(help: "Only the jobs in this state.") var state: JobState?
+        @Option(
+            help: "Only the jobs in this state. Jobs that are done are listed only on request, if they have no order."
+        )
+        var state: JobState?
+        @Option(help: "Only the jobs of this type.", transform: textArgument) var type: String?
         @Option(
             help: "Only the jobs with this subject, or those of the order with this id or reference.",
             transform: textArgument
@@ -44,7 +48,12 @@ struct JobsCommand: AsyncParsableCommand {
         func run() async throws {
             let client = ServiceClient(try await location.locate(), connections: 8).waitingForRateLimit()
             let (services, warning): ([JobList.Service], String?) = try await JobList.Service.read(service, client)
-            let selection = JobList.Selection(subject: subject, limit: limit, isOfAllServices: service == nil)
+            let selection = JobList.Selection(
+                subject: subject,
+                type: type,
+                limit: limit,
+                isOfAllServices: service == nil
+            )
             var lists: [JobList] = []
             for state in state.map({ [$0] }) ?? JobState.listed {
                 lists.append(await JobList.read(state, of: services, selection, client))
@@ -59,7 +68,8 @@ struct JobsCommand: AsyncParsableCommand {
                 Console.line(lists.map { $0.text(references: references, showsKey: showKey) }.joined(separator: "\n\n"))
                 if let note = await orders.note { Console.error(note) }
                 if state == nil {
-                    let title: String = subject == nil ? "Queued" : "Queued, with any subject"
+                    let title: String =
+                        subject != nil ? "Queued, with any subject" : type != nil ? "Queued, of any type" : "Queued"
                     Console.line((["", title] + services.map(\.queueSummary)).joined(separator: "\n"))
                 }
                 if let subject, state == nil { Console.error(Self.otherPlaces(of: subject)) }

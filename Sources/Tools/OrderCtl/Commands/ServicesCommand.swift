@@ -32,6 +32,7 @@ struct ServicesCommand: AsyncParsableCommand {
                     services.append(try await ServiceStatus(name, known, reader, unavailable: &unavailable))
                 }
             }
+            for index in services.indices { await services[index].readPause(known, ServiceClient(system)) }
             var table: Table = Table(
                 [
                     "SERVICE", "VERSION", "WORKERS", "WAITING", "DEAD", "TIMERS", "ERASURE", "TYPES", "UNACKED",
@@ -51,6 +52,9 @@ struct ServicesCommand: AsyncParsableCommand {
                 )
             }
             if location.json { try Console.json(services) } else { Console.line(table.text) }
+            for service in services where !location.json {
+                if let pause = service.pause { Console.line(LogText.escaped("\(service.name) is \(pause.text)")) }
+            }
             guard let first = unavailable.first else { return }
             throw CommandError.unavailable("\(first) Not counted: \(unavailable.map(\.queue).joined(separator: ", ")).")
         }

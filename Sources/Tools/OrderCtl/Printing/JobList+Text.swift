@@ -9,6 +9,7 @@ extension JobList {
             switch state {
             case .running: ["WORKER", "FOR", "ACTIVITY"]
             case .retrying: ["DUE", "ERROR"]
+            case .done: ["FINISHED", "RESULT"]
             default: ["DUE", "LAST RESULT"]
             }
         var table = Table(["SERVICE", "ID", "TYPE", "SUBJECT", "ATTEMPT"] + headings)
@@ -20,6 +21,7 @@ extension JobList {
                 switch state {
                 case .running: [job.worker, job.runningTime, job.activity]
                 case .retrying: [job.dueAt?.text, job.error]
+                case .done: [job.finishedAt?.text, job.detail]
                 default: [job.dueAt?.text, last ?? (job.isRepeating == true ? "none known" : nil)]
                 }
             table.add(([job.service, job.id, job.type, job.subject, "\(job.attempt)"] + cells).map { $0 ?? "-" })

@@ -61,7 +61,7 @@ class JobsTest(ShopTest):
         return self.system.up("--program", self.program, *NO_WORKERS, *arguments)
 
     @contextlib.contextmanager
-    def handler(self, server):
+    def handler(self, server, **settings):
         """Ends the server with SIGKILL."""
         arguments = {
             "gunicorn": ["-w2", "--timeout=200", "--no-control-socket", f"-b127.0.0.1:{self.port}", "job_handler:wsgi"],
@@ -70,7 +70,7 @@ class JobsTest(ShopTest):
         child = subprocess.Popen(
             [sys.executable, "-B", "-m", server, "--log-level=critical", *arguments[server]],
             cwd=ROOT / "Tests/Programs/Servers",
-            env=os.environ | {"HANDLER_DATABASE": self.folder / "handler.db", "ENDPOINT_SECRET": SECRET},
+            env=os.environ | settings | {"HANDLER_DATABASE": self.folder / "handler.db", "ENDPOINT_SECRET": SECRET},
             process_group=0,
         )
         try:
@@ -156,9 +156,10 @@ class JobsTest(ShopTest):
         return pid
 
     def metric(self, name, service="order-service"):
-        """The value of the only series with this name."""
-        [value] = re.findall(rf"(?m)^{name}(?:{{.*}})? (\S+)$", self.system.get("/metrics", service))
-        return float(value)
+        """The sum of the series with this name, of which at least one must exist."""
+        values = re.findall(rf"(?m)^{name}(?:{{.*}})? (\S+)$", self.system.get("/metrics", service))
+        self.assertTrue(values, name)
+        return sum(map(float, values))
 
     def log(self):
         return (self.system.directory / "up.log").read_text()

@@ -2,11 +2,13 @@ import Dispatch
 import Logging
 import OrderEvents
 import RabbitMQ
+import Synchronization
 
 /// What a worker does differently if `endpoint.mode` is `jobs`. Retries, the breaker and poison messages are those of every worker.
 ///
 /// Most jobs take less time than a round trip to the broker and a commit, so a job pays for neither by itself:
 ///
+/// * ``TypeBindings`` keeps the events of other types out of the queue.
 /// * ``AdaptivePrefetch`` fetches short jobs in advance.
 /// * ``ReceiptLookahead`` finds out for many jobs at once that they have no receipt yet.
 /// * Each of the `worker.concurrency` *slots* is a thread that takes a job, and blocks in its call.
@@ -21,6 +23,10 @@ package final class HTTPJobs: Sendable {
     package let recentCalls = RecentCalls()
     package let supersession: Supersession
     let arrivals = Arrivals()
+    /// Set by ``TypeBindings``. Until then, the worker is not ready, and does not announce its types.
+    let hasBoundTypes: Atomic<Bool> = Atomic(false)
+
+    var isBound: Bool { hasBoundTypes.load(ordering: .relaxed) }
 
     private let timeout: Duration
     private let hasFixedPrefetch: Bool
@@ -81,7 +87,7 @@ package final class HTTPJobs: Sendable {
             return await moveToEndOfQueue(delivery, event, of: worker)
         }
         await worker.handle(delivery)
-        prefetch?.record(start..<ContinuousClock.now)
+        if !worker.pause.isActive { prefetch?.record(start..<ContinuousClock.now) }
     }
 
     private func moveToEndOfQueue(_ delivery: Delivery, _ event: EventEnvelope, of worker: Worker) async {

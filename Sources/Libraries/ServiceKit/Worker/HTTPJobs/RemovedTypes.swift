@@ -18,7 +18,26 @@ struct RemovedTypes: Sendable {
             """
     )
 
+    /// Which types must reach the service's queue.
+    struct Routing {
+        let bound: Set<String>
+        let expired: Set<String>
+    }
+
+    /// How long a removed type stays bound, so that a job that was held up in the outbox still becomes a dead letter.
+    private static let bindingTime: Duration = .seconds(86_400)
+
     private var until: [String: Timestamp]
+
+    static func routing(of service: String, in tx: Transaction) throws -> Routing {
+        let select: SQLStatement = "SELECT type FROM service_leases WHERE service = \(service)"
+        let leased: [String] = try tx.query(sql: select, as: String.self)
+        let until = try RemovedTypes(of: service, in: tx).until.filter { $0.key != EventEnvelope.anyType }
+        // Unlike the clock, this time does not advance while no worker runs; see `skipDowntime`.
+        let lastRun: Timestamp = until.values.max() ?? .now
+        let bound = Set(until.filter { lastRun < $0.value + bindingTime }.keys + leased)
+        return Routing(bound: bound, expired: Set(until.keys).subtracting(bound))
+    }
 
     static func removals(of service: String) -> HandlerLeases.Removals {
         HandlerLeases.Removals(
