@@ -2,26 +2,31 @@
 
 jobs.py FOLDER celery PROCESSES JOBS BENCH_PID
 jobs.py FOLDER ours PROCESSES JOBS MILLISECONDS PROGRAM ORDER_SERVICE PORT
+jobs.py FOLDER beside SERVICES JOBS PROGRAM ORDER_SERVICE PORT
 jobs.py FOLDER burst EVENTS PROGRAM ORDER_SERVICE PORT
 """
 
 import contextlib
 import json
+import os
 import sys
 import time
 import urllib.request
+import uuid
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 
 import busy
 import pika
 from job_runs import (
+    FOLDER,
     broker,
     celery_command,
     finish_times,
     finished,
     gunicorn,
     running,
+    wait,
     wait_for_jobs,
     wait_for_output,
     wait_for_queue,
@@ -56,12 +61,12 @@ def service(program: str, port: str, processes: str, milliseconds: str) -> Itera
 
 
 def place(orders: str, count: int) -> None:
-    def post(_: int) -> None:
+    def place_one(_: int) -> None:
         request = urllib.request.Request(f"{orders}/orders", json.dumps(ORDER).encode(), {"Content-Type": "application/json"})
         urllib.request.urlopen(request, timeout=30).close()
 
     with ThreadPoolExecutor(8) as pool:
-        list(pool.map(post, range(count)))
+        list(pool.map(place_one, range(count)))
 
 
 def ours(processes: str, count: str, milliseconds: str, program: str, orders: str, port: str) -> dict:
@@ -82,6 +87,38 @@ def ours(processes: str, count: str, milliseconds: str, program: str, orders: st
             wait_for_jobs(jobs)
             after = used()
     return {"rate": rate(skipped)} | {side: (after[side] - before[side]) / remaining * 1e6 for side in sides}
+
+
+def beside(services: str, count: str, program: str, orders: str, port: str) -> dict:
+    """The rate from the first post to the last job, while further HTTP services wait for other types."""
+    jobs = int(count)
+    with contextlib.ExitStack() as stack:
+        stack.enter_context(gunicorn("Peers.trivial_job:wsgi", port, 1))
+        for number in range(int(services) + 1):
+            link = FOLDER / f"service{number}-worker"
+            os.symlink(program, link)
+            command = worker_command(str(link), port, 1, f"job{number}")[:-1]
+            stack.enter_context(running([*command, f"--database-url=sqlite:{link}.db"]))
+            wait(f"job{number} is accepted", lambda number=number: post(orders, f"job{number}", 1))
+        wait_for_jobs(int(services) + 1)
+        start, before = time.monotonic(), finished()
+        for _ in range(jobs // 500):
+            post(orders, "job0", 500)
+        wait_for_jobs(before + jobs // 500 * 500)
+        elapsed = time.monotonic() - start
+    with broker() as channel:
+        for number in range(int(services) + 1):
+            channel.queue_delete(f"service{number}")
+    wait_for_queue("order-service", 0)
+    return {"rate": (finished() - before) / elapsed}
+
+
+def post(orders: str, kind: str, count: int) -> bool:
+    """Returns whether the jobs were accepted."""
+    batch = json.dumps([{"type": kind, "key": str(uuid.uuid4()), "data": ORDER} for _ in range(count)]).encode()
+    request = urllib.request.Request(f"{orders}/events/batch", batch, {"Content-Type": "application/json"})
+    with urllib.request.urlopen(request, timeout=30) as response:
+        return all("event" in result for result in json.load(response)["results"])
 
 
 def burst(count: str, program: str, orders: str, port: str) -> dict:
@@ -114,4 +151,4 @@ def celery(processes: str, count: str, bench: str) -> dict:
     return {"rate": rate(skipped), "processors": busy.processors(before, after)}
 
 
-print(json.dumps({"celery": celery, "ours": ours, "burst": burst}[sys.argv[2]](*sys.argv[3:])))
+print(json.dumps({"celery": celery, "ours": ours, "beside": beside, "burst": burst}[sys.argv[2]](*sys.argv[3:])))

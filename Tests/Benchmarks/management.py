@@ -1,14 +1,17 @@
 """Calls the management API of a running `orderctl up`.
 
 management.py UP.JSON purge QUEUE [VIRTUAL_HOST]   empties a queue
+management.py UP.JSON remove QUEUE VIRTUAL_HOST     deletes a queue, if it exists
 management.py UP.JSON create VIRTUAL_HOST           creates a virtual host, with all permissions for the operator
 management.py UP.JSON delete VIRTUAL_HOST           deletes it with its queues
 management.py UP.JSON forget                        deletes the records of all databases, so that services can start with new ones
 """
 
 import base64
+import contextlib
 import json
 import sys
+import urllib.error
 import urllib.parse
 import urllib.request
 
@@ -33,6 +36,9 @@ def main() -> None:
             call("DELETE", f"queues/%2F/{queue}/contents")
         case ["purge", queue, host]:
             call("DELETE", f"queues/{host}/{queue}/contents")
+        case ["remove", queue, host]:
+            with contextlib.suppress(urllib.error.HTTPError):
+                call("DELETE", f"queues/{host}/{queue}")
         case ["create", host]:
             call("PUT", f"vhosts/{host}")
             call("PUT", f"permissions/{host}/{broker.username}", {"configure": ".*", "write": ".*", "read": ".*"})

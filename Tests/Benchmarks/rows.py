@@ -63,6 +63,7 @@ ROWS = [
         Row(f"jobs.{count}.cpu", f"the worker's processor time per job, -w {count}", "us", "the handler", 1, False)
         for count in (1, 2, 4)
     ),
+    Row("jobs.beside", "posted jobs, five further HTTP services", "/s", "no further one", 0.9),
     Row("jobs.burst", "a job behind 20,000 other events", "ms", NONE, 1000, more_is_better=False),
     *(Row(f"jobs.{milliseconds}ms", "jobs that sleep, gunicorn -w 4", "/s", NONE, None) for milliseconds in (5, 100, 2000)),
     *(

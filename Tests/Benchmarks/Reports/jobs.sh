@@ -4,6 +4,7 @@
 #     acks and as many processes. It keeps its default prefetch of four per process, and stores no results. The worker's
 #     processor time is compared with that of all of gunicorn's processes.
 #   One such job behind 20,000 events of another type. Its wait includes the start of the worker.
+#   Twice as many such jobs from the first post to the last call, with five further HTTP services, compared with none.
 #   Jobs that sleep for 5 ms, 100 ms or 2 s, with 4 processes. These could reach 800, 40 and 2 per second.
 
 round_jobs() {
@@ -27,6 +28,14 @@ round_jobs() {
     note "jobs.${size%:*}ms" ours rate "$work/jobs"
   done
   end orders
+  for size in 0:yardstick 5:ours; do
+    manage remove webhooks jobs
+    begin_orders "sqlite:$work/jobs-$round-${size%:*}.db"
+    manage remove inventory jobs && manage remove notification jobs
+    measure_our_jobs beside "${size%:*}" $((count * 2))
+    note jobs.beside "${size#*:}" rate "$work/jobs"
+    end orders
+  done
   manage delete jobs
 }
 
