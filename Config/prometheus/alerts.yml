@@ -318,7 +318,7 @@ groups:
           ))
         labels: { severity: warning }
         annotations:
-          summary: '{{ $labels.service }}: a failed job waits an hour or more for its retry'
+          summary: '{{ $labels.service }}: a failed or postponed job waits an hour or more for its retry'
           action: >-
             Run `orderctl jobs list {{ $labels.service }} --state retrying`, which shows the errors. Remove the cause, then wait for the
             retries, or start them with `orderctl jobs run {{ $labels.service }} --all`.

@@ -732,7 +732,7 @@ tests:
         exp_alerts: &long-retries
           - exp_labels: { severity: warning, vhost: /, service: invoices }
             exp_annotations:
-              summary: 'invoices: a failed job waits an hour or more for its retry'
+              summary: 'invoices: a failed or postponed job waits an hour or more for its retry'
               action: >-
                 Run `orderctl jobs list invoices --state retrying`, which shows the errors. Remove the cause, then wait for the
                 retries, or start them with `orderctl jobs run invoices --all`.

@@ -63,9 +63,11 @@ enum ServiceRecords {
     /// Selects the types that are expected to reach no queue, because no service handles them, and an HTTP service receives
     /// only its own. Without an HTTP service, an event that reaches no queue shows that the queues are missing.
     static func unwanted(_ types: Set<String>, in database: Database) async throws -> Set<String> {
-        let records = try await database.read(timeout: .seconds(10)) { try current(in: $0) }.values
-        guard records.contains(where: \.isJobsMode) else { return [] }
-        return types.filter { type in !records.contains { $0.handles(type) } }
+        let records = try await database.read(timeout: .seconds(10)) { try current(in: $0) }
+        guard records.values.contains(where: \.isJobsMode) else { return [] }
+        // During a deploy, the newest record can lack a type that clients may post.
+        let others: Set<String> = types.subtracting(EventTypes.announcedTypes(in: records))
+        return others.filter { type in !records.values.contains { $0.handles(type) } }
     }
 
     /// The name of each service, and its record in JSON unless it is retired.

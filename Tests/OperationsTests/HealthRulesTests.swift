@@ -112,7 +112,7 @@ struct HealthRulesTests {
         Case("! retries: events that wait in retry queues: mail 20") {
             $0.queues["mail.retry.5s"] = .counted(ready: 20)
         },
-        Case("! retries: events that wait in retry queues: mail 1; a failed job waits an hour") {
+        Case("! retries: events that wait in retry queues: mail 1; a failed or postponed job waits an hour") {
             $0.queues["mail.retry.1h"] = .counted(ready: 1)
             $0.services[0].hasLongRetries = true
         },

@@ -230,9 +230,15 @@ private struct HTTPTransfers {
         let isEnough: Bool = exchange.isTooLarge && isTruncated || !request.needsBody
         let isComplete = code == CURLE_OK || isEnough && exchange.hasFinalStatus
         guard isComplete else {
-            guard isJob, exchange.hasMetClosedConnection(code) else { throw exchange.error(code) }
-            // `reusableUntil` has passed, so this call opens a new connection, and does not repeat the request again.
-            return try send(request, trusting: authorities, by: deadline)
+            let first: HTTPClientError = exchange.error(code)
+            guard isJob, exchange.hasMetClosedConnection(code) else { throw first }
+            do {
+                // `reusableUntil` has passed, so this call opens a new connection, and does not repeat the request again.
+                return try send(request, trusting: authorities, by: deadline)
+            } catch {
+                // The job may have crashed its server, so it must not count as unsent.
+                throw [.unreachable, .notSentInTime].contains(error.kind) ? first : error
+            }
         }
         if isJob, !exchange.hasWholeHead { throw exchange.error(CURLE_PARTIAL_FILE) }
         if (200..<300).contains(exchange.response.status) { reusableUntil = .now + HTTPRequest.JobRules.maxIdleTime }

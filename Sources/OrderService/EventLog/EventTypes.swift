@@ -98,7 +98,7 @@ struct EventTypes: Sendable {
 
     /// The types that clients may post because an HTTP service handles them. Any worker's login can announce, so this leaves
     /// out those that would let a client forge an order's event or a timer.
-    private static func announcedTypes(in records: [String: ServiceRecord]) -> Set<String> {
+    static func announcedTypes(in records: [String: ServiceRecord]) -> Set<String> {
         let announced: [String] = records.values.flatMap { record in
             record.announcedTypes.filter { record.announcedAt < $0.value + acceptanceTime }.keys
         }

@@ -83,6 +83,8 @@ class Connections(JobsTest):
                     plan = json.loads(stream.read(int(headers["Content-Length"])))["data"]
                     requests.append(headers["webhook-id"])
                     time.sleep(plan.get("sleep", 0))
+                    if plan.get("crashes"):
+                        listener.close()
                     connection.sendall(plan.get(turn, "HTTP/1.1 204 No Content\r\n\r\n").encode())
                     if turn in plan:
                         break
@@ -97,6 +99,7 @@ class Connections(JobsTest):
                 ({"reused": "", "first": ""}, DEAD, 2),
                 ({"reused": "", "sleep": 1.2}, DEAD, 1),
                 ({"reused": "HTTP/1.1 200 OK\r\n"}, DEAD, 1),
+                ({"reused": "", "crashes": True}, DEAD, 1),
             ]:
                 batch = [{"type": TYPE, "key": str(uuid.uuid4()), "data": data} for data in [{}, plan]]
                 job = self.system.request("POST", "/events/batch", batch).body["results"][1]["event"]["id"]

@@ -22,7 +22,7 @@ class Responses(JobsTest):
         cases = [
             ({"status": 202, "text": ""}, "done", 1),
             ({"body": {"detail": "Sent to ann@example.com"}, "size": 1 << 20}, "done", 1, "Sent to …"),
-            ({"text": "{", "size": 2 << 20, "headers": {"Content-Type": "text/html"}}, dead, 2, "1 MiB"),
+            ({"text": "{", "size": 2 << 20, "headers": {"Content-Type": "text/html"}}, dead, 1, "1 MiB"),
             ({"status": 422, "body": {"detail": "no tax code"}}, dead, 1, "422: no tax code"),
             *(({"status": status}, dead, 2, f"returned {status}") for status in [307, 400, 429, 500, 503]),
             ({"sleep": 4}, dead, 2, "endpoint.timeout"),

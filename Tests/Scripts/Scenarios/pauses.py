@@ -10,6 +10,7 @@ import unittest
 from harness.basics import eventually
 from harness.fast_jobs import FastJobsTest
 from harness.jobs import TYPE, from_now, seconds
+from harness.ports import reserve
 
 GAUGE = "service_pause_end_timestamp_seconds"
 
@@ -101,7 +102,9 @@ class Jobs(PauseTest):
             waiting = self.place()
             self.system.orderctl("stock", "2")
             self.assertIn("running worker", self.command("services", "retire", "inventory", "--force").stderr)
-            self.assertIn("consumer", self.command("database", "accept", "inventory", self.place()).stderr)
+            accept = ["database", "accept", "inventory", self.place()]
+            self.assertIn("consumer", self.command(*accept).stderr)
+            self.assertIn("paused worker", self.command(*accept, "--management-url", f"http://127.0.0.1:{reserve()}").stderr)
             self.assertEqual((self.order(waiting)["status"], self.faults("inventory")), ("accepted", []))
             self.system.orderctl("resume", "inventory")
             self.await_status(waiting, "reserved")
@@ -158,7 +161,13 @@ class Tools(PauseTest):
                 os.kill(pid, signal.SIGCONT)
             self.assertEqual(result.returncode, 1, result)
             self.assertRegex(result.stdout, rf"Could not ask .*({pid}|http://)")
-            self.pause()
+            self.assertEqual(self.pause()["pause"], {"reason": None, "until": None})
+            os.kill(pid, signal.SIGSTOP)
+            try:
+                result = self.command("resume", "invoice")
+            finally:
+                os.kill(pid, signal.SIGCONT)
+            self.assertEqual((result.returncode, "1 paused worker" in result.stdout + result.stderr), (1, True), result)
 
 
 if __name__ == "__main__":

@@ -48,7 +48,7 @@ class SameFindings(JobsTest):
                 self.both_report("warning", "queue invoice.dead: 1 dead letter")
 
                 self.job(status=500)
-                self.both_report("warning", "retries: .* invoice 1; a failed job waits an hour or more")
+                self.both_report("warning", "retries: .* invoice 1; a failed or postponed job waits an hour or more")
 
                 with self.frozen("notification"):
                     self.both_report("problem", "notification: no response at .* is frozen")

@@ -92,6 +92,19 @@ class Filter(FilterTest):
             self.system.execute("invoice", f"UPDATE job_types SET until_ms = until_ms - {DAY + 60_000} WHERE type = '{OTHER}';")
             eventually("the binding goes after a day", self.routes, {TYPE, "payment.completed"}, timeout=30)
 
+    def test_an_accepted_job_waits_for_its_queue(self):
+        with self.up(events=f"{TYPE},{OTHER}"):
+            for service in ["inventory", "notification", "analytics"]:
+                self.system.orderctl("services", "retire", service)
+            self.configure(events=TYPE)
+            self.system.orderctl("restart", "invoice")
+            eventually("it is announced", lambda: OTHER not in self.service()["types"])
+            self.system.orderctl("scale", "invoice=0")
+            self.system.broker("DELETE", "queues/{}/invoice")
+            job = self.request(type=OTHER).body["event"]["id"]
+            eventually("the broker has returned it twice", lambda: self.metric("outbox_unroutable_total") > 1, timeout=30)
+            self.assertEqual(self.system.get(f"/events/{job}")["state"], "pending")
+
     def test_a_type_is_expected_only_after_it_is_bound(self):
         def since():
             return self.system.get("/event-types", "invoice")["since"]

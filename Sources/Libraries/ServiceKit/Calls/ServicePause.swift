@@ -58,6 +58,13 @@ package struct ServicePause: Codable, Hashable, Sendable, JSONWritable {
         }
     }
 
+    /// Also encodes nil, because scripts would take an empty object for no pause.
+    package func encode(to encoder: any Encoder) throws {
+        var container = encoder.container(keyedBy: CodingKeys.self)
+        try container.encode(reason, forKey: .reason)
+        try container.encode(until, forKey: .until)
+    }
+
     /// The value of the gauge `service_pause_end_timestamp_seconds`.
     package static func gaugeValue(_ pause: ServicePause?) -> Double {
         guard let pause else { return 0 }

@@ -46,7 +46,7 @@ actor LoadRecorder {
             samples[queue.name] = LoadHistory.Sample(
                 backlog: retrying.reduce(messages, +),
                 rate: max(0, queue.messageStats?.ackDetails?.rate ?? 0),
-                workers: max(paused, workers > 0 ? min(workers, consumers) : consumers)
+                workers: min(workers > 0 ? workers : .max, consumers + paused)
             )
         }
         return samples

@@ -128,8 +128,11 @@ package struct QueueReader: Sendable {
             let names: [String] = entries.values.filter { $0.outage == nil }.map(\.name)
             let marked = Self.workers(of: queue, among: names)
             let paused = Self.pausedWorkers(of: queue, among: names)
-            let consumers = max(status.consumers, paused)
-            let workers = max(await workers(of: queue, counted: status.consumers, marked: marked), paused)
+            // A paused worker that still has a job is in both numbers. Only an HTTP service has marker queues to correct that.
+            let consumers: Int = status.consumers + paused
+            let workers: Int =
+                paused > 0 && marked > 0
+                ? marked : await workers(of: queue, counted: status.consumers, marked: marked) + paused
             return Counts(
                 ready: status.messages,
                 consumers: marked > 0 ? workers : consumers,

@@ -119,15 +119,22 @@ extension HealthFacts {
     package mutating func add(_ queues: [String: Queue], _ client: ServiceClient) async {
         self.queues = queues
         let lengths = queues.compactMapValues(\.ready)
-        for (index, service) in services.enumerated() {
-            services[index].hasLongRetries = await LongRetries.exist(at: service.name, lengths: lengths, client)
-            services[index].pause = try? await ServicePause.find(
-                of: service.name,
-                running: service.running,
-                workers: queues[service.name]?.workers,
-                record: service.record,
-                at: location
-            )
+        services = await withTaskGroup(of: Service.self) { [location] group in
+            for service in services {
+                group.addTask {
+                    var service = service
+                    service.hasLongRetries = await LongRetries.exist(at: service.name, lengths: lengths, client)
+                    service.pause = try? await ServicePause.find(
+                        of: service.name,
+                        running: service.running,
+                        workers: queues[service.name]?.workers,
+                        record: service.record,
+                        at: location
+                    )
+                    return service
+                }
+            }
+            return await group.reduce(into: []) { $0.append($1) }.sorted { $0.name < $1.name }
         }
     }
 }

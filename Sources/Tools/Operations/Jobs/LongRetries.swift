@@ -3,7 +3,7 @@ import ServiceKit
 
 /// The rule by which `doctor` and the dashboard report what the alert LongRetries reports.
 package enum LongRetries {
-    package static let text: String = "a failed job waits an hour or more"
+    package static let text: String = "a failed or postponed job waits an hour or more"
     private static let hour: Duration = .seconds(3_600)
 
     /// Whether a retry queue of an hour or more has a message, and the service still has a job with such a retry. The message alone

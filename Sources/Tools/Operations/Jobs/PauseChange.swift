@@ -53,10 +53,9 @@ package struct PauseChange: Sendable {
             let elapsed: Duration = start.duration(to: .now)
             let followers = running.workers.filter { $0.canPause == true }
             if followers.allSatisfy({ $0.follows(pause) }) || elapsed > Self.timeout {
-                guard pause != nil else { return report(nil, running, subscribed: nil, consumers: []) }
-                let subscribed: Int? = await subscribedConsumers()
-                if running.jobs.isEmpty && subscribed == 0 || elapsed > Self.settlingTime {
-                    return report(pause, running, subscribed: subscribed, consumers: consumers.map(\.name))
+                let lagging: Int? = await laggingConsumers(of: pause)
+                if lagging == 0 && (pause == nil || running.jobs.isEmpty) || elapsed > Self.settlingTime {
+                    return report(pause, running, lagging: lagging, consumers: consumers.map(\.name))
                 }
             }
             try await Task.sleep(for: .milliseconds(200))
@@ -88,18 +87,18 @@ package struct PauseChange: Sendable {
         }
     }
 
-    /// Nil if the broker does not respond.
-    private func subscribedConsumers() async -> Int? {
+    /// The consumers that are still subscribed, or after `resume`, still paused. Nil if the broker does not tell.
+    private func laggingConsumers(of pause: ServicePause?) async -> Int? {
         await withTimeout(.seconds(5)) {
-            try? await BrokerSession.withAdmin(client.location.broker) {
-                try await QueueReader($0).counts(of: service)?.subscribed ?? 0
+            try? await QueueReader.with(client.location) { reader in
+                let counts: QueueReader.Counts? = try await reader.counts(of: service)
+                return pause != nil ? counts?.subscribed ?? 0 : reader.error == nil ? counts?.paused ?? 0 : nil
             }
         } ?? nil
     }
 
     /// - Parameter consumers: The names of the queue's consumers before the change.
-    private func report(_ pause: ServicePause?, _ running: RunningJobs, subscribed: Int?, consumers: [String]) -> Report
-    {
+    private func report(_ pause: ServicePause?, _ running: RunningJobs, lagging: Int?, consumers: [String]) -> Report {
         var report = Report(service: service, pause: pause, running: running.jobs.count)
         for worker in running.workers.sorted(by: { $0.worker < $1.worker }) where !worker.follows(pause) {
             report.problems.append(
@@ -112,16 +111,24 @@ package struct PauseChange: Sendable {
         }
         let unasked: String = (others.isEmpty ? running.unanswered : others).sorted().joined(separator: ", ")
         if !unasked.isEmpty { report.notes.append("Could not ask \(unasked).") }
-        guard pause != nil else { return report }
-        guard let subscribed else {
+        guard let lagging else {
             report.notes.append("The broker does not respond, so it is unknown whether \(service) has other workers.")
+            return report
+        }
+        guard pause != nil else {
+            if lagging > report.problems.count {
+                report.problems.append(
+                    "The broker still shows \(counted(lagging, "paused worker")). Such a worker is frozen, or uses another "
+                        + "database than this command."
+                )
+            }
             return report
         }
         let explained: Int = running.workers.count { !$0.jobs.isEmpty || !$0.follows(pause) }
         // After a change of its prefetch, a worker with several jobs can count as several consumers.
-        if subscribed > max(explained, running.workers.filter { $0.jobTimeoutMs != nil }.flatMap(\.jobs).count) {
+        if lagging > max(explained, running.workers.filter { $0.jobTimeoutMs != nil }.flatMap(\.jobs).count) {
             report.problems.append(
-                "The queue still has \(counted(subscribed - explained, "consumer")) that could not be asked. Such a consumer is "
+                "The queue still has \(counted(lagging - explained, "consumer")) that could not be asked. Such a consumer is "
                     + "finishing a job, is frozen, or cannot pause, like your own AMQP consumer. Repeat the command, or stop it."
             )
         }

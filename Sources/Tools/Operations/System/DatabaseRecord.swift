@@ -22,6 +22,9 @@ package enum DatabaseRecord {
                         + "To replace it, first stop all instances of \(service)."
                 )
             }
+            if consumers != nil, let error = reader.error {
+                throw error.adding("Without the management API, it is unknown whether \(service) has a paused worker.")
+            }
             try await reader.broker.deleteExchange(exchange.name, within: timeout)
             guard try await reader.broker.apply(Topology(exchanges: [exchange]), within: timeout).isEmpty else {
                 throw CommandError.negativeResult(

@@ -37,8 +37,8 @@ struct StoredPause: Sendable {
             let select: SQLStatement = "SELECT 1 FROM schema_migrations WHERE name = \(ServicePause.migration.name)"
             guard try await database.read(timeout: .seconds(5), { try $0.queryOne(sql: select) != nil }) else {
                 throw CommandError.negativeResult(
-                    "\(service) cannot be paused, because only workers of an earlier release have used \(place). "
-                        + "Stop its workers instead, or upgrade them."
+                    "\(service) is not paused, and cannot be, because only workers of an earlier release have used \(place). "
+                        + "To stop its jobs, stop or upgrade its workers."
                 )
             }
             return try await body(database)

@@ -7,7 +7,18 @@ starts with empty lists.
 CHANGES = {
     "commands": [],
     "declarations": [],
-    "behavior": [],
+    # "Workers' metrics"
+    "behavior": [
+        f"/metrics/{program}/worker_{metric} was '{labels}', is '{labels} type'"
+        for program in ["analytics", "inventory", "notification", "order-service"]
+        for metric, labels in [
+            ("events_total", "counter outcome service"),
+            ("handle_seconds", "histogram service"),
+            ("suspects_total", "counter outcome service"),
+            ("timers_sent_total", "counter service"),
+        ]
+        if (program, metric) != ("order-service", "timers_sent_total")
+    ],
     "baskets": [],
 }
 
