@@ -621,6 +621,7 @@ components:
           description: The version of the body. Consumers read older versions and dead-letter newer ones.
         traceparent: { type: string, description: 'W3C trace context, if there is a trace.' }
         replayed: { const: true, description: Present on past events that an operator sends to one service. }
+        replay-id: { type: integer, description: Present on replayed events and dead letters. It differs for each replay. }
         replayed-again:
           const: true
           description: Asks a service to repeat its effect for an event that it has handled. Only webhooks does.

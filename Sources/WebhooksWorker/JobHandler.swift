@@ -1,5 +1,6 @@
 import Curl
 import OrderEvents
+import RabbitMQ
 import ServiceKit
 
 /// Runs a job by posting it to the endpoint, for `endpoint.mode: jobs`.
@@ -48,7 +49,7 @@ struct JobHandler: Sendable {
         guard let job = Webhook(context.envelope, settings, timerKey: key) else {
             return .deadLetter("the body is not JSON")
         }
-        let request = request(for: job, attempt: context.attempt)
+        let request = request(for: job, context)
         jobs.supersession.noteCall(for: context.eventType)
         defer { jobs.supersession.noteCall(for: context.eventType) }
         let response: HTTPClient.Response
@@ -82,9 +83,12 @@ struct JobHandler: Sendable {
         }
     }
 
-    private func request(for job: Webhook, attempt: Int) -> HTTPClient.Request {
+    private func request(for job: Webhook, _ context: ExternalContext) -> HTTPClient.Request {
+        let attempt: Int = context.attempt
+        let replay: Int64 = context.envelope.properties.headers[EventHeaders.replayID]?.integer ?? 0
         var request = job.signedRequest(settings)
         request.headers.append(("webhook-attempt", "\(attempt)"))
+        request.headers.append(("webhook-replay", "\(replay)"))
         if retry.delay(afterAttempts: attempt) == nil { request.headers.append(("webhook-last-attempt", "true")) }
         if !settings.headers.keys.contains(where: { $0.lowercased() == "accept" }) {
             // Without this header, the PHP framework Laravel responds to invalid input with a redirect, not with an error.

@@ -126,6 +126,8 @@ extension MessageProperties {
 package enum EventHeaders {
     package static let version = "event-version"
     package static let replayed = "replayed"
+    /// A number that differs for each replay of an event or a dead letter. It is kept like ``again``.
+    package static let replayID: String = "replay-id"
     /// Set by `events replay --again`. It is not a retry header, so retries and replayed dead letters keep it.
     package static let again: String = "replayed-again"
     /// Set by `events replay --missing`, and kept like ``again``.

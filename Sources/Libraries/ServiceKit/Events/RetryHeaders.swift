@@ -1,3 +1,4 @@
+import OrderEvents
 package import RabbitMQ
 
 /// Headers of retried and dead-lettered messages.
@@ -38,6 +39,9 @@ package enum RetryHeaders {
 
     /// Prepares a dead letter for its return to the service's queue, where it starts with the full retry schedule.
     package static func restart(_ headers: inout FieldTable, needsHandler: Bool = true) {
+        // The id must not depend on the clock, because a worker restarts a copied dead letter at each delivery.
+        let time: Timestamp = headers[lastFailedAt]?.text.flatMap { Timestamp($0) } ?? .now
+        headers[EventHeaders.replayID] = .int64(time.milliseconds)
         headers.removeAll { all.contains($0) }
         if needsHandler { headers[EventHeaders.needsHandler] = .bool(true) }
     }

@@ -267,6 +267,7 @@ package struct EventReplay {
             // Through the default exchange, which only the operator's login may use.
             var message = event.message(exchange: "", routingKey: to)
             message.properties.headers[EventHeaders.replayed] = .bool(true)
+            message.properties.headers[EventHeaders.replayID] = .int64(Timestamp.now.milliseconds)
             if again { message.properties.headers[EventHeaders.again] = .bool(true) }
             if missing != nil { message.properties.headers[EventHeaders.missing] = .bool(true) }
             if to == StandardService.inventory.name { message.addDecision(event.orderStatus) }
