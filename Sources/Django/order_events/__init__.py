@@ -1,16 +1,16 @@
 """A backend for Django's tasks. The guide Django.md describes what is public."""
 
-from .retries import PermanentError, retry
+from .retries import PermanentError, Postpone, retry
 
-__all__ = ["Canceled", "PermanentError", "cancel", "retry"]
+__all__ = ["Canceled", "PermanentError", "Postpone", "cancel", "retry"]
 
 
 class Canceled(Exception):
     """The last error in the result of a canceled task. It is never raised."""
 
 
-def cancel(result_id: str) -> bool:
-    """Ends a READY task as FAILED, and it never runs again. Returns False for any other task, and for an unknown id."""
+def cancel(result_id: str, *, running: bool = False) -> bool:
+    """Stops all further attempts of a READY task, and with `running` of a RUNNING one. Otherwise, returns False."""
     from .models import parse_id, rows  # Django imports this module before it has loaded the models.
 
-    return rows().filter(id=parse_id(result_id)).cancel() == 1
+    return rows().filter(id=parse_id(result_id)).cancel(running) == 1

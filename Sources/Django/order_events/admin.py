@@ -1,5 +1,6 @@
 """The page of Django's admin that lists, cancels, deletes and posts tasks."""
 
+import json
 import time
 
 from django.contrib import admin, messages
@@ -7,6 +8,7 @@ from django.db import transaction
 from django.db.models import QuerySet
 from django.db.models.functions import Left
 from django.http import HttpRequest
+from django.utils.html import format_html_join
 
 from .models import Row, Rows, database, rows
 from .posting import post
@@ -17,8 +19,10 @@ SHOWN_CHARACTERS = 100
 @admin.register(Row)
 class RowAdmin(admin.ModelAdmin):  # type: ignore[type-arg]
     list_display = ("path", "short_arguments", "queue", "status", "job_id", "enqueued_at", "run_after")
-    list_filter = ("status", "queue")
+    list_filter = ("status", "queue", "path")
     search_fields = ("arguments", "path", "=id", "=job_id")
+    exclude = ("errors", "replay", "runs_before_replay")
+    readonly_fields = ("tracebacks",)
     ordering = ("-enqueued_at",)
     actions = ("cancel", "post_again")
 
@@ -27,6 +31,15 @@ class RowAdmin(admin.ModelAdmin):  # type: ignore[type-arg]
             beginning = Left("arguments", SHOWN_CHARACTERS + 1)
             return rows().defer("arguments", "return_value", "errors").annotate(beginning=beginning)
         return rows()
+
+    def get_search_results(
+        self, request: HttpRequest, queryset: QuerySet[Row], term: str
+    ) -> tuple[QuerySet[Row], bool]:
+        found, has_duplicates = super().get_search_results(request, queryset, term)
+        # The errors are JSON, in which only some databases escape the characters beyond ASCII.
+        for text in {json.dumps(term.strip(' "'), ensure_ascii=each)[1:-1] for each in (True, False)} - {""}:
+            found |= queryset.filter(errors__icontains=text)
+        return found, has_duplicates
 
     def has_add_permission(self, request: HttpRequest) -> bool:
         return False
@@ -42,10 +55,17 @@ class RowAdmin(admin.ModelAdmin):  # type: ignore[type-arg]
         text: str = vars(row)["beginning"]
         return text if len(text) <= SHOWN_CHARACTERS else text[:SHOWN_CHARACTERS] + "…"
 
-    @admin.action(description="Cancel waiting tasks", permissions=["act"])
+    @admin.display(description="errors")
+    def tracebacks(self, row: Row) -> str:
+        return format_html_join(
+            "", '<pre style="white-space: pre-wrap">{}</pre>', ([each["traceback"]] for each in row.errors)
+        )
+
+    @admin.action(description="Cancel unfinished tasks", permissions=["act"])
     def cancel(self, request: HttpRequest, queryset: Rows) -> None:
-        total, count = queryset.count(), queryset.cancel()
-        text = f"Canceled {count} of {total} tasks." + (" The others are running or finished." if count < total else "")
+        total, count = queryset.count(), queryset.cancel(running=True)
+        text = f"Canceled {count} of {total} tasks." + (" The others are finished." if count < total else "")
+        text += " An attempt that is running can still succeed." if count else ""
         self.message_user(request, text, messages.WARNING if count < total else messages.SUCCESS)
 
     @admin.action(description="Post unfinished tasks again", permissions=["act"])

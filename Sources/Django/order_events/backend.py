@@ -113,6 +113,11 @@ class Backend(BaseTaskBackend):
             except Exception as error:
                 text = f"SCHEDULE must map a task without arguments to a cron expression, but for {path}: {error}"
                 yield checks.Error(text, obj=name, id="order_events.E004")
+            else:
+                if not any(field.startswith("*") for field in expression.split()[2::2]):
+                    text = f"{path} runs on the days of the month, and also on the weekdays, that {expression} names."
+                    hint = "For the first Monday of each month, write * as the day, and mon#1 as the weekday."
+                    yield checks.Warning(text, hint=hint, obj=name, id="order_events.W002")
         try:
             batch_url(self.options)
         except Exception:

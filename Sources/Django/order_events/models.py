@@ -4,20 +4,18 @@ The statements that every task needs are SQL, because the ORM takes longer to bu
 """
 
 import json
-import os
-import socket
+import time
 import uuid
 from typing import Any
 
 from django.db import connections, models, router, transaction
+from django.db.models import Case, Q, Value, When
 from django.utils import timezone
 from django.utils.module_loading import import_string
 
 from .compat import Task, TaskError, TaskResult, TaskResultStatus, normalize_json
 
-MAX_ERRORS = 25
 CANCELED = {"exception_class_path": "order_events.Canceled", "traceback": "The task was canceled."}
-CAN_RUN = "status <> 'SUCCESSFUL' AND canceled_at IS NULL"
 
 
 class Rows(models.QuerySet["Row"]):
@@ -36,10 +34,19 @@ class Rows(models.QuerySet["Row"]):
     def post_again(self) -> int:
         return self.unfinished().enqueued().update(failed_posts=0, reposted_at=timezone.now())
 
-    def cancel(self) -> int:
-        now = timezone.now()
-        ready = self.filter(status=TaskResultStatus.READY)
-        return ready.update(status=TaskResultStatus.FAILED, canceled_at=now, finished_at=now, failed_posts=Row.POSTED)
+    def cancel(self, running: bool = False) -> int:
+        """A running task keeps its status until its attempt has ended."""
+        now, is_ready = timezone.now(), Q(status=TaskResultStatus.READY)
+        return (self.unfinished() if running else self.filter(is_ready)).update(
+            finished_at=Case(When(is_ready, then=Value(now))),
+            status=Case(When(is_ready, then=Value("FAILED")), default="status"),
+            canceled_at=now,
+            failed_posts=Row.POSTED,
+        )
+
+    def end_canceled(self) -> int:
+        canceled = self.unfinished().exclude(canceled_at=None)
+        return canceled.update(status=TaskResultStatus.FAILED, finished_at=timezone.now())
 
 
 class Row(models.Model):
@@ -70,6 +77,9 @@ class Row(models.Model):
     # When the task was last chosen to be posted again.
     reposted_at = models.DateTimeField(null=True)
     canceled_at = models.DateTimeField(null=True)
+    # The header webhook-replay of the latest attempt, and the number of `worker_ids` before that replay.
+    replay = models.BigIntegerField(null=True)
+    runs_before_replay = models.IntegerField(null=True)
 
     class Meta:
         verbose_name = "task"
@@ -82,6 +92,10 @@ class Row(models.Model):
     def is_from_handlers(self) -> bool:
         return self.queue == self.FROM_HANDLERS
 
+    @property
+    def runs(self) -> int:
+        return len(self.worker_ids) - (self.runs_before_replay or 0)
+
     def insert(self) -> None:
         names = [field.name for field in self._meta.fields if getattr(self, field.name) is not None]
         statement = f"INSERT INTO order_events_row ({', '.join(names)}) VALUES ({', '.join(['%s'] * len(names))})"
@@ -89,34 +103,8 @@ class Row(models.Model):
         with transaction.atomic(using=database(), savepoint=False):
             execute(statement, *[(name, getattr(self, name)) for name in names])
 
-    def start(self, job_id: str) -> bool:
-        """Like `succeed` and `fail`, this returns False, and changes nothing, if the row's state forbids it."""
-        now = timezone.now()
-        return self._update(
-            CAN_RUN,
-            status=TaskResultStatus.RUNNING,
-            started_at=self.started_at or now,
-            last_attempted_at=now,
-            finished_at=None,
-            worker_ids=[*self.worker_ids, f"{socket.gethostname()}:{os.getpid()}"],
-            failed_posts=self.POSTED,
-            job_id=job_id,
-        )
-
-    def succeed(self, value: str) -> bool:
-        return self._update(CAN_RUN, status=TaskResultStatus.SUCCESSFUL, return_value=value, finished_at=timezone.now())
-
-    def fail(self, error: dict[str, str], is_final: bool) -> bool:
-        """An attempt that has outlived its timeout must not overwrite the status of a later one."""
-        return self._update(
-            "status = 'RUNNING' AND last_attempted_at = %s",
-            ("last_attempted_at", self.last_attempted_at),
-            status=TaskResultStatus.FAILED if is_final else TaskResultStatus.READY,
-            errors=[*self.errors, error][-MAX_ERRORS:],
-            finished_at=timezone.now() if is_final else None,
-        )
-
-    def _update(self, condition: str, *parameters: tuple[str, object], **changes: object) -> bool:
+    def update(self, condition: str, *parameters: tuple[str, object], **changes: object) -> bool:
+        """Returns False, and changes nothing, unless the row meets the condition."""
         assignments = ", ".join(f"{name} = %s" for name in changes)
         statement = f"UPDATE order_events_row SET {assignments} WHERE id = %s AND {condition}"
         if not execute(statement, *changes.items(), ("id", self.id), *parameters):
@@ -140,6 +128,7 @@ class Row(models.Model):
 
     def result(self, task: "Task[..., Any]") -> "TaskResult[..., Any]":
         args, kwargs = json.loads(self.arguments)
+        is_canceled = self.canceled_at and self.status == TaskResultStatus.FAILED
         result = TaskResult(
             task=task,
             id=str(self.id),
@@ -151,7 +140,7 @@ class Row(models.Model):
             args=args,
             kwargs=kwargs,
             backend=self.backend,
-            errors=[TaskError(**error) for error in self.errors + ([CANCELED] if self.canceled_at else [])],
+            errors=[TaskError(**error) for error in self.errors + ([CANCELED] if is_canceled else [])],
             worker_ids=list(self.worker_ids),
         )
         object.__setattr__(result, "_return_value", json.loads(self.return_value))
@@ -164,15 +153,17 @@ class Timer(models.Model):
     # The other names are the paths in SCHEDULE.
     UPKEEP = "upkeep"
     REPOSTS = "reposts"
+    POSTING = "posting"
 
     id = models.BigAutoField(primary_key=True)
     backend = models.CharField(max_length=255)
     name = models.CharField(max_length=255)
     # Seconds since 1970, because without USE_TZ, a stored time is ambiguous when summer time ends.
     due = models.FloatField(default=0)
-    # Only for an entry of SCHEDULE: its expression with the time zone, and the id of its latest row.
+    # Only for an entry of SCHEDULE: its expression with the time zone, its latest row, and when a process last had it.
     rule = models.TextField(default="")
     last_run = models.UUIDField(null=True)
+    checked = models.FloatField(null=True)
 
     class Meta:
         default_permissions = ()
@@ -182,12 +173,19 @@ class Timer(models.Model):
     def named(alias: str, name: str) -> "Timer":
         return timers(alias).get_or_create(backend=alias, name=name)[0]
 
+    def claim(self, until: float) -> bool:
+        """Returns True, for only one process, if the timer is due. Some hosted databases return rounded fractions."""
+        is_due = timers(self.backend).filter(id=self.id, due__lte=time.time())
+        return self.due <= time.time() and is_due.update(due=round(until)) == 1
+
     def advance(self, due: float, **changes: object) -> bool:
         """Returns False, and changes nothing, if another process has advanced the timer since it was read."""
-        if not timers(self.backend).filter(id=self.id, due=self.due).update(due=due, **changes):
-            return False
-        self.due = due
-        return True
+        unchanged = timers(self.backend).filter(id=self.id, due=self.due, last_run=self.last_run)
+        return unchanged.update(due=due, **changes) == 1
+
+
+FIELDS = {field.name: field for field in Row._meta.fields}
+COLUMNS = ", ".join(FIELDS)
 
 
 def database() -> str:
@@ -211,18 +209,24 @@ def parse_id(row_id: object) -> uuid.UUID | None:
 
 
 def find(row_id: object) -> Row | None:
-    statement = f"SELECT {', '.join(field.name for field in Row._meta.fields)} FROM order_events_row WHERE id = %s"
-    key = Row._meta.pk.get_db_prep_value(parse_id(row_id), connections[database()])
-    return next(iter(Row.objects.raw(statement, [key], using=database())), None)
+    return fetch(f"SELECT {COLUMNS} FROM order_events_row WHERE id = %s", ("id", parse_id(row_id)))
+
+
+def fetch(statement: str, *parameters: tuple[str, object]) -> Row | None:
+    return next(iter(Row.objects.raw(statement, prepared(parameters), using=database())), None)
 
 
 def execute(statement: str, *parameters: tuple[str, object]) -> int:
-    """Each parameter is the name of a field of Row, and a value for it. Returns the number of changed rows."""
-    connection = connections[database()]
-    fields = {field.name: field for field in Row._meta.fields}
-    with connection.cursor() as cursor:
-        cursor.execute(statement, [fields[name].get_db_prep_save(value, connection) for name, value in parameters])
+    """Returns the number of changed rows."""
+    with connections[database()].cursor() as cursor:
+        cursor.execute(statement, prepared(parameters))
         return int(cursor.rowcount)
+
+
+def prepared(parameters: tuple[tuple[str, object], ...]) -> list[Any]:
+    """Each parameter is the name of a field of Row, and a value for it."""
+    connection = connections[database()]
+    return [FIELDS[name].get_db_prep_save(value, connection) for name, value in parameters]
 
 
 def import_task(path: str) -> "Task[..., Any]":

@@ -17,16 +17,23 @@ class PermanentError(Exception):
     __module__ = "order_events"
 
 
+class Postpone(Exception):
+    """Raise this in a task to run it again after `seconds`, without using an attempt."""
+
+    def __init__(self, seconds: float) -> None:
+        self.seconds = max(1, math.ceil(seconds))
+
+
 @dataclass(frozen=True)
 class Policy:
     attempts: int | None = None
     on: tuple[type[BaseException], ...] = (Exception,)
     after: int = 0
 
-    def gives_up(self, error: BaseException, attempt: int) -> bool:
+    def gives_up(self, error: BaseException, runs: int) -> bool:
         # `on` does not apply to SystemExit, with which the server also interrupts a healthy task.
         is_unexpected = isinstance(error, Exception) and not isinstance(error, self.on)
-        return isinstance(error, PermanentError) or is_unexpected or attempt >= (self.attempts or math.inf)
+        return isinstance(error, PermanentError) or is_unexpected or runs >= (self.attempts or math.inf)
 
 
 def retry(

@@ -2,7 +2,6 @@
 
 import inspect
 import logging
-import math
 import time
 import traceback
 from collections.abc import Awaitable, Callable
@@ -12,23 +11,17 @@ from typing import Any, TypeVar
 from asgiref.sync import async_to_sync
 from django.db import Error, connections
 
+from . import attempts
+from .attempts import Job
 from .compat import Task, TaskContext, TaskResultStatus, signals
 from .connection import note_use
 from .models import Row, database, encode, rows
-from .retries import PermanentError, Policy, policy_of
+from .retries import PermanentError, Policy, Postpone, policy_of
 
 logger = logging.getLogger("order_events")
 Value = TypeVar("Value")
 OUTAGE_SECONDS = 10
 EXIT_CAUSES = "The server has probably ended the task at its timeout or to stop, or a command has called sys.exit."
-
-
-@dataclass(frozen=True)
-class Job:
-    id: str
-    event: dict[str, Any]
-    attempt: int
-    is_last_attempt: bool
 
 
 @dataclass(frozen=True)
@@ -39,26 +32,30 @@ class Failure:
 
 
 def run(row: Row, job: Job) -> Failure | None:
-    """Runs a task unless it has succeeded before, or is canceled."""
-    if not patiently(lambda: row.start(job.id)):
-        return None
-    task = None
+    """Runs a task whose row is started. Returns None if the task has succeeded, or is canceled."""
+    task, is_counted = None, False
     try:
         task = row.task()
-        # The job also counts attempts that have not reached the task, and the row those before a replay.
-        if min(job.attempt, len(row.worker_ids)) > (policy_of(task.func).attempts or math.inf):
-            raise PermanentError("the last attempt has ended without a result, for example by a crash or a timeout")
+        if limit := policy_of(task.func).attempts:
+            if row.runs > limit:
+                raise PermanentError("its last attempt has no result; it has crashed, has timed out, or still runs")
+            if not patiently(lambda: attempts.secure_start(row)):
+                raise Postpone(1)
+        is_counted = True
         with connections[database()].execute_wrapper(note_use):
             value = call(task, row, job)
+    except Postpone as error:
+        store(row, lambda: attempts.fail(row, [], is_final=False, is_counted=False))
+        return None if row.canceled_at else Failure(error, is_permanent=False, retry_after=error.seconds)
     except BaseException as error:  # Also `sys.exit()` in a task, and the cancellation of a coroutine.
-        return fail(row, job, task, error)
+        return fail(row, job, task, error, is_counted)
     try:
         stored = encode(value)
     except Exception as error:
         logger.warning("A task's result cannot be stored, and becomes None. task=%s error=%s", row, type(error))
         stored = "null"
     # The database itself can refuse a result, for example for its size.
-    if store(row, lambda: row.succeed(stored)) or store(row, lambda: row.succeed("null"), seconds=0):
+    if store(row, lambda: attempts.succeed(row, stored)) or store(row, lambda: attempts.succeed(row, "null"), 0):
         signals.task_finished.send_robust(type(task.get_backend()), task_result=row.result(task))
     return None
 
@@ -74,23 +71,23 @@ def call(task: "Task[..., Any]", row: Row, job: Job) -> object:
     return async_to_sync(awaited)(value) if inspect.isawaitable(value) else value
 
 
-def fail(row: Row, job: Job, task: "Task[..., Any] | None", error: BaseException) -> Failure | None:
-    policy = policy_of(task.func) if task else Policy()
-    gives_up = policy.gives_up(error, job.attempt)
+def fail(row: Row, job: Job, task: "Task[..., Any] | None", error: BaseException, is_counted: bool) -> Failure | None:
+    policy = policy_of(task.func) if task and is_counted else Policy()
+    gives_up = policy.gives_up(error, row.runs)
     if job.is_last_attempt and policy.attempts and not gives_up:
         text = "The worker's retry.delays permit only %d of a task's %d attempts. task=%s"
-        logger.warning(text, job.attempt, policy.attempts, row)
+        logger.warning(text, row.runs, policy.attempts, row)
     is_final = gives_up or job.is_last_attempt
     trace = "".join(traceback.format_exception(error)) + (EXIT_CAUSES if isinstance(error, SystemExit) else "")
     kind = f"{type(error).__module__}.{type(error).__qualname__}"
     details = {"exception_class_path": kind, "traceback": storable(trace)[-20_000:]}
-    if store(row, lambda: row.fail(details, is_final)):
-        if task and is_final:
+    if store(row, lambda: attempts.fail(row, [details], is_final, is_counted)):
+        if task and row.status == TaskResultStatus.FAILED:
             signals.task_finished.send_robust(type(task.get_backend()), task_result=row.result(task))
     elif store(row, rows().filter(id=row.id, status=TaskResultStatus.SUCCESSFUL).exists, seconds=0):
         # An overlapping attempt has succeeded.
         return None
-    return Failure(error, gives_up, policy.after)
+    return None if row.canceled_at else Failure(error, gives_up, policy.after)
 
 
 def store(row: Row, change: Callable[[], bool], seconds: float = OUTAGE_SECONDS) -> bool:

@@ -3,6 +3,7 @@
 import logging
 import time
 from datetime import datetime, timedelta
+from uuid import UUID
 
 from cronsim import CronSim
 from django.db import transaction
@@ -13,30 +14,53 @@ from .compat import TaskResultStatus
 from .models import Timer, database, import_task, rows, timers
 
 logger = logging.getLogger("order_events")
+# A new entry starts this long ago, because the first call for it can come a minute after the deploy.
+NEW_SECONDS = 120
+UNKNOWN_SECONDS = 3600
 
 
-def enqueue_due_runs(backend: Backend) -> None:
+def enqueue_due_runs(backend: Backend) -> list[UUID]:
     """Stores the runs, but leaves it to the caller to post them."""
-    timers(backend.alias).exclude(rule="").exclude(name__in=backend.schedule).delete()
+    # During a deploy, another version of the application can have other entries.
+    unknown = timers(backend.alias).exclude(rule="").exclude(name__in=backend.schedule)
+    unknown.filter(checked=None).update(checked=time.time())
+    unknown.filter(checked__lt=time.time() - UNKNOWN_SECONDS).delete()
+    ids = []
     for path, expression in backend.schedule.items():
         try:
-            enqueue_if_due(backend, path, expression)
+            ids += enqueue_if_due(backend, path, expression)
         except Exception:
             logger.exception("An entry of SCHEDULE has failed. task=%s", path)
+    return ids
 
 
-def enqueue_if_due(backend: Backend, path: str, expression: str) -> None:
+def enqueue_if_due(backend: Backend, path: str, expression: str) -> list[UUID]:
     rule = f"{' '.join(expression.split())} {get_default_timezone()}"
     timer = Timer.named(backend.alias, path)
     moment = time.time()
-    if timer.rule != rule:
-        timer.advance(next_period(expression, moment), rule=rule)
-    elif timer.due <= moment and not is_blocked(timer):
-        task = import_task(path).using(backend=backend.alias)
-        with transaction.atomic(using=database()):
-            if timer.advance(next_period(expression, moment)):
-                row, _ = backend.store(task, [], {})
-                timer.advance(timer.due, last_run=row.id)
+    due = timer.due if timer.rule == rule else next_period(expression, settled_until(timer, moment))
+    if due > moment or is_blocked(timer):
+        timer.advance(due, rule=rule, checked=moment)
+        return []
+    task = import_task(path).using(backend=backend.alias)
+    with transaction.atomic(using=database()):
+        if not timer.advance(next_period(expression, moment), rule=rule, checked=moment):
+            return []
+        row, _ = backend.store(task, [], {})
+        timers(backend.alias).filter(id=timer.id).update(last_run=row.id)
+    return [row.id]
+
+
+def settled_until(timer: Timer, moment: float) -> float:
+    """The time after which the periods of a new or changed expression are still owed."""
+    since = timer.checked or moment - NEW_SECONDS
+    if timer.rule:
+        since, runs = min(since, timer.due - 1), rows().filter(id=timer.last_run)
+    else:
+        # A process of 2.0.0 deletes the entries that it does not know, even if they have just run.
+        recent = rows().filter(enqueued_at__gt=now() - timedelta(seconds=NEW_SECONDS))
+        runs = recent.filter(backend=timer.backend, path=timer.name)
+    return max([since, *(each.timestamp() for each in runs.values_list("enqueued_at", flat=True))])
 
 
 def is_blocked(timer: Timer) -> bool:

@@ -20,13 +20,15 @@ LATE_AFTER_SECONDS = 65
 MAX_POSTS = 30_000
 MAX_REPOSTS = 1000
 OVERDUE = timedelta(minutes=5)
+LONGEST_TASK = timedelta(minutes=15)
 # By the backend's alias: the monotonic time at which this process next asks whether the work is late.
 next_look: dict[str, float] = {}
 
 
 def resend(backend: Backend) -> str:
     """The job tasks.resend. It ends within gunicorn's default timeout of 30 s, and the next run continues."""
-    Timer.named(backend.alias, Timer.UPKEEP).advance(time.time() + LATE_AFTER_SECONDS)
+    timer = Timer.named(backend.alias, Timer.UPKEEP)
+    timers(backend.alias).filter(id=timer.id).update(due=round(time.time()) + LATE_AFTER_SECONDS)
     outcome = work(backend, time.monotonic() + 20)
     row = stuck_row(backend.alias, outcome)
     if row and not rows().filter(backend=backend.alias, reported_at__gt=now() - timedelta(hours=1)).exists():
@@ -43,8 +45,7 @@ def stand_in(backend: Backend) -> None:
         return
     next_look[backend.alias] = start + 0.5
     try:
-        timer = Timer.named(backend.alias, Timer.UPKEEP)
-        if timer.due <= time.time() and timer.advance(time.time() + LATE_AFTER_SECONDS):
+        if Timer.named(backend.alias, Timer.UPKEEP).claim(until=time.time() + LATE_AFTER_SECONDS):
             outcome = work(backend, start + BRIEF_SECONDS)
             if row := stuck_row(backend.alias, outcome):
                 logger.error("Cannot post tasks.%s. id=%s error=%s", row.queue, row.id, outcome.errors[row.id])
@@ -53,14 +54,27 @@ def stand_in(backend: Backend) -> None:
 
 
 def work(backend: Backend, deadline: float) -> Outcome:
-    enqueue_due_runs(backend)
-    mark_overdue_rows(backend.alias)
+    """The workers of all queues call at the same time. Each checks its schedule, but only one does the rest."""
+    runs = enqueue_due_runs(backend)
+    turn = Timer.named(backend.alias, Timer.POSTING)
+    if not turn.claim(until=time.time() + deadline - time.monotonic() + 5):
+        return post(backend.alias, runs, deadline)
+    try:
+        return post_and_tidy(backend.alias, deadline)
+    finally:
+        timers(backend.alias).filter(id=turn.id).update(due=0)
+
+
+def post_and_tidy(alias: str, deadline: float) -> Outcome:
+    mark_overdue_rows(alias)
     # Rows that have often failed come last, so that they cannot use up the time of the others.
-    unposted = rows().unposted().filter(backend=backend.alias).order_by("failed_posts", "enqueued_at")
+    unposted = rows().unposted().filter(backend=alias).order_by("failed_posts", "enqueued_at")
     ids = list(unposted.values_list("id", flat=True)[:MAX_POSTS])
-    outcome = post(backend.alias, ids, deadline)
+    outcome = post(alias, ids, deadline)
     if outcome.posted and (outcome.has_more or len(ids) == MAX_POSTS):
-        timers(backend.alias).filter(name=Timer.UPKEEP).update(due=0)
+        timers(alias).filter(name=Timer.UPKEEP).update(due=0)
+    # No further request ends a canceled task whose process was killed in its last attempt.
+    rows().filter(status=TaskResultStatus.RUNNING, last_attempted_at__lt=now() - LONGEST_TASK).end_canceled()
     delete_old_rows(min(deadline, time.monotonic() + 2))
     return outcome
 
@@ -74,7 +88,7 @@ def mark_overdue_rows(alias: str) -> None:
     timer = Timer.named(alias, Timer.REPOSTS)
     if timer.due <= time.time():
         ids = list(in_rotation.values_list("id", flat=True)[:MAX_REPOSTS])
-        if ids and timer.advance((time.time() // 60 + 1) * 60):
+        if ids and timer.claim(until=(time.time() // 60 + 1) * 60):
             rows().filter(id__in=ids).post_again()
 
 

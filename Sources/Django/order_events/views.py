@@ -11,12 +11,13 @@ from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_POST
 from standardwebhooks import WebhookVerificationError
 
-from . import connection, upkeep
+from . import attempts, connection, upkeep
+from .attempts import Job
 from .backend import Backend
 from .compat import task_backends
 from .models import Row, find, rows
-from .retries import PermanentError
-from .running import EXIT_CAUSES, Failure, Job, patiently, run, storable
+from .retries import PermanentError, Postpone
+from .running import EXIT_CAUSES, Failure, patiently, run, storable
 
 logger = logging.getLogger("order_events")
 
@@ -49,7 +50,8 @@ def verified_job(request: HttpRequest, backend: Backend) -> Job:
             refusal = error
         else:
             attempt = int(request.META.get("HTTP_WEBHOOK_ATTEMPT", 1))
-            return Job(headers["id"], event, attempt, request.META.get("HTTP_WEBHOOK_LAST_ATTEMPT") == "true")
+            is_last, replay = (request.META.get(f"HTTP_WEBHOOK_{name}") for name in ("LAST_ATTEMPT", "REPLAY"))
+            return Job(headers["id"], event, attempt, is_last == "true", int(replay) if replay else None)
     raise refusal
 
 
@@ -58,9 +60,9 @@ def respond(job: Job, backend: Backend) -> HttpResponse:
     try:
         if name == "tasks.resend":
             return JsonResponse({"detail": patiently(lambda: upkeep.resend(backend), seconds=1)})
-        row = patiently(lambda: row_for(job, backend))
+        row, is_started = patiently(lambda: row_for(job, backend))
         name = row.path
-        failure = run(row, job)
+        failure = run(row, job) if is_started or patiently(lambda: attempts.start(row, job)) else None
     except BaseException as error:
         return failed(name, Failure(error, is_permanent=isinstance(error, PermanentError)))
     # After SystemExit, the server is about to kill the process.
@@ -71,25 +73,31 @@ def respond(job: Job, backend: Backend) -> HttpResponse:
     return JsonResponse({"detail": "The task was canceled"}) if row.canceled_at else HttpResponse(status=204)
 
 
-def row_for(job: Job, backend: Backend) -> Row:
+def row_for(job: Job, backend: Backend) -> tuple[Row, bool]:
+    """Also returns whether reading the row has started it."""
     event = job.event
     if path := backend.handlers.get(event["type"]):
         key = uuid.uuid5(uuid.NAMESPACE_URL, f"{job.id} {path}")
-        return rows().get_or_create(id=key, defaults={"backend": backend.alias, "path": path})[0]
+        return rows().get_or_create(id=key, defaults={"backend": backend.alias, "path": path})[0], False
     if not event["type"].startswith("tasks."):
         raise LookupError("HANDLERS has no task for this type")
-    row = find(event["data"].get("id")) if isinstance(event.get("data"), dict) else None
+    if row := attempts.start_first(job, backend.alias):
+        return row, True
+    row = find(job.row_id)
     if not row or row.is_from_handlers or row.backend != backend.alias:
         raise PermanentError("the job has no row; it was deleted, or was enqueued with another database or alias")
-    return row
+    return row, False
 
 
 def failed(name: str, failure: Failure) -> HttpResponse:
     error = failure.error
-    causes = f". {EXIT_CAUSES}" if isinstance(error, SystemExit) else ""
-    logger.error("A job has failed%s job=%s", causes or ".", name, exc_info=error)
-    detail = storable(f"{name}: {type(error).__name__}: {error}{causes}")[:1000]
-    response = JsonResponse({"detail": detail}, status=422 if failure.is_permanent else 500)
+    if isinstance(error, Postpone):
+        response = JsonResponse({"detail": f"{name}: postponed"}, status=429)
+    else:
+        causes = f". {EXIT_CAUSES}" if isinstance(error, SystemExit) else ""
+        logger.error("A job has failed%s job=%s", causes or ".", name, exc_info=error)
+        detail = storable(f"{name}: {type(error).__name__}: {error}{causes}")[:1000]
+        response = JsonResponse({"detail": detail}, status=422 if failure.is_permanent else 500)
     if failure.retry_after:
         response["Retry-After"] = failure.retry_after
     # Otherwise, Django would log the response, too, and send ADMINS an email without the cause for each attempt.

@@ -146,6 +146,37 @@ class Faults(DjangoTest):
         self.dead_letter("scanner is down")
         self.assertEqual((self.shop.row(task)["status"], len(self.shop.emails("scanner"))), ("FAILED", 4))
 
+    def test_a_killed_worker_causes_no_further_run(self):
+        for name, has_ended in [("running", False), ("ended", True)]:
+            task = self.shop.enqueue(f"held_once.enqueue('{name}')")
+            self.expect_emails(name, 1)
+            pid = self.pid("tasks")
+            os.kill(pid, signal.SIGSTOP)
+            if has_ended:
+                (self.shop.folder / name).touch()
+                self.await_row(task, status="FAILED")
+            os.kill(pid, signal.SIGKILL)
+            self.dead_letter("has already failed" if has_ended else "has no result")
+            (self.shop.folder / name).touch()
+            self.expect_emails(name, 1)
+            self.replay(task)
+            self.dead_letter(f"{name} is down")
+            self.assertEqual(len(self.shop.emails(name)), 2)
+
+    def test_a_postponed_task_keeps_its_attempt(self):
+        task = self.shop.enqueue("patient.enqueue('partner')")
+        eventually("it has run twice", lambda: len(self.shop.emails("partner")) >= 2)
+        (self.shop.folder / "partner-repaired").touch()
+        self.await_row(task, status="SUCCESSFUL", errors=[])
+
+    def test_a_canceled_task_is_not_retried_after_a_kill(self):
+        task = self.shop.enqueue("held.enqueue('stopped')")
+        self.expect_emails("stopped", 1)
+        self.assertEqual(self.shop.python(f"print(order_events.cancel('{task}', running=True))"), "True")
+        os.kill(int(self.shop.row(task)["worker_ids"][0].split(":")[1]), signal.SIGKILL)
+        self.await_row(task, status="FAILED")
+        self.expect_emails("stopped", 1)
+
     def test_after_delays_the_retry(self):
         self.await_row(self.shop.enqueue("broken_slowly.enqueue('fax')"), status="FAILED")
         first, second = (float(line.split()[1]) for line in self.shop.emails("fax"))
@@ -200,6 +231,16 @@ class Losses(DjangoTest):
             jobs = "print(rows().filter(queue='idle').exclude(job_id=None).values('job_id').distinct().count())"
             eventually("all have a job", lambda: self.shop.python(jobs), str(FLOOD), pause=2)
             self.assertEqual(self.system.number("order-service", "SELECT COUNT(*) FROM events WHERE type = 'tasks.idle'"), FLOOD)
+
+    def test_a_long_task_takes_no_periods_from_another_queue(self):
+        self.shop.environment["SHOP_SCHEDULE"] = json.dumps({"django_shop.fault_tasks.idle_tick": "0 0 1 1 *"})
+        with self.shop.connected(self.system):
+            self.system.orderctl("scale", "idle=1")
+            self.shop.enqueue("held.enqueue('long')")
+            self.expect_emails("long", 1)
+            eventually("the period is due", lambda: self.shop.python("print(Timer.objects.exclude(rule='').update(due=0))"), "1")
+            eventually("it runs", lambda: self.shop.emails("tick"), ["tick"], timeout=30)
+            (self.shop.folder / "long").touch()
 
     def test_an_overdue_task_runs_after_the_data_of_the_system_is_deleted(self):
         with self.shop.connected(self.system):

@@ -16,8 +16,16 @@ from harness.system import PROGRAMS, READY, System
 
 GUIDE = (ROOT / "Sources/Manual/Guides/Django.md").read_text(encoding="utf-8")
 MAIL = """
+MAILERS["default"] = {"BACKEND": "django.core.mail.backends.filebased.EmailBackend", "OPTIONS": {"file_path": BASE_DIR / "mail"}}
+"""
+MAIL_BEFORE_DJANGO_6_1 = """
 EMAIL_BACKEND = "django.core.mail.backends.filebased.EmailBackend"
 EMAIL_FILE_PATH = BASE_DIR / "mail"
+"""
+WITH_CONTEXT = """
+@task(takes_context=True)
+def welcome(context, user_id):
+    User.objects.get(id=user_id).email_user("Welcome", str(context.attempt))
 """
 BEFORE_DJANGO_6 = """
 INSTALLED_APPS += ["django_tasks"]
@@ -83,7 +91,8 @@ class Guide(unittest.TestCase):
     def test_guide(self):
         install, settings, mail, sqlite, urls = self.blocks("Install it")
         self.paste(install + "python -m django startproject shop .")
-        self.append("settings.py", settings + mail + sqlite + MAIL + (BEFORE_DJANGO_6 if django.VERSION < (6,) else ""))
+        mail += MAIL if django.VERSION >= (6, 1) else MAIL_BEFORE_DJANGO_6_1
+        self.append("settings.py", settings + mail + sqlite + (BEFORE_DJANGO_6 if django.VERSION < (6,) else ""))
         self.append("urls.py", urls)
         task, accounts, try_it = self.blocks("Write a task")
         self.append("tasks.py", task + "".join(self.blocks("When a task fails")))
@@ -111,7 +120,9 @@ class Guide(unittest.TestCase):
             eventually("the follow-up", lambda: self.emails("Subject: Welcome"), 2)
             test, command = self.blocks("Test it")
             self.append("tests.py", test)
-            self.assertIn("Ran 1 test", self.paste(command.strip() + " 2>&1"))
+            for tasks in ["", WITH_CONTEXT]:
+                self.append("tasks.py", tasks)
+                self.assertIn("Ran 1 test", self.paste(command.strip() + " 2>&1"))
             self.assertEqual(len(self.system.report("events", "list", "--type", "tasks.default")), 4)
 
     def resend_now(self):

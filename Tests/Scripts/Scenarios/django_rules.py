@@ -6,6 +6,7 @@ import importlib
 import json
 import logging
 import os
+import random
 import sys
 import tempfile
 import threading
@@ -58,7 +59,7 @@ from django.db.models import F
 from django.test import Client, TransactionTestCase, override_settings
 from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
-from order_events import PermanentError, client, compat, models, posting, upkeep
+from order_events import PermanentError, Postpone, client, compat, models, posting, schedule, upkeep
 from order_events.compat import InvalidTask, TaskResultDoesNotExist, signals
 from order_events.models import Timer, rows, timers
 from standardwebhooks import Webhook
@@ -97,6 +98,12 @@ def limited():
     plans.pop(0)()
 
 
+@task
+@order_events.retry(attempts=1)
+def once():
+    return plans.pop(0)()
+
+
 @task(queue_name="reports")
 def periodic():
     pass
@@ -117,9 +124,17 @@ def configured(**options):
 
 @contextlib.contextmanager
 def clock(seconds):
-    """Sets the time for the timers only, so that signatures stay valid."""
-    fake = mock.Mock(wraps=time, time=lambda: seconds)
-    with mock.patch.object(upkeep, "time", fake), mock.patch("order_events.schedule.time", fake):
+    """Sets the time for the timers and the rows only, so that signatures stay valid."""
+
+    class Clock(datetime):
+        @classmethod
+        def now(cls, tz=None):
+            return datetime.fromtimestamp(seconds, tz)
+
+    with contextlib.ExitStack() as patches:
+        patches.enter_context(mock.patch.object(timezone, "datetime", Clock))
+        for module in (models, schedule, upkeep):
+            patches.enter_context(mock.patch.object(module, "time", mock.Mock(wraps=time, time=lambda: seconds), create=True))
         yield
 
 
@@ -176,11 +191,12 @@ class Case(TransactionTestCase):
             each.clear()
         self.enterContext(mock.patch.dict(upkeep.next_look, default=float("inf"), other=float("inf")))
 
-    def deliver(self, event, event_id="event-1", route="/tasks", secret=settings.OPTIONS["SECRET"], attempt=1, last=False):
+    def deliver(self, event, event_id="event-1", route="/tasks", secret=settings.OPTIONS["SECRET"], attempt=1, last=False, replay=None):
         body, now = json.dumps(event), datetime.now(UTC)
         headers = {"webhook-id": event_id, "webhook-timestamp": str(int(now.timestamp()))}
         headers["webhook-signature"] = Webhook(secret).sign(event_id, now, body)
         headers |= {"webhook-attempt": str(attempt)} | ({"webhook-last-attempt": "true"} if last else {})
+        headers |= {} if replay is None else {"webhook-replay": str(replay)}
         return Client(enforce_csrf_checks=True).post(route, body, "application/json", headers=headers)
 
     def run_job(self, result, **options):
@@ -423,6 +439,25 @@ class Resend(Case):
             self.unposted(1)
         self.assertEqual(self.posted(), [result.id, *ids])
 
+    def test_of_simultaneous_calls_only_one_posts(self):
+        def send_during_another_call(*arguments):
+            with mock.patch.object(posting, "send", client.send):
+                self.assertContains(self.resend(), "Posted 0")
+            return client.send(*arguments)
+
+        ids = self.unposted(2)
+        with mock.patch.object(posting, "send", send_during_another_call):
+            self.assertContains(self.resend(), "Posted 2")
+        self.assertEqual(self.posted(), ids)
+
+    def test_the_timer_has_whole_seconds_and_needs_no_exact_read(self):
+        self.resend()
+        timer = Timer.named("default", Timer.UPKEEP)
+        self.assertEqual(timer.due % 1, 0)
+        timers("default").update(due=1000.123456789)
+        timer.due = 1000.12346
+        self.assertEqual([timer.claim(until=time.time() + 65) for _ in range(2)], [True, False])
+
     def test_that_work_never_changes_the_response(self):
         self.unposted(1, age=timedelta(minutes=10))
         for status, text in [(401, "Cannot post tasks.default"), (None, "no response")]:
@@ -549,11 +584,37 @@ class Run(Case):
         self.run_job(result)
         self.assertEqual(planned.get_result(result.id).status, "FAILED")
 
-    def test_a_task_needs_one_read_and_two_updates(self):
+    def test_a_task_needs_two_updates(self):
         result = planned.enqueue()
         with CaptureQueriesContext(connection) as queries:
             self.run_job(result)
-        self.assertEqual([query["sql"].split()[0] for query in queries], ["SELECT", "UPDATE", "UPDATE"])
+        reads = [] if connection.vendor == "postgresql" else ["SELECT"]
+        self.assertEqual([query["sql"].split()[0] for query in queries], [*reads, "UPDATE", "UPDATE"])
+
+    @unittest.skipUnless(os.environ.get("TEST_POSTGRES_URL"), "needs PostgreSQL")
+    def test_only_the_start_skips_the_wait_for_the_disk_and_only_without_attempts(self):
+        def state():
+            with connection.cursor() as cursor:
+                cursor.execute("SELECT current_setting('synchronous_commit')")
+                return cursor.fetchone()[0], ["synchronous_commit" in each["sql"] for each in queries[:-1]]
+
+        with connection.cursor() as cursor:
+            cursor.execute("SET synchronous_commit = on")
+        for function, skips in [(planned, [True]), (once, [True, False])]:
+            result, plans[:] = function.enqueue(), [state]
+            with CaptureQueriesContext(connection) as queries:
+                self.run_job(result)
+            self.assertEqual(function.get_result(result.id).return_value, ["on", skips])
+
+    def test_the_end_is_stored_although_a_crash_has_undone_the_start(self):
+        def undo():
+            rows().update(status="READY", started_at=None, last_attempted_at=None, worker_ids=[])
+
+        for end, status in [(lambda: None, "SUCCESSFUL"), (lambda: throw(PermanentError()), "FAILED")]:
+            result, plans[:] = planned.enqueue(), [lambda end=end: undo() or end()]
+            self.run_job(result)
+            result.refresh()
+            self.assertEqual((result.status, result.attempts, bool(result.started_at)), (status, 1, True))
 
     def test_the_last_attempt_ends_the_task_and_a_replay_runs_it_again(self):
         finished = self.finished_statuses()
@@ -664,6 +725,52 @@ class Retries(Case):
             status = self.run_job(result, attempt=4).status_code
             self.assertEqual((status, limited.get_result(result.id).status, len(plans)), expected)
 
+    def test_a_job_that_is_sent_again_gets_no_further_run_but_a_replay_does(self):
+        result = once.enqueue()
+        plans.extend([lambda: throw(KeyError())] * 3)
+        for replay, left in [(0, 2), (0, 2), (7, 1), (7, 1)]:
+            self.assertEqual((self.run_job(result, replay=replay).status_code, len(plans)), (422, left))
+        result.refresh()
+        self.assertEqual((result.attempts, [each.exception_class for each in result.errors]), (2, [KeyError] * 2))
+
+    def test_nor_does_one_whose_run_has_not_ended(self):
+        result = once.enqueue()
+        plans.extend([lambda: self.run_job(result, replay=0).status_code, lambda: "second run"])
+        self.run_job(result, replay=0)
+        result.refresh()
+        self.assertEqual((result.return_value, result.attempts, len(plans)), (422, 1, 1))
+
+    def test_of_two_simultaneous_requests_only_one_runs(self):
+        result = once.enqueue()
+        stale = models.find(result.id)
+
+        def second_request():
+            with mock.patch("order_events.views.find", return_value=stale):
+                return self.run_job(result, replay=0).status_code
+
+        plans.append(second_request)
+        self.run_job(result, replay=0)
+        self.assertEqual((once.get_result(result.id).return_value, once.get_result(result.id).attempts), (422, 1))
+
+    def test_neither_a_lost_request_nor_a_failed_import_uses_an_attempt(self):
+        result = limited.enqueue()
+        with mock.patch.object(models, "import_task", side_effect=ImportError):
+            self.assertEqual(self.run_job(result, attempt=2).status_code, 500)
+        ends = [self.attempt(result, ConnectionError(), attempt=number) for number in [3, 4, 5]]
+        self.assertEqual(ends, [(500, "READY"), (500, "READY"), (422, "FAILED")])
+
+    def test_a_postponed_task_uses_no_attempt(self):
+        result = once.enqueue()
+        for seconds, header in [(3600, "3600"), (0.5, "1"), (-5, "1")]:
+            plans.append(lambda seconds=seconds: throw(Postpone(seconds)))
+            with self.assertNoLogs(level="WARNING"):
+                response = self.run_job(result, last=True, replay=0)
+            result.refresh()
+            self.assertEqual((response.status_code, response["Retry-After"]), (429, header))
+            self.assertEqual((result.status, result.attempts, result.errors), ("READY", 0, []))
+        plans.append(lambda: None)
+        self.assertEqual(self.run_job(result, replay=0).status_code, 204)
+
     def test_a_permanent_failure_is_reported_while_the_database_is_down(self):
         def fail_with_the_database():
             outage.enter_context(mock.patch("order_events.running.patiently", lambda statement, _: statement()))
@@ -684,9 +791,11 @@ class Retries(Case):
         self.assertNotIn("Retry-After", self.run_job(planned.enqueue()))
 
     def test_a_worker_with_fewer_attempts_causes_a_warning(self):
-        for attempt, warnings in [(2, 1), (3, 0)]:
+        for count, warnings in [(2, 1), (3, 0)]:
+            result = limited.enqueue()
             with self.assertLogs("order_events") as logs:
-                self.assertEqual(self.attempt(limited.enqueue(), ConnectionError(), attempt=attempt, last=True)[1], "FAILED")
+                ends = [self.attempt(result, ConnectionError(), last=number == count) for number in range(1, count + 1)]
+            self.assertEqual(ends[-1][1], "FAILED")
             self.assertEqual(sum("only 2 of a task's 3 attempts" in line for line in logs.output), warnings)
 
     def test_the_decorator_keeps_the_function_and_refuses_mistakes(self):
@@ -707,7 +816,7 @@ class Schedule(Case):
         return len(posts)
 
     def test_a_period_runs_once_in_the_time_zone_and_the_queue_of_the_task(self):
-        times = ["2027-01-04T03:31+09", "2027-01-11T03:29+09", "2027-01-11T03:30+09", "2027-01-11T03:31+09"]
+        times = ["2027-01-04T03:33+09", "2027-01-11T03:29+09", "2027-01-11T03:30+09", "2027-01-11T03:31+09"]
         self.assertEqual([self.runs("30 3 * * mon", each) for each in times], [0, 0, 1, 0])
         self.assertEqual((rows().get().queue, rows().get().arguments), ("reports", "[[], {}]"))
 
@@ -715,17 +824,60 @@ class Schedule(Case):
         times = ["2027-01-04T00:30Z", "2027-01-05T10:30Z", "2027-01-05T10:31Z", "2027-01-05T11:00Z"]
         self.assertEqual([self.runs("0 * * * *", each) for each in times], [0, 1, 0, 1])
 
-    def test_a_changed_or_restored_entry_starts_with_its_next_period(self):
-        steps = [("0 * * * *", "00:30"), ("10 * * * *", "01:20"), ("10 * * * *", "02:10"), (None, "02:20")]
-        steps += [("10 * * * *", "05:20"), ("10 * * * *", "06:10")]
-        self.assertEqual([self.runs(rule, f"2027-01-04T{each}Z") for rule, each in steps], [0, 0, 1, 0, 0, 1])
+    def day(self, *steps):
+        """Each step is an expression and a time in Tokyo. Returns the times at which a run was posted."""
+        rows().delete()
+        timers("default").delete()
+        return [each for expression, each in steps if self.runs(expression, f"2027-01-04T{each}+09")]
+
+    def test_a_version_without_the_entry_takes_no_period_away(self):
+        hourly = "0 * * * *"
+        steps = [(hourly, "00:58"), (None, "00:59"), (None, "01:00"), (None, "01:04"), (hourly, "01:05"), (hourly, "01:06")]
+        self.assertEqual(self.day(*steps), ["01:05"])
+        self.assertEqual(self.day(steps[0], (None, "01:57"), (hourly, "01:59")), ["01:59"])
+        self.assertEqual(self.day(steps[0], (None, "01:59"), (hourly, "02:30")), [])
+
+    def test_a_change_loses_no_period_and_repeats_none(self):
+        old, new = "38 5 * * *", "38 5,17 * * *"
+        later = [(new, "05:38:01"), (old, "05:38:30"), (new, "05:39")]
+        self.assertEqual(self.day((old, "05:37"), *later), ["05:38:01"])
+        self.assertEqual(self.day(*later), ["05:38:01"])
+        self.assertEqual(self.day(("0 3 * * *", "11:59"), ("0 9 * * *", "12:00")), [])
+
+    def test_a_process_that_records_no_checks_causes_no_second_run(self):
+        """A process of 2.0.0 also deletes the entries that it does not know."""
+        entry = timers("default").exclude(rule="")
+        for old_process in [lambda: entry.update(checked=None), lambda: entry.update(checked=1), entry.delete]:
+            self.assertEqual(self.day(("38 5 * * *", "05:38")), ["05:38"])
+            old_process()
+            self.assertEqual(self.runs("38 5,17 * * *", "2027-01-04T05:39+09"), 0)
 
     def test_a_run_that_has_not_started_blocks_others_for_an_hour(self):
-        self.assertEqual([self.runs("* * * * *", f"2027-01-04T00:0{each}Z", start=False) for each in range(3)], [0, 1, 0])
-        for minutes, count in [(59, 1), (2, 2)]:
-            rows().update(enqueued_at=F("enqueued_at") - timedelta(minutes=minutes))
-            self.runs("* * * * *", "2027-01-04T00:03Z", start=False)
+        steps = [("0,5 * * * *", "00:00"), ("0,5 * * * *", "00:05"), ("0,5 * * * *", "00:59"), ("5 * * * *", "01:01")]
+        for (expression, each), count in zip(steps, [1, 1, 1, 2]):
+            self.runs(expression, f"2027-01-04T{each}Z", start=False)
             self.assertEqual(rows().count(), count)
+
+    @override_settings(TIME_ZONE="Europe/Berlin")
+    def test_two_versions_with_outages_and_clock_changes(self):
+        """Both versions name each tenth minute. The calls cross the end of summer time, and the clock is also set back."""
+        for seed in range(6):
+            chance = random.Random(seed)
+            other = chance.choice([None, "0-59/10 * * * *", "*/5 * * * *"])
+            self.day()
+            moment = datetime.fromisoformat("2027-10-30T23:00:05Z").timestamp()
+            latest = checked = -1
+            for _ in range(60):
+                expression = chance.choice(["*/10 * * * *", other]) if checked > 0 else "*/10 * * * *"
+                count = self.runs(expression, datetime.fromtimestamp(moment, UTC).isoformat())
+                if not expression and moment > checked + 3600:
+                    break
+                if expression:
+                    step = 300 if "/5" in expression else 600
+                    is_owed, is_allowed = moment // 600 * 600 > latest, moment // step * step > latest
+                    self.assertIn(count, range(is_owed, is_allowed + 1), (seed, moment))
+                    latest, checked = moment if count else latest, moment
+                moment += chance.choice([1, 60, 60, 60, 61, 240, 240, 1500, -200])
 
     def test_of_two_processes_only_one_enqueues_a_period(self):
         self.runs("* * * * *", "2027-01-04T00:00Z")
@@ -755,6 +907,11 @@ class Schedule(Case):
         times = ["2027-10-31T02:00+02", "2027-10-31T02:10+01", "2027-10-31T02:11+01", "2027-10-31T02:30+01"]
         self.assertEqual([self.runs("30 2 * * *", each) for each in times], [0, 1, 0, 0])
 
+    def test_a_check_warns_of_a_day_with_a_weekday(self):
+        for expression, hints in [("0 6 1-7 * mon", 1), ("0 6 * * mon#1", 0), ("0 6 1 * *", 0)]:
+            with configured(SCHEDULE={"__main__.periodic": expression}):
+                self.assertEqual(["mon#1" in each.hint and not each.is_serious() for each in checks.run_checks()], [True] * hints)
+
     def test_a_check_refuses_an_invalid_entry(self):
         entries = [("__main__.periodic", each) for each in ["61 * * * *", "0 0 30 2 *", "* * * * * *", "03:30", None]]
         entries += [(f"__main__.{name}", "* * * * *") for name in ["missing", "not_a_task", "decorated_handler"]]
@@ -781,6 +938,31 @@ class Cancel(Case):
         self.run_job(result)
         self.assertIs(planned.get_result(result.id).return_value, False)
         self.assertEqual([order_events.cancel(each) for each in [result.id, uuid.uuid4(), "x", None]], [False] * 4)
+
+    def test_a_running_task_ends_with_its_attempt(self):
+        def attempt(result, error):
+            self.assertIs(order_events.cancel(result.id, running=True), True)
+            self.assertEqual(planned.get_result(result.id).status, "RUNNING")
+            return error and throw(error)
+
+        canceled = order_events.Canceled
+        for error, status, errors in [(None, "SUCCESSFUL", []), (KeyError(), "FAILED", [KeyError, canceled]), (Postpone(9), "FAILED", [canceled])]:
+            result = planned.enqueue()
+            plans.append(functools.partial(attempt, result, error))
+            self.assertLess(max(self.run_job(result, replay=replay).status_code for replay in range(2)), 300)
+            result.refresh()
+            self.assertEqual((result.status, [each.exception_class for each in result.errors]), (status, errors))
+        self.assertEqual((len(calls), order_events.cancel(result.id, running=True)), (3, False))
+
+    def test_a_killed_task_ends_at_its_retry_or_after_the_longest_timeout(self):
+        retried, dead, running = results = [planned.enqueue() for _ in range(3)]
+        for result, minutes in zip(results, [0, 16, 14]):
+            rows().filter(id=result.id).update(status="RUNNING", last_attempted_at=timezone.now() - timedelta(minutes=minutes))
+            order_events.cancel(result.id, running=True)
+        self.assertContains(self.run_job(retried, attempt=2), "canceled")
+        self.resend()
+        statuses = [planned.get_result(each.id).status for each in (retried, dead, running)]
+        self.assertEqual((statuses, calls), (["FAILED", "FAILED", "RUNNING"], []))
 
     def test_a_cancellation_just_before_the_start_wins(self):
         result = planned.enqueue()
@@ -830,10 +1012,21 @@ class Operate(Case):
         self.assertContains(self.act("post_again"), "Explanation 401.")
         self.resend()
         self.assertCountEqual(self.posted(), ids[:2])
-        self.assertContains(self.act("cancel"), "Canceled 2 of 5 tasks.")
+        self.assertContains(self.act("cancel"), "Canceled 3 of 5 tasks.")
         self.assertEqual(planned.get_result(ids[0]).status, "FAILED")
         self.act("delete_selected")
         self.assertEqual(rows().count(), 0)
+
+    def test_the_admin_filters_by_task_and_finds_and_shows_errors(self):
+        result, other = planned.enqueue(), periodic.enqueue()
+        plans.append(lambda: throw(ValueError('no <b>"Müller"</b> here')))
+        self.run_job(result)
+        self.log_in("view")
+        self.assertContains(self.client.get(ADMIN), "?path=__main__.periodic")
+        for query, found in [({"q": '"Müller"</b> here'}, [result.id]), ({"q": "valueerror", "path": "__main__.periodic"}, []), ({"path": "__main__.periodic"}, [other.id])]:
+            self.assertEqual([str(row.id) for row in self.client.get(ADMIN, query).context_data["cl"].result_list], found)
+        page = self.client.get(f"{ADMIN}{result.id}/change/").text
+        self.assertRegex(page, r"(?s)<pre[^>]*>Traceback \(most recent call last\):\n.*no &lt;b&gt;&quot;Müller")
 
     def test_the_list_shortens_arguments_and_shows_the_job(self):
         result = planned.enqueue("x" * 1_000_000)

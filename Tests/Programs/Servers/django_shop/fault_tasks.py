@@ -60,6 +60,21 @@ def held(name):
 
 
 @task
+@order_events.retry(attempts=1)
+def held_once(name):
+    raise ConnectionError(f"{held.call(name)} is down")
+
+
+@task
+@order_events.retry(attempts=1)
+def patient(name):
+    try:
+        fail_until_repaired(name)
+    except ConnectionError as error:
+        raise order_events.Postpone(1) from error
+
+
+@task
 def report_session():
     """Fails if it finds what an earlier task has left in its session."""
     with connection.cursor() as cursor:
@@ -83,3 +98,8 @@ def parent(name):
 @task
 def tick():
     email.call("tick")
+
+
+@task(queue_name="idle")
+def idle_tick():
+    tick.call()

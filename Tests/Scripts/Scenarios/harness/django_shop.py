@@ -20,7 +20,7 @@ import json, order_events
 from datetime import *
 from django_shop.tasks import *
 from django_shop.fault_tasks import *
-from order_events.models import rows
+from order_events.models import Timer, rows
 """
 
 
@@ -52,7 +52,7 @@ class Shop(contextlib.ExitStack):
         tasks = endpoint | {"events": "tasks.default,order.created", "schedule": "tasks.resend=2s"}
         settings = {"endpoint": tasks, "retry": {"delays": delays}, "worker": {"concurrency": concurrency}}
         (self.folder / "tasks-worker.yaml").write_text(json.dumps(settings))
-        (self.folder / "idle-worker.yaml").write_text(json.dumps({"endpoint": endpoint | {"events": "tasks.idle"}}))
+        (self.folder / "idle-worker.yaml").write_text(json.dumps({"endpoint": endpoint | {"events": "tasks.idle", "schedule": "tasks.resend=2s"}}))
         system.settings["CONFIG_DIRECTORY"] = self.folder
         with system.up(*NO_WORKERS):
             system.orderctl("scale", "idle=0")

@@ -1,0 +1,112 @@
+"""The changes of a task's row when an attempt starts and ends. Each holds if several attempts overlap."""
+
+import os
+import socket
+from dataclasses import dataclass
+from typing import Any
+
+from django.db import connections
+from django.utils import timezone
+
+from .compat import TaskResultStatus
+from .models import COLUMNS, Row, database, fetch, parse_id, rows
+from .retries import PermanentError
+
+MAX_ERRORS = 25
+NOT_STARTED = "status = 'READY' AND started_at IS NULL"
+
+
+@dataclass(frozen=True)
+class Job:
+    id: str
+    event: dict[str, Any]
+    attempt: int
+    is_last_attempt: bool
+    replay: int | None
+
+    @property
+    def row_id(self) -> object:
+        return self.event["data"].get("id") if isinstance(self.event.get("data"), dict) else None
+
+
+def start_first(job: Job, alias: str) -> Row | None:
+    """On PostgreSQL, reads and starts a new task in one statement, whose commit does not wait for the disk."""
+    connection = connections[database()]
+    if connection.vendor != "postgresql" or not connection.get_autocommit():
+        return None
+    changes = starting(Row(), job)
+    statement = f"""UPDATE order_events_row SET {", ".join(f"{name} = %s" for name in changes)}
+        WHERE id = %s AND backend = %s AND queue <> '' AND {NOT_STARTED}
+        RETURNING {COLUMNS}, set_config('synchronous_commit', 'off', true)"""
+    return fetch(statement, *changes.items(), ("id", parse_id(job.row_id)), ("backend", alias))
+
+
+def start(row: Row, job: Job) -> bool:
+    """Returns False if the task has succeeded, or is canceled."""
+    if row.canceled_at or row.status == TaskResultStatus.SUCCESSFUL:
+        # The process of a canceled task may have been killed.
+        rows().filter(id=row.id).end_canceled()
+        return False
+    has_failed = row.status == TaskResultStatus.FAILED
+    is_replay = has_failed and job.attempt == 1 if None in (job.replay, row.replay) else job.replay != row.replay
+    if has_failed and not is_replay:
+        raise PermanentError("the task has already failed for good; see its errors in the admin")
+    changes = starting(row, job) | ({"runs_before_replay": len(row.worker_ids)} if is_replay else {})
+    unchanged = "status = %s AND canceled_at IS NULL AND COALESCE(last_attempted_at, enqueued_at) = %s"
+    if row.update(
+        unchanged, ("status", row.status), ("enqueued_at", row.last_attempted_at or row.enqueued_at), **changes
+    ):
+        return True
+    row.refresh_from_db(using=database())
+    return start(row, job)
+
+
+def starting(row: Row, job: Job) -> dict[str, object]:
+    now = timezone.now()
+    return {
+        "status": TaskResultStatus.RUNNING,
+        "started_at": row.started_at or now,
+        "last_attempted_at": now,
+        "finished_at": None,
+        "worker_ids": [*row.worker_ids, f"{socket.gethostname()}:{os.getpid()}"],
+        "failed_posts": Row.POSTED,
+        "job_id": job.id,
+        "replay": job.replay,
+    }
+
+
+def secure_start(row: Row) -> bool:
+    """Waits until the start is on the disk. Returns False if another request has changed the row."""
+    is_secure = connections[database()].vendor != "postgresql"
+    return is_secure or update_started(row, "last_attempted_at = %s", job_id=row.job_id)
+
+
+def succeed(row: Row, value: str) -> bool:
+    """A cancellation yields only to the attempt that it has found running."""
+    condition = "status <> 'SUCCESSFUL' AND started_at IS NOT NULL AND (canceled_at IS NULL OR last_attempted_at = %s)"
+    changes = {"return_value": value, "finished_at": timezone.now(), "canceled_at": None}
+    return update_started(row, condition, status=TaskResultStatus.SUCCESSFUL, **changes)
+
+
+def fail(row: Row, errors: list[dict[str, str]], is_final: bool, is_counted: bool) -> bool:
+    """An attempt that has outlived its timeout must not overwrite the status of a later one."""
+    row.canceled_at = rows().filter(id=row.id).values_list("canceled_at", flat=True).first()
+    is_final = is_final or row.canceled_at is not None
+    worker_ids = row.worker_ids if is_counted else row.worker_ids[:-1]
+    return update_started(
+        row,
+        "status = 'RUNNING' AND last_attempted_at = %s",
+        status=TaskResultStatus.FAILED if is_final else TaskResultStatus.READY,
+        errors=[*row.errors, *errors][-MAX_ERRORS:],
+        worker_ids=worker_ids,
+        started_at=row.started_at if worker_ids else None,
+        finished_at=timezone.now() if is_final else None,
+    )
+
+
+def update_started(row: Row, condition: str, **changes: object) -> bool:
+    """The parameter of `condition` is the time of the attempt. A crash of PostgreSQL can have undone `start_first`."""
+    if row.update(condition, ("last_attempted_at", row.last_attempted_at), **changes):
+        return True
+    names = ("status", "started_at", "last_attempted_at", "worker_ids", "job_id", "replay")
+    return row.update(NOT_STARTED, **{name: getattr(row, name) for name in names} | changes)
