@@ -93,12 +93,14 @@ class Filter(FilterTest):
             eventually("the binding goes after a day", self.routes, {TYPE, "payment.completed"}, timeout=30)
 
     def test_an_accepted_job_waits_for_its_queue(self):
-        with self.up(events=f"{TYPE},{OTHER}"):
+        """The order service's own queue receives only the types that `up` has found at its start."""
+        with self.up(events=TYPE):
             for service in ["inventory", "notification", "analytics"]:
                 self.system.orderctl("services", "retire", service)
-            self.configure(events=TYPE)
-            self.system.orderctl("restart", "invoice")
-            eventually("it is announced", lambda: OTHER not in self.service()["types"])
+            for events in [[TYPE, OTHER], [TYPE]]:
+                self.configure(events=",".join(events))
+                self.system.orderctl("restart", "invoice")
+                eventually("it is announced", lambda: OTHER in self.service()["types"], OTHER in events)
             self.system.orderctl("scale", "invoice=0")
             self.system.broker("DELETE", "queues/{}/invoice")
             job = self.request(type=OTHER).body["event"]["id"]
