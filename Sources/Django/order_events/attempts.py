@@ -41,24 +41,23 @@ def start_first(job: Job, alias: str) -> Row | None:
     return fetch(statement, *changes.items(), ("id", parse_id(job.row_id)), ("backend", alias))
 
 
-def start(row: Row, job: Job) -> bool:
-    """Returns False if the task has succeeded, or is canceled."""
+def start(row: Row, job: Job, limit: int | None) -> bool:
+    """Returns False if the task has succeeded, or is canceled. Raises if it has had `limit` runs."""
     if row.canceled_at or row.status == TaskResultStatus.SUCCESSFUL:
         # The process of a canceled task may have been killed.
         rows().filter(id=row.id).end_canceled()
         return False
     has_failed = row.status == TaskResultStatus.FAILED
-    is_replay = has_failed and job.attempt == 1 if None in (job.replay, row.replay) else job.replay != row.replay
-    if has_failed and not is_replay:
-        raise PermanentError("the task has already failed for good; see its errors in the admin")
+    is_replay = has_failed and job.attempt == 1 if job.replay is None else job.replay > (row.replay or 0)
+    if limit and row.runs >= limit and not is_replay:
+        raise PermanentError("no attempt is left; the last one has failed, has crashed, has timed out, or still runs")
     changes = starting(row, job) | ({"runs_before_replay": len(row.worker_ids)} if is_replay else {})
     unchanged = "status = %s AND canceled_at IS NULL AND COALESCE(last_attempted_at, enqueued_at) = %s"
-    if row.update(
-        unchanged, ("status", row.status), ("enqueued_at", row.last_attempted_at or row.enqueued_at), **changes
-    ):
+    latest = row.last_attempted_at or row.enqueued_at
+    if row.update(unchanged, ("status", row.status), ("enqueued_at", latest), **changes):
         return True
     row.refresh_from_db(using=database())
-    return start(row, job)
+    return start(row, job, limit)
 
 
 def starting(row: Row, job: Job) -> dict[str, object]:
@@ -71,14 +70,13 @@ def starting(row: Row, job: Job) -> dict[str, object]:
         "worker_ids": [*row.worker_ids, f"{socket.gethostname()}:{os.getpid()}"],
         "failed_posts": Row.POSTED,
         "job_id": job.id,
-        "replay": job.replay,
+        "replay": max(job.replay or 0, row.replay or 0),
     }
 
 
 def secure_start(row: Row) -> bool:
-    """Waits until the start is on the disk. Returns False if another request has changed the row."""
-    is_secure = connections[database()].vendor != "postgresql"
-    return is_secure or update_started(row, "last_attempted_at = %s", job_id=row.job_id)
+    """Waits until the change of `start_first` is on the disk. Returns False if another request has changed the row."""
+    return update_started(row, "last_attempted_at = %s", job_id=row.job_id)
 
 
 def succeed(row: Row, value: str) -> bool:
@@ -92,14 +90,12 @@ def fail(row: Row, errors: list[dict[str, str]], is_final: bool, is_counted: boo
     """An attempt that has outlived its timeout must not overwrite the status of a later one."""
     row.canceled_at = rows().filter(id=row.id).values_list("canceled_at", flat=True).first()
     is_final = is_final or row.canceled_at is not None
-    worker_ids = row.worker_ids if is_counted else row.worker_ids[:-1]
     return update_started(
         row,
-        "status = 'RUNNING' AND last_attempted_at = %s",
+        ("status <> 'SUCCESSFUL'" if is_final else "status = 'RUNNING'") + " AND last_attempted_at = %s",
         status=TaskResultStatus.FAILED if is_final else TaskResultStatus.READY,
         errors=[*row.errors, *errors][-MAX_ERRORS:],
-        worker_ids=worker_ids,
-        started_at=row.started_at if worker_ids else None,
+        worker_ids=row.worker_ids if is_counted else row.worker_ids[:-1],
         finished_at=timezone.now() if is_final else None,
     )
 

@@ -18,7 +18,7 @@ class PermanentError(Exception):
 
 
 class Postpone(Exception):
-    """Raise this in a task to run it again after `seconds`, without using an attempt."""
+    """Raise this in a task to run it again without using an attempt. The worker rounds `seconds` to its delays."""
 
     def __init__(self, seconds: float) -> None:
         self.seconds = max(1, math.ceil(seconds))

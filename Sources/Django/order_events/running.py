@@ -1,5 +1,6 @@
 """Runs one attempt of a task, and stores how it has ended."""
 
+import contextlib
 import inspect
 import logging
 import time
@@ -15,7 +16,7 @@ from . import attempts
 from .attempts import Job
 from .compat import Task, TaskContext, TaskResultStatus, signals
 from .connection import note_use
-from .models import Row, database, encode, rows
+from .models import Row, database, encode, import_task, rows
 from .retries import PermanentError, Policy, Postpone, policy_of
 
 logger = logging.getLogger("order_events")
@@ -31,24 +32,30 @@ class Failure:
     retry_after: int = 0
 
 
-def run(row: Row, job: Job) -> Failure | None:
-    """Runs a task whose row is started. Returns None if the task has succeeded, or is canceled."""
-    task, is_counted = None, False
+def run(row: Row, job: Job, is_started: bool) -> Failure | None:
+    """Returns None if the task has succeeded, or is canceled."""
+    task, limit = None, None
+    # An error of the import is stored below, after the start.
+    with contextlib.suppress(BaseException):
+        limit = policy_of(import_task(row.path).func).attempts
+    try:
+        if not is_started and not patiently(lambda: attempts.start(row, job, limit)):
+            return None
+    except PermanentError as error:
+        if row.status == TaskResultStatus.FAILED:
+            raise
+        return fail(row, job, row.task(), error)
+    if is_started and limit and not patiently(lambda: attempts.secure_start(row)):
+        raise Postpone(1)
     try:
         task = row.task()
-        if limit := policy_of(task.func).attempts:
-            if row.runs > limit:
-                raise PermanentError("its last attempt has no result; it has crashed, has timed out, or still runs")
-            if not patiently(lambda: attempts.secure_start(row)):
-                raise Postpone(1)
-        is_counted = True
         with connections[database()].execute_wrapper(note_use):
             value = call(task, row, job)
     except Postpone as error:
         store(row, lambda: attempts.fail(row, [], is_final=False, is_counted=False))
-        return None if row.canceled_at else Failure(error, is_permanent=False, retry_after=error.seconds)
+        return None if row.canceled_at else Failure(error, is_permanent=False)
     except BaseException as error:  # Also `sys.exit()` in a task, and the cancellation of a coroutine.
-        return fail(row, job, task, error, is_counted)
+        return fail(row, job, task, error)
     try:
         stored = encode(value)
     except Exception as error:
@@ -71,8 +78,8 @@ def call(task: "Task[..., Any]", row: Row, job: Job) -> object:
     return async_to_sync(awaited)(value) if inspect.isawaitable(value) else value
 
 
-def fail(row: Row, job: Job, task: "Task[..., Any] | None", error: BaseException, is_counted: bool) -> Failure | None:
-    policy = policy_of(task.func) if task and is_counted else Policy()
+def fail(row: Row, job: Job, task: "Task[..., Any] | None", error: BaseException) -> Failure | None:
+    policy = policy_of(task.func) if task else Policy()
     gives_up = policy.gives_up(error, row.runs)
     if job.is_last_attempt and policy.attempts and not gives_up:
         text = "The worker's retry.delays permit only %d of a task's %d attempts. task=%s"
@@ -81,7 +88,7 @@ def fail(row: Row, job: Job, task: "Task[..., Any] | None", error: BaseException
     trace = "".join(traceback.format_exception(error)) + (EXIT_CAUSES if isinstance(error, SystemExit) else "")
     kind = f"{type(error).__module__}.{type(error).__qualname__}"
     details = {"exception_class_path": kind, "traceback": storable(trace)[-20_000:]}
-    if store(row, lambda: attempts.fail(row, [details], is_final, is_counted)):
+    if store(row, lambda: attempts.fail(row, [details], is_final, is_counted=bool(task))):
         if task and row.status == TaskResultStatus.FAILED:
             signals.task_finished.send_robust(type(task.get_backend()), task_result=row.result(task))
     elif store(row, rows().filter(id=row.id, status=TaskResultStatus.SUCCESSFUL).exists, seconds=0):

@@ -45,7 +45,9 @@ def stand_in(backend: Backend) -> None:
         return
     next_look[backend.alias] = start + 0.5
     try:
-        if Timer.named(backend.alias, Timer.UPKEEP).claim(until=time.time() + LATE_AFTER_SECONDS):
+        timer = Timer.named(backend.alias, Timer.UPKEEP)
+        is_free = timer.due <= time.time() and Timer.named(backend.alias, Timer.POSTING).due <= time.time()
+        if is_free and timer.claim(until=time.time() + LATE_AFTER_SECONDS):
             outcome = work(backend, start + BRIEF_SECONDS)
             if row := stuck_row(backend.alias, outcome):
                 logger.error("Cannot post tasks.%s. id=%s error=%s", row.queue, row.id, outcome.errors[row.id])

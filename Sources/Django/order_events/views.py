@@ -62,7 +62,7 @@ def respond(job: Job, backend: Backend) -> HttpResponse:
             return JsonResponse({"detail": patiently(lambda: upkeep.resend(backend), seconds=1)})
         row, is_started = patiently(lambda: row_for(job, backend))
         name = row.path
-        failure = run(row, job) if is_started or patiently(lambda: attempts.start(row, job)) else None
+        failure = run(row, job, is_started)
     except BaseException as error:
         return failed(name, Failure(error, is_permanent=isinstance(error, PermanentError)))
     # After SystemExit, the server is about to kill the process.
@@ -98,8 +98,8 @@ def failed(name: str, failure: Failure) -> HttpResponse:
         logger.error("A job has failed%s job=%s", causes or ".", name, exc_info=error)
         detail = storable(f"{name}: {type(error).__name__}: {error}{causes}")[:1000]
         response = JsonResponse({"detail": detail}, status=422 if failure.is_permanent else 500)
-    if failure.retry_after:
-        response["Retry-After"] = failure.retry_after
+    if seconds := error.seconds if isinstance(error, Postpone) else failure.retry_after:
+        response["Retry-After"] = seconds
     # Otherwise, Django would log the response, too, and send ADMINS an email without the cause for each attempt.
     response._has_been_logged = True  # type: ignore[attr-defined]
     return response

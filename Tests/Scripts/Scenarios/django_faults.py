@@ -156,7 +156,7 @@ class Faults(DjangoTest):
                 (self.shop.folder / name).touch()
                 self.await_row(task, status="FAILED")
             os.kill(pid, signal.SIGKILL)
-            self.dead_letter("has already failed" if has_ended else "has no result")
+            self.dead_letter("no attempt is left")
             (self.shop.folder / name).touch()
             self.expect_emails(name, 1)
             self.replay(task)

@@ -59,7 +59,7 @@ from django.db.models import F
 from django.test import Client, TransactionTestCase, override_settings
 from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
-from order_events import PermanentError, Postpone, client, compat, models, posting, schedule, upkeep
+from order_events import PermanentError, Postpone, attempts, client, compat, models, posting, schedule, upkeep
 from order_events.compat import InvalidTask, TaskResultDoesNotExist, signals
 from order_events.models import Timer, rows, timers
 from standardwebhooks import Webhook
@@ -721,14 +721,14 @@ class Retries(Case):
     def test_a_killed_attempt_counts_but_one_that_has_not_reached_the_task_does_not(self):
         for starts, expected in [(3, (422, "FAILED", 1)), (0, (204, "SUCCESSFUL", 0))]:
             result, plans[:] = limited.enqueue(), [lambda: None]
-            rows().filter(id=result.id).update(status="RUNNING", worker_ids=["killed"] * starts)
+            rows().filter(id=result.id).update(status="RUNNING", worker_ids=["killed"] * starts, last_attempted_at=timezone.now())
             status = self.run_job(result, attempt=4).status_code
             self.assertEqual((status, limited.get_result(result.id).status, len(plans)), expected)
 
     def test_a_job_that_is_sent_again_gets_no_further_run_but_a_replay_does(self):
         result = once.enqueue()
         plans.extend([lambda: throw(KeyError())] * 3)
-        for replay, left in [(0, 2), (0, 2), (7, 1), (7, 1)]:
+        for replay, left in [(0, 2), (0, 2), (7, 1), (7, 1), (0, 1), (7, 1)]:
             self.assertEqual((self.run_job(result, replay=replay).status_code, len(plans)), (422, left))
         result.refresh()
         self.assertEqual((result.attempts, [each.exception_class for each in result.errors]), (2, [KeyError] * 2))
@@ -740,6 +740,17 @@ class Retries(Case):
         result.refresh()
         self.assertEqual((result.return_value, result.attempts, len(plans)), (422, 1, 1))
 
+    def test_that_run_still_stores_its_error(self):
+        result = once.enqueue()
+        plans.append(lambda: self.run_job(result, replay=0) and throw(KeyError()))
+        self.run_job(result, replay=0)
+        self.assertEqual([each.exception_class for each in once.get_result(result.id).errors], [KeyError])
+
+    def test_a_replay_runs_a_task_that_was_killed_before_the_upgrade(self):
+        result, plans[:] = once.enqueue(), [lambda: None]
+        rows().update(status="RUNNING", worker_ids=["killed"])
+        self.assertEqual(self.run_job(result, replay=7).status_code, 204)
+
     def test_of_two_simultaneous_requests_only_one_runs(self):
         result = once.enqueue()
         stale = models.find(result.id)
@@ -748,7 +759,7 @@ class Retries(Case):
             with mock.patch("order_events.views.find", return_value=stale):
                 return self.run_job(result, replay=0).status_code
 
-        plans.append(second_request)
+        plans.extend([second_request, lambda: "second run"])
         self.run_job(result, replay=0)
         self.assertEqual((once.get_result(result.id).return_value, once.get_result(result.id).attempts), (422, 1))
 
@@ -963,6 +974,17 @@ class Cancel(Case):
         self.resend()
         statuses = [planned.get_result(each.id).status for each in (retried, dead, running)]
         self.assertEqual((statuses, calls), (["FAILED", "FAILED", "RUNNING"], []))
+
+    def test_a_cancellation_just_before_the_end_of_an_attempt_wins(self):
+        def cancel_first(*arguments, update=attempts.update_started, **changes):
+            order_events.cancel(result.id, running=True)
+            return update(*arguments, **changes)
+
+        result, plans[:] = planned.enqueue(), [lambda: throw(Postpone(1))]
+        with mock.patch.object(attempts, "update_started", cancel_first):
+            self.run_job(result)
+        self.run_job(result)
+        self.assertEqual((planned.get_result(result.id).status, len(calls)), ("FAILED", 1))
 
     def test_a_cancellation_just_before_the_start_wins(self):
         result = planned.enqueue()
