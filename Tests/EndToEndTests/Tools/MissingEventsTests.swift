@@ -23,7 +23,7 @@ struct MissingEventsTests {
                 }
             }
             let metrics = try await system.http.send(HTTPRequest("GET", "\(dashboard)/metrics")).text
-            let names = /events_missing|timers_lost|bookings_abandoned/
+            let names = /events_missing|timers_lost|bookings_abandoned|service_pause_end/
             #expect(metrics.split(separator: "\n").allSatisfy { $0.contains(names) })
             let doctor = try await system.orderctl("doctor", "--json")
             let findings: [DoctorFinding] = try DoctorFinding.aboutEvents(in: doctor)

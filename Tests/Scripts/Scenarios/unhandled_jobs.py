@@ -50,6 +50,8 @@ class Unhandled(JobsTest):
 
         with self.handler("uvicorn"), self.up(events="invoice.requested"):
             self.system.orderctl("scale", "invoice=0")
+            # The tools bind the fanout exchange, so the queue receives the orders.
+            self.system.orderctl("topology", "apply", "invoice")
             self.place()
             self.place()
             eventually("the delivery limit", lambda: read_queue() or count(), 2)
@@ -102,7 +104,7 @@ class Unhandled(JobsTest):
             self.assertIn(job, self.system.orderctl(*finding["remedy"].split()[1:]))
             eventually("the dashboard warns", lambda: "no service handles invoice.paid" in self.dashboard())
 
-            eventually("the filter skips it", lambda: self.state(job), "skipped")
+            eventually("a filter skips it", lambda: "skipped" in self.system.orderctl("events", "show", job))
             state = self.system.get(f"/events/{job}/state")
             self.assertEqual((state["finished"], state["services"]), (False, []))
 
@@ -120,7 +122,8 @@ class Unhandled(JobsTest):
             self.assertIn("Everything is working", self.dashboard())
 
     def test_jobs_that_are_accepted_long_after_the_removal_can_be_run_after_the_type_is_back(self):
-        """`orderctl up` has listed the type, so it stays accepted."""
+        """The operator has listed the type, so it stays accepted."""
+        self.system.settings["EVENT_TYPES"] = "invoice.requested"
         with self.handler("uvicorn"), self.up():
             self.start_standard_workers()
             self.check(done := self.job())
