@@ -9,7 +9,7 @@ from django.db import connections
 from django.utils import timezone
 
 from .compat import TaskResultStatus
-from .models import COLUMNS, Row, database, fetch, parse_id, rows
+from .models import Row, database, parse_id, prepared, rows
 from .retries import PermanentError
 
 MAX_ERRORS = 25
@@ -34,11 +34,19 @@ def start_first(job: Job, alias: str) -> Row | None:
     connection = connections[database()]
     if connection.vendor != "postgresql" or not connection.get_autocommit():
         return None
-    changes = starting(Row(), job)
+    row = Row(id=parse_id(job.row_id), backend=alias)
+    changes = starting(row, job)
+    # The other fields of a task that has not started have their defaults, or are not used for running it.
     statement = f"""UPDATE order_events_row SET {", ".join(f"{name} = %s" for name in changes)}
         WHERE id = %s AND backend = %s AND queue <> '' AND {NOT_STARTED}
-        RETURNING {COLUMNS}, set_config('synchronous_commit', 'off', true)"""
-    return fetch(statement, *changes.items(), ("id", parse_id(job.row_id)), ("backend", alias))
+        RETURNING path, queue, arguments, run_after, enqueued_at, set_config('synchronous_commit', 'off', true)"""
+    with connection.cursor() as cursor:
+        cursor.execute(statement, prepared(*changes.items(), ("id", row.id), ("backend", alias)))
+        if not (values := cursor.fetchone()):
+            return None
+    row.path, row.queue, row.arguments, row.run_after, row.enqueued_at, _ = values
+    vars(row).update(changes)
+    return row
 
 
 def start(row: Row, job: Job, limit: int | None) -> bool:

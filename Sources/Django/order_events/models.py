@@ -185,7 +185,6 @@ class Timer(models.Model):
 
 
 FIELDS = {field.name: field for field in Row._meta.fields}
-COLUMNS = ", ".join(FIELDS)
 
 
 def database() -> str:
@@ -209,21 +208,18 @@ def parse_id(row_id: object) -> uuid.UUID | None:
 
 
 def find(row_id: object) -> Row | None:
-    return fetch(f"SELECT {COLUMNS} FROM order_events_row WHERE id = %s", ("id", parse_id(row_id)))
-
-
-def fetch(statement: str, *parameters: tuple[str, object]) -> Row | None:
-    return next(iter(Row.objects.raw(statement, prepared(parameters), using=database())), None)
+    statement = f"SELECT {', '.join(FIELDS)} FROM order_events_row WHERE id = %s"
+    return next(iter(Row.objects.raw(statement, prepared(("id", parse_id(row_id))), using=database())), None)
 
 
 def execute(statement: str, *parameters: tuple[str, object]) -> int:
     """Returns the number of changed rows."""
     with connections[database()].cursor() as cursor:
-        cursor.execute(statement, prepared(parameters))
+        cursor.execute(statement, prepared(*parameters))
         return int(cursor.rowcount)
 
 
-def prepared(parameters: tuple[tuple[str, object], ...]) -> list[Any]:
+def prepared(*parameters: tuple[str, object]) -> list[Any]:
     """Each parameter is the name of a field of Row, and a value for it."""
     connection = connections[database()]
     return [FIELDS[name].get_db_prep_save(value, connection) for name, value in parameters]
