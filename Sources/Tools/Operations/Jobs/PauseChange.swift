@@ -112,14 +112,15 @@ package struct PauseChange: Sendable {
         let unasked: String = (others.isEmpty ? running.unanswered : others).sorted().joined(separator: ", ")
         if !unasked.isEmpty { report.notes.append("Could not ask \(unasked).") }
         guard let lagging else {
-            report.notes.append("The broker does not respond, so it is unknown whether \(service) has other workers.")
+            let source: String = pause == nil ? "The broker's management API" : "The broker"
+            report.notes.append("\(source) does not respond, so it is unknown whether \(service) has other workers.")
             return report
         }
         guard pause != nil else {
             if lagging > report.problems.count {
                 report.problems.append(
                     "The broker still shows \(counted(lagging, "paused worker")). Such a worker is frozen, or uses another "
-                        + "database than this command."
+                        + "database than this command. Repeat the command, or stop it."
                 )
             }
             return report
