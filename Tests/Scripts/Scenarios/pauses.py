@@ -160,7 +160,7 @@ class Tools(PauseTest):
             finally:
                 os.kill(pid, signal.SIGCONT)
             self.assertEqual(result.returncode, 1, result)
-            self.assertRegex(result.stdout, rf"Could not ask .*({pid}|http://)")
+            self.assertRegex(result.stdout, r"Could not ask (invoice-worker-2 [^,]*|http://[^,]*)\n")
             self.assertEqual(self.pause()["pause"], {"reason": None, "until": None})
             os.kill(pid, signal.SIGSTOP)
             try:
