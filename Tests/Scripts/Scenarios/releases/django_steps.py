@@ -12,7 +12,7 @@ from django.test import Client
 from django_shop.tasks import task
 from order_events import PermanentError, posting, schedule, upkeep
 from order_events.compat import task_backends
-from order_events.models import rows
+from order_events.models import rows, timers
 from standardwebhooks import Webhook
 
 ORDER_CREATED = {"type": "order.created", "subject": "march", "data": {}}
@@ -44,7 +44,8 @@ def report():
 
 
 def run_schedule():
-    """Prints the number of runs that were due, and deletes them."""
+    """Prints the numbers of stored entries and of runs that were due, and deletes the runs."""
+    print(timers("default").exclude(rule="").count())
     settings.OPTIONS["SCHEDULE"] = {report.module_path: "* * * * *"}
     schedule.enqueue_due_runs(task_backends["default"])
     print(rows().filter(path=report.module_path).delete()[0])

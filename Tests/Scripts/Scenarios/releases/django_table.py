@@ -52,7 +52,7 @@ def assert_continued(system, recorded):
         assert_kept(recorded, json.loads(step(system, address, "print_results")))
 
         # 1.12.0 had neither canceled tasks nor a schedule.
-        assert_kept(int("canceled" in recorded), int(step(system, address, "run_schedule")))
+        assert_kept([str(int("canceled" in recorded)), "1"], step(system, address, "run_schedule").split())
         step(system, address, "resend")
         assert_kept([[{"data": {"id": recorded["unposted"]["id"]}}]], [body for _, body in posts])
         ran = step(system, address, "deliver_all").split()
