@@ -31,7 +31,7 @@ struct ManagementGuideTests {
 
     private func logIn(_ system: OrderSystem, _ browser: Browser) async throws {
         try await browser.open(try #require(try system.state().dashboard))
-        try await browser.run("document.querySelector('[data-step=inventory] [href$=inventory]').click()")
+        try await browser.run("document.querySelector('[data-step=inventory] [href*=queues][href$=inventory]').click()")
         try await browser.fill("username", with: system.host.login.user)
         try await browser.fill("password", with: system.host.login.password)
         try await browser.submit("Login")
