@@ -1,4 +1,4 @@
-"""The changes of a task's row when an attempt starts and ends. Each holds if several attempts overlap."""
+"""Updates a task's row when an attempt starts and ends. The updates are correct even if attempts overlap."""
 
 import os
 import socket
@@ -88,7 +88,7 @@ def secure_start(row: Row) -> bool:
 
 
 def succeed(row: Row, value: str) -> bool:
-    """A cancellation yields only to the attempt that it has found running."""
+    """After a cancellation, only the attempt that was running at that time can succeed."""
     condition = "status <> 'SUCCESSFUL' AND started_at IS NOT NULL AND (canceled_at IS NULL OR last_attempted_at = %s)"
     changes = {"return_value": value, "finished_at": timezone.now(), "canceled_at": None}
     return update_started(row, condition, status=TaskResultStatus.SUCCESSFUL, **changes)

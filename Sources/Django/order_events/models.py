@@ -160,7 +160,7 @@ class Timer(models.Model):
     name = models.CharField(max_length=255)
     # Seconds since 1970, because without USE_TZ, a stored time is ambiguous when summer time ends.
     due = models.FloatField(default=0)
-    # Only for an entry of SCHEDULE: its expression with the time zone, its latest row, and when a process last had it.
+    # Only for an entry of SCHEDULE: its expression with the time zone, its latest row, and the time of its last check.
     rule = models.TextField(default="")
     last_run = models.UUIDField(null=True)
     checked = models.FloatField(null=True)

@@ -14,7 +14,7 @@ from .compat import TaskResultStatus
 from .models import Timer, database, import_task, rows, timers
 
 logger = logging.getLogger("order_events")
-# A new entry starts this long ago, because the first call for it can come a minute after the deploy.
+# A new entry runs a period of this age, because its first check can be a minute after the deploy.
 NEW_SECONDS = 120
 UNKNOWN_SECONDS = 3600
 
@@ -52,7 +52,7 @@ def enqueue_if_due(backend: Backend, path: str, expression: str) -> list[UUID]:
 
 
 def settled_until(timer: Timer, moment: float) -> float:
-    """The time after which the periods of a new or changed expression are still owed."""
+    """A new or changed expression runs its periods after this time."""
     since = timer.checked or moment - NEW_SECONDS
     if timer.rule:
         since, runs = min(since, timer.due - 1), rows().filter(id=timer.last_run)

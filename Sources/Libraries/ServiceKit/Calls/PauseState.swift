@@ -3,7 +3,7 @@ import Synchronization
 
 /// The ``ServicePause`` that a worker has read last.
 final class PauseState: Sendable {
-    /// That of the worker in whose task a handler runs.
+    /// The state of the worker that runs the current task.
     @TaskLocal static var current: PauseState?
 
     private let pause: Mutex<ServicePause?>

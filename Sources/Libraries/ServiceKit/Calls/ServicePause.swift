@@ -17,7 +17,7 @@ package struct ServicePause: Codable, Hashable, Sendable, JSONWritable {
     package static let path: String = "/service-pause"
     package static let durations: ClosedRange<Duration> = .seconds(1) ... .seconds(365 * 86_400)
     package static let maxReasonSize: Int = 200
-    /// For a write, which can wait for a handler.
+    /// The timeout of a write, which can wait for a handler's transaction.
     package static let timeout: Duration = .seconds(30)
 
     package let reason: String?

@@ -19,7 +19,7 @@ extension DashboardPages {
     func pausePage(_ address: PageAddress, _ state: SystemMonitor.State) async throws -> Page {
         let name: String? = address.query["service"]
         guard let service = state.services.first(where: { $0.name == name }), name != OrderEvents.orderService else {
-            throw HTTPProblem(.notFound, "There is no service with this name that can be paused.")
+            throw HTTPProblem(.notFound, "The service does not exist, or cannot be paused.")
         }
         let model = Pause(
             root: address.root,

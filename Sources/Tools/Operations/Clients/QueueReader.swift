@@ -15,7 +15,7 @@ package struct QueueReader: Sendable {
         package let workers: Int
         /// The broker's own number, which includes a paused worker only while it still has a job.
         var subscribed: Int = 0
-        /// It needs the management API.
+        /// The number of paused workers; 0 if the management API was not read.
         var paused: Int = 0
         /// From the broker's statistics; nil if they were not read.
         package let unacknowledged: Int?

@@ -87,7 +87,7 @@ package struct PauseChange: Sendable {
         }
     }
 
-    /// The consumers that are still subscribed, or after `resume`, still paused. Nil if the broker does not tell.
+    /// The number of consumers that are still subscribed, or after `resume`, still paused. Nil if it cannot be read.
     private func laggingConsumers(of pause: ServicePause?) async -> Int? {
         await withTimeout(.seconds(5)) {
             try? await QueueReader.with(client.location) { reader in
