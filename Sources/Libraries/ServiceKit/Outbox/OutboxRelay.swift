@@ -19,6 +19,8 @@ final class OutboxRelay: Sendable {
     /// Limits the total size of the events that are published together. A limit on their number is not enough, because a single
     /// order can have 1 MiB.
     private static let batchBytes = 4 << 20
+    /// A batch of at least this size shows load, unless it is full, which shows a backlog.
+    private static let busySize: Int = 16
     private static let backoff = Backoff(base: .milliseconds(100), limit: .seconds(5))
 
     private let database: Database
@@ -108,6 +110,7 @@ final class OutboxRelay: Sendable {
         var attempt = 0
         while true {
             var failure: Failure?
+            let start: ContinuousClock.Instant = .now
             do {
                 let batch = try await nextBatch(removing: confirmed, onRemoved)
                 confirmed = []
@@ -148,6 +151,7 @@ final class OutboxRelay: Sendable {
             report(failure)
             guard failure != nil else {
                 attempt = 0
+                await waitUnderLoad(afterPublishing: confirmed.count, since: start)
                 continue
             }
             attempt += 1
@@ -160,6 +164,13 @@ final class OutboxRelay: Sendable {
                 return
             }
         }
+    }
+
+    /// Lets the next batch grow, so that the broker and all workers handle more events per write; see `Config/bench http`. The wait
+    /// is twice as long as the last batch took, so it is short unless the machine is busy, and ends 40 ms after that batch began.
+    private func waitUnderLoad(afterPublishing count: Int, since start: ContinuousClock.Instant) async {
+        guard (Self.busySize..<Self.batchSize).contains(count), !isStopping else { return }
+        try? await Task.sleep(until: start + min(start.duration(to: .now) * 3, .milliseconds(40)))
     }
 
     private var isStopping: Bool { state.withLock { $0.isStopping } || Task.isCancelled }

@@ -13,6 +13,10 @@ final class OutcomeReporter: Sendable {
     private static let bufferLimit = 10_000
     /// Long enough to batch the outcomes of a busy worker, and too short for a person to notice.
     private static let linger = Duration.milliseconds(20)
+    /// If this many outcomes arrive within `linger`, the batch waits longer, which saves the order service commits; see
+    /// `Config/bench http`.
+    private static let busySize: Int = 16
+    private static let furtherLinger: Duration = .milliseconds(80)
 
     private let service: String
     private let exchange: String
@@ -95,6 +99,9 @@ final class OutcomeReporter: Sendable {
             if let durable { group.addTask { await self.republishOverdue(durable) } }
             for await _ in wakeUps {
                 try? await Task.sleep(for: Self.linger)
+                if (Self.busySize..<Self.batchLimit).contains(buffer.withLock { $0.count }) {
+                    try? await Task.sleep(for: Self.furtherLinger)
+                }
                 await publishAll()
             }
             await publishAll()
