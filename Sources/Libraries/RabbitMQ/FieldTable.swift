@@ -27,7 +27,12 @@ public struct FieldTable: Hashable, Sendable {
 
     /// The value of `name`; setting `nil` removes all entries with this name.
     public subscript(name: String) -> FieldValue? {
-        get { entries.indices.first { entries[$0].name == name }.map { entries[$0].value } }
+        get {
+            // Comparing the lengths first is faster, because the names of CloudEvents headers begin alike.
+            let length: Int = name.utf8.count
+            return entries.indices.first { entries[$0].name.utf8.count == length && entries[$0].name == name }
+                .map { entries[$0].value }
+        }
         set {
             guard let newValue else { return removeAll { $0 == name } }
             if let index = entries.firstIndex(where: { $0.name == name }) {

@@ -49,12 +49,10 @@ extension StoredOrder {
     ]
 
     /// The columns that a new row has.
-    private static let columns: [Column<NewOrder>] =
-        otherColumns + textColumns.map { column in (column.name, { new in column.value(new.order) }) }
-    private static let columnNames: String = columns.map(\.name).joined(separator: ", ")
+    private static let columnNames: [String] = otherColumns.map(\.name) + textColumns.map(\.name)
 
     static let select: SQLStatement = """
-        SELECT \(unescaped: columns.map { "orders.\($0.name) AS \($0.name)" }.joined(separator: ", ")),
+        SELECT \(unescaped: columnNames.map { "orders.\($0) AS \($0)" }.joined(separator: ", ")),
             status_reason, is_erased, carrier, tracking_number, tracking_url, outbox.event_id AS unpublished,
             paid_minor, refunded_minor, \(unescaped: Payments.status) AS payment
         FROM orders LEFT JOIN outbox ON outbox.event_id = orders.event_id
@@ -71,8 +69,12 @@ extension StoredOrder {
     }
 
     static func insert(_ orders: [NewOrder], in tx: Transaction) throws {
-        let rows: [[any SQLConvertible]] = orders.map { new in columns.map { $0.value(new) } }
-        try tx.enqueueInsert(sql: "INSERT INTO orders (\(unescaped: columnNames)) \(rows: rows)")
+        let rows: [[any SQLConvertible]] = orders.map { new in
+            otherColumns.map { $0.value(new) } + textColumns.map { $0.value(new.order) }
+        }
+        try tx.enqueueInsert(
+            sql: "INSERT INTO orders (\(unescaped: columnNames.joined(separator: ", "))) \(rows: rows)"
+        )
     }
 
     /// Stores an order that an erasure has changed.

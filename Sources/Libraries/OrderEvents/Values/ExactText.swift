@@ -9,7 +9,11 @@ public struct ExactText: Hashable, Sendable {
     }
 
     /// Compares the bytes.
-    public static func == (lhs: ExactText, rhs: ExactText) -> Bool { lhs.text.utf8.elementsEqual(rhs.text.utf8) }
+    public static func == (lhs: ExactText, rhs: ExactText) -> Bool {
+        let left: Span<UInt8> = lhs.text.utf8.span
+        let right: Span<UInt8> = rhs.text.utf8.span
+        return left.count == right.count && left.indices.allSatisfy { left[$0] == right[$0] }
+    }
 
     /// Hashes the text.
     public func hash(into hasher: inout Hasher) { hasher.combine(text) }

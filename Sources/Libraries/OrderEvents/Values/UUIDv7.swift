@@ -57,10 +57,10 @@ public struct UUIDv7: Hashable, Sendable, Comparable, LosslessStringConvertible 
     ///   - cause: The id of the event. If it is a UUIDv7, the new id has the same time.
     ///   - purpose: Distinguishes several ids that are derived from one event, for example by a type of event.
     public init(derivedFrom cause: String, for purpose: String) {
+        let bytes = [UInt8]("\(purpose)\u{0}\(cause)".utf8)
         // FNV-1a with the finalizer of SplitMix64: this distinguishes events, but does not protect against forgery.
         func hash(_ seed: UInt64) -> UInt64 {
-            var hash = [purpose, "\u{0}", cause].joined().utf8
-                .reduce(0xCBF2_9CE4_8422_2325 ^ seed) { ($0 ^ UInt64($1)) &* 0x100_0000_01B3 }
+            var hash: UInt64 = bytes.reduce(0xCBF2_9CE4_8422_2325 ^ seed) { ($0 ^ UInt64($1)) &* 0x100_0000_01B3 }
             hash = (hash ^ hash >> 30) &* 0xBF58_476D_1CE4_E5B9
             hash = (hash ^ hash >> 27) &* 0x94D0_49BB_1331_11EB
             return hash ^ hash >> 31
@@ -72,10 +72,11 @@ public struct UUIDv7: Hashable, Sendable, Comparable, LosslessStringConvertible 
 
     /// Parses 36 characters in upper or lower case; nil if it is not a UUID of version 7.
     public init?(_ description: String) {
-        let bytes = description.utf8
+        let bytes: Span<UInt8> = description.utf8.span
         guard bytes.count == 36 else { return nil }
         var (high, low): (UInt64, UInt64) = (0, 0)
-        for (index, byte) in bytes.enumerated() {
+        for index in bytes.indices {
+            let byte: UInt8 = bytes[index]
             if [8, 13, 18, 23].contains(index) {
                 guard byte == UInt8(ascii: "-") else { return nil }
             } else if let digit = byte.hexDigitValue {
@@ -90,12 +91,11 @@ public struct UUIDv7: Hashable, Sendable, Comparable, LosslessStringConvertible 
 
     /// The id in lower case: `01890a5d-ac96-774b-bcce-b302099a8057`.
     public var description: String {
-        var text: [UInt8] = []
-        text.reserveCapacity(36)
+        var text = [UInt8](repeating: UInt8(ascii: "-"), count: 36)
         for index in 0..<32 {
-            if [8, 12, 16, 20].contains(index) { text.append(UInt8(ascii: "-")) }
+            let hyphens: Int = index < 8 ? 0 : min(index / 4 - 1, 4)
             let digit = UInt8((index < 16 ? high : low) >> UInt64(60 - index % 16 * 4) & 0xF)
-            text.append(digit < 10 ? UInt8(ascii: "0") + digit : UInt8(ascii: "a") + digit - 10)
+            text[index + hyphens] = digit < 10 ? UInt8(ascii: "0") + digit : UInt8(ascii: "a") + digit - 10
         }
         return String(decoding: text, as: UTF8.self)
     }

@@ -1,3 +1,5 @@
+internal import OrderEvents
+
 /// Makes text from outside safe for a log line and a terminal.
 package enum LogText {
     /// Replaces control characters with `\n`, `\t`, `\u{1b}` and so on.
@@ -41,7 +43,7 @@ package enum LogText {
 extension String {
     /// One line of at most `limit` bytes, for headers, tables and logs: control characters become spaces.
     public func singleLine(limit: Int = .max) -> String {
-        if utf8.count <= limit, utf8.allSatisfy({ (0x20..<0x7F).contains($0) }) { return self }
+        if utf8.count <= limit, !containsByte(where: { !(0x20..<0x7F).contains($0) }) { return self }
         var line = ""
         var size = 0
         for scalar in unicodeScalars {

@@ -1,4 +1,3 @@
-internal import Glibc
 public import OrderEvents
 
 /// Runs SQL statements in one transaction.
@@ -111,8 +110,7 @@ func rejectNUL(in arguments: [SQLValue]) throws(DatabaseError) {
 }
 
 extension String {
-    /// `utf8.contains` is slow enough to show in `Config/bench flow`.
-    var containsNUL: Bool { unsafe strlen(self) != utf8.count }
+    var containsNUL: Bool { containsByte { $0 == 0 } }
 }
 
 extension DatabaseError {
