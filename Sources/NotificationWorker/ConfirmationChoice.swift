@@ -32,11 +32,16 @@ struct ConfirmationChoice: Sendable {
         }
     }
 
-    /// Returns the result in the event's receipt, or nil if the event may need a message.
-    func skip(_ eventID: String, _ event: CustomerEvent) async throws -> HandlerResult? {
-        guard let trigger = event.trigger, trigger != setting else { return nil }
+    /// Whether the event causes the confirmation only with the other setting.
+    func maySkip(_ event: CustomerEvent) -> Bool { event.trigger != nil && event.trigger != setting }
+
+    /// Returns the result in each event's receipt, or nil if the event may need a message.
+    ///
+    /// - Parameter events: Only those for which ``maySkip(_:)`` is true.
+    func skip(_ events: [(id: String, event: CustomerEvent)]) async throws -> [Result<HandlerResult?, any Error>] {
+        let trigger: Trigger = setting == .created ? .reserved : .created
         return try await requests.write(
-            Request(eventID: eventID, createdEventID: event.claimID(eventID: eventID), trigger: trigger)
+            contentsOf: events.map { Request(eventID: $0, createdEventID: $1.claimID(eventID: $0), trigger: trigger) }
         )
     }
 

@@ -52,7 +52,7 @@ struct NotificationClaims: Sendable {
         var closesOrder: Bool { kind == .rejection || kind == .cancellation }
     }
 
-    private typealias Completion = (claim: Claim, result: HandlerResult)
+    typealias Completion = (claim: Claim, result: HandlerResult)
 
     let database: Database
     private let requests: BatchedWrite<Request, ClaimResult>
@@ -73,17 +73,22 @@ struct NotificationClaims: Sendable {
         }
     }
 
-    func claim(_ eventID: String, for event: CustomerEvent, at now: Timestamp = .now) async throws -> ClaimResult {
+    func claim(
+        _ events: [(id: String, event: CustomerEvent)],
+        at now: Timestamp = .now
+    ) async throws -> [Result<ClaimResult, any Error>] {
         try await requests.write(
-            Request(
-                claimID: event.claimID(eventID: eventID),
-                eventID: eventID,
-                // Other publishers can use any text as an id, but a key has a limited length and no NUL.
-                orderID: event.order.id.singleLine(limit: 1_024),
-                rejectionID: Self.rejectionID(of: event, eventID: eventID),
-                kind: event.kind,
-                now: now.milliseconds
-            )
+            contentsOf: events.map { eventID, event in
+                Request(
+                    claimID: event.claimID(eventID: eventID),
+                    eventID: eventID,
+                    // Other publishers can use any text as an id, but a key has a limited length and no NUL.
+                    orderID: event.order.id.singleLine(limit: 1_024),
+                    rejectionID: Self.rejectionID(of: event, eventID: eventID),
+                    kind: event.kind,
+                    now: now.milliseconds
+                )
+            }
         )
     }
 
@@ -136,9 +141,13 @@ struct NotificationClaims: Sendable {
         return claim
     }
 
-    /// Writes the receipt after the message has been sent.
-    func complete(_ claim: Claim, _ result: HandlerResult) async throws {
-        try await completions.write((claim, result))
+    /// Writes the receipts after the messages have been sent.
+    ///
+    /// - Throws: `DatabaseError` if the database was unavailable for any of them. Repeating the call is safe.
+    func complete(_ list: [Completion]) async throws -> [Result<Void, any Error>] {
+        let results: [Result<Void, any Error>] = try await completions.write(contentsOf: list)
+        for case .failure(let error as DatabaseError) in results where error.isOutage { throw error }
+        return results
     }
 
     private static func complete(_ completions: [Completion], in tx: Transaction) throws {
@@ -149,8 +158,8 @@ struct NotificationClaims: Sendable {
     }
 
     /// Permits the next attempt at once, and marks it as a repeat if the message may have been sent.
-    func release(_ claim: Claim, mayHaveBeenSent: Bool) async throws {
-        try await releases.write((claim, mayHaveBeenSent))
+    func release(_ claims: [Claim], mayHaveBeenSent: Bool) async throws {
+        for result in try await releases.write(contentsOf: claims.map { ($0, mayHaveBeenSent) }) { try result.get() }
     }
 
     private static func release(_ claim: Claim, mayHaveBeenSent: Bool, in tx: Transaction) throws {

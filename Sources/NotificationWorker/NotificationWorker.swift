@@ -50,21 +50,16 @@ enum NotificationWorker {
         worker.expireOrders(in: "notification_closings", id: "order_id")
         worker.expireOrders(in: "notification_orders", id: "order_id")
         worker.expireOrders(in: "notification_skips", id: "event_id")
-        worker.onExternalWithoutReceipt(Order.Created.self, limits: outlets.limits) { event, context in
-            await notifier.notify(about: .created(event), context)
+        func notify<Event: EventPayload>(on type: Event.Type, _ wrap: @escaping @Sendable (Event) -> CustomerEvent) {
+            worker.onExternalWithoutReceipt(type, limits: outlets.limits, takesBatches: outlets.takesBatches) {
+                await notifier.notify(about: $0.map(wrap), $1)
+            }
         }
-        worker.onExternalWithoutReceipt(Order.Reserved.self, limits: outlets.limits) { event, context in
-            await notifier.notify(about: .reserved(event), context)
-        }
+        notify(on: Order.Created.self) { .created($0) }
+        notify(on: Order.Reserved.self) { .reserved($0) }
+        notify(on: Order.Rejected.self) { .rejected($0) }
+        notify(on: Order.Canceled.self) { .canceled($0) }
+        notify(on: Order.Shipped.self) { .shipped($0) }
         if settings.confirm == .created { worker.markOptional(Order.Reserved.self) }
-        worker.onExternalWithoutReceipt(Order.Rejected.self, limits: outlets.limits) { event, context in
-            await notifier.notify(about: .rejected(event), context)
-        }
-        worker.onExternalWithoutReceipt(Order.Canceled.self, limits: outlets.limits) { event, context in
-            await notifier.notify(about: .canceled(event), context)
-        }
-        worker.onExternalWithoutReceipt(Order.Shipped.self, limits: outlets.limits) { event, context in
-            await notifier.notify(about: .shipped(event), context)
-        }
     }
 }

@@ -17,6 +17,8 @@ import Tracing
 /// message for 60 s, and is renewed during the call. A worker takes the claim only after the waits, so that a waiting event can still
 /// go to another worker. A failed call releases the claim. After a successful call, the receipt replaces the claim.
 ///
+/// Each step works on a batch of events. A batch has more than one event only if all messages go to the log.
+///
 /// A message is sent twice only in these cases:
 ///
 /// * The message was sent, but its receipt cannot be written, because the program crashes or its database is down for minutes.
@@ -68,71 +70,157 @@ final class Notifier: Sendable {
         }
     }
 
-    func notify(about event: CustomerEvent, _ context: EventContext) async -> HandlerReport {
-        await waitingForDatabase {
-            if let report = try await resultWithoutMessage(for: event, eventID: context.eventID) { return report }
-            // The currency is checked, because it is inserted into the text of the message.
-            guard event.order.currency.isCurrencyCode else {
-                return HandlerReport(.deadLetter("currency must be three capital letters"))
-            }
-            let message = composer.message(about: event, eventID: context.eventID)
-            let outlet = outlets[message.channel]
-            if message.address == nil, message.customerID == nil || outlet.transport.needsAddress {
-                return try await withClaim(message.eventID, for: event) { try await finishWithoutAddress(message, $0) }
-            }
-            return try await repeatWhileClaimed {
-                try await send(message, about: event, context, through: outlet)
-            } then: {
-                await finish(message, $0, through: outlet)
-            }
+    /// One event of a batch.
+    private final class Job {
+        let context: EventContext
+        let event: CustomerEvent
+        /// Nil until the event is composed.
+        var action: Action?
+        var progress: Progress = .unclaimed
+
+        init(_ event: CustomerEvent, _ context: EventContext) {
+            self.context = context
+            self.event = event
         }
+
+        var message: Message? { if case .send(let message) = action { message } else { nil } }
+        var claim: NotificationClaims.Claim? { if case .claimed(let claim) = progress { claim } else { nil } }
+        var report: HandlerReport? { if case .ended(let report) = progress { report } else { nil } }
     }
 
-    /// The result of claiming an event, and of sending its message.
+    /// What happens after the event is claimed.
+    private enum Action {
+        case send(Message)
+        case skip(reason: String)
+        case deadLetter(String)
+    }
+
     private enum Progress {
+        case unclaimed
         /// This worker holds the claim, and must complete or release it.
         case claimed(NotificationClaims.Claim)
         case claimedElsewhere(remaining: Duration)
         case ended(HandlerReport)
     }
 
-    /// Claims the event and sends its message. Returns `claimed` if the server has accepted the message.
-    private func send(
-        _ message: Message,
-        about event: CustomerEvent,
-        _ context: EventContext,
-        through outlet: Outlet
-    ) async throws -> Progress {
-        let released: CallOutcome<Progress> = .inconclusive(.ended(HandlerReport(.release)))
-        return try await waitingForServer(outlet, context) {
-            if Task.isStoppingOrPaused { return released }
-            let progress: Progress = try await claim(message.eventID, for: event)
-            guard case .claimed(let granted) = progress else { return .inconclusive(progress) }
-            if Task.isStoppingOrPaused {
-                try await claims.release(granted, mayHaveBeenSent: false)
-                return released
+    /// Returns a report for each event. If the database is unavailable, this waits, and begins again.
+    func notify(about events: [CustomerEvent], _ contexts: [EventContext]) async -> [HandlerReport] {
+        await databaseGuard.reports(ofBatch: events.count) {
+            let jobs: [Job] = zip(events, contexts).map(Job.init)
+            try await skipUnchosenConfirmations(among: jobs)
+            for job in jobs where job.report == nil { compose(job) }
+            // If another worker or task holds the claim, a single event tries again up to three times, and is then postponed.
+            var pauses: [Int] = jobs.count == 1 ? [750, 200, 50] : []
+            while true {
+                try await send(jobs.filter { $0.report == nil })
+                try await finish(jobs)
+                guard jobs[0].report == nil, let pause = pauses.popLast() else { break }
+                try? await Task.sleep(for: .milliseconds(pause))
             }
-            let (claim, failure) = await deliver(message, granted, through: outlet)
-            guard let failure else { return .accepted(.claimed(claim)) }
-            count(.failed)
-            // An error while releasing the claim is ignored, because the claim expires by itself.
-            try? await claims.release(claim, mayHaveBeenSent: failure.mayHaveTakenEffect)
-            // If the shutdown has canceled the call, the event returns to the queue, and the server is not counted as failing.
-            return Task.isCancelled ? released : .failed(failure)
+            return jobs.map { job in
+                guard case .claimedElsewhere(let remaining) = job.progress else {
+                    return job.report ?? HandlerReport(.release)
+                }
+                return HandlerReport(.postpone("a message about this order is being sent", after: remaining))
+                    .unlessInBatch(of: jobs.count)
+            }
         }
     }
 
-    /// Tries to claim the event. An event that has a receipt, or whose message is no longer needed, ends here instead.
-    private func claim(_ eventID: String, for event: CustomerEvent) async throws -> Progress {
-        switch try await claims.claim(eventID, for: event) {
-        case .granted(let claim): return .claimed(claim)
-        case .handled(let result):
-            count(.duplicate)
-            return .ended(HandlerReport(result))
-        case .superseded(let result):
-            count(.skipped)
-            return .ended(HandlerReport(result))
-        case .claimedElsewhere(let remaining): return .claimedElsewhere(remaining: remaining)
+    // MARK: - Compose
+
+    /// Only one of `order.created` and `order.reserved` causes the confirmation.
+    private func skipUnchosenConfirmations(among all: [Job]) async throws {
+        let jobs: [Job] = all.filter { choice.maySkip($0.event) }
+        for (job, result) in zip(jobs, try await choice.skip(jobs.map { ($0.context.eventID, $0.event) })) {
+            switch result {
+            case .success(nil): break
+            case .success(let result?): end(job, result, as: .skipped)
+            case .failure(let error): job.progress = .ended(HandlerReport(failure: error, inBatchOf: jobs.count))
+            }
+        }
+    }
+
+    private func compose(_ job: Job) {
+        // For example, a customer whose data was erased gets no message.
+        if let reason = job.event.reasonForNoMessage {
+            job.action = .skip(reason: reason)
+        } else if job.event.order.currency.isCurrencyCode {
+            job.action = action(for: composer.message(about: job.event, eventID: job.context.eventID))
+        } else {
+            // The currency is checked, because it is inserted into the text of the message.
+            job.progress = .ended(HandlerReport(.deadLetter("currency must be three capital letters")))
+        }
+    }
+
+    /// Without an address, a customer's event becomes a dead letter, so that an operator can add the address to `customers.file`
+    /// and replay it. A guest's event is skipped, because guests are not in that file.
+    private func action(for message: Message) -> Action {
+        guard message.address == nil, message.customerID == nil || outlets[message.channel].transport.needsAddress
+        else {
+            return .send(message)
+        }
+        let address = message.channel == .email ? "email address" : "telephone number"
+        let note: String = composer.onlyEmail ? ", and text messages are not set up" : ""
+        return message.customerID == nil
+            ? .skip(reason: "the guest gave no \(address)\(note)")
+            : .deadLetter("no \(address): neither the order nor the customer directory has one\(note)")
+    }
+
+    // MARK: - Claim and send
+
+    /// Claims the events and sends their messages. A job that still has its claim afterward has succeeded.
+    ///
+    /// While the server is down, has no free connection or is at its rate limit, the circuit breaker delays the call.
+    /// Nothing is claimed during that time, so another instance can send the message.
+    private func send(_ jobs: [Job]) async throws {
+        guard let first = jobs.first(where: { $0.message != nil }), let channel = first.message?.channel else {
+            return try await claim(jobs)
+        }
+        let outlet: Outlet = outlets[channel]
+        let call: GuardedResult<Void> = try await outlet.breaker.call(for: first.context, limits: outlet.rates) { _ in
+            try await claimAndDeliver(jobs)
+        }
+        guard case .gaveUp(let report) = call else { return }
+        let last: HandlerReport = await report.unlessCanceled(first.context, in: claims.database)
+        for job in jobs { job.progress = .ended(last.unlessInBatch(of: jobs.count)) }
+    }
+
+    private func claimAndDeliver(_ jobs: [Job]) async throws -> CallOutcome<Void> {
+        let released: Progress = .ended(HandlerReport(.release))
+        if !Task.isStoppingOrPaused { try await claim(jobs) }
+        if Task.isStoppingOrPaused {
+            try await claims.release(jobs.compactMap(\.claim), mayHaveBeenSent: false)
+            for job in jobs where job.report == nil { job.progress = released }
+            return .inconclusive(())
+        }
+        var outcome: CallOutcome<Void> = .inconclusive(())
+        for job in jobs {
+            guard let message = job.message, let granted = job.claim else { continue }
+            let (claim, failure) = await deliver(message, granted, through: outlets[message.channel])
+            job.progress = .claimed(claim)
+            outcome = .accepted(())
+            guard let failure else { continue }
+            count(.failed)
+            // An error while releasing the claim is ignored, because the claim expires by itself.
+            try? await claims.release([claim], mayHaveBeenSent: failure.mayHaveTakenEffect)
+            // If the shutdown has canceled the call, the event returns to the queue, and the server is not counted as failing.
+            job.progress = Task.isCancelled ? released : .unclaimed
+            return Task.isCancelled ? .inconclusive(()) : .failed(failure)
+        }
+        return outcome
+    }
+
+    /// Tries to claim the events. An event that has a receipt, or whose message is no longer needed, ends here instead.
+    private func claim(_ jobs: [Job]) async throws {
+        for (job, result) in zip(jobs, try await claims.claim(jobs.map { ($0.context.eventID, $0.event) })) {
+            switch result {
+            case .success(.granted(let claim)): job.progress = .claimed(claim)
+            case .success(.handled(let result)): end(job, result, as: .duplicate)
+            case .success(.superseded(let result)): end(job, result, as: .skipped)
+            case .success(.claimedElsewhere(let remaining)): job.progress = .claimedElsewhere(remaining: remaining)
+            case .failure(let error): job.progress = .ended(HandlerReport(failure: error, inBatchOf: jobs.count))
+            }
         }
     }
 
@@ -170,119 +258,56 @@ final class Notifier: Sendable {
         }
     }
 
-    /// Logs that the message was sent, and writes its receipt.
-    private func finish(
-        _ message: Message,
-        _ claim: NotificationClaims.Claim,
-        through outlet: Outlet
-    ) async -> HandlerResult {
-        CrashPoint.reached(.messageSent)
-        count(.sent)
-        logger.announce(message.announcement)
-        // The log is flushed before the receipt is written, because with the transport `log`, the log line is the message.
-        // Yielding first lets other events add their lines, so that one system call writes them all.
+    // MARK: - Finish
+
+    /// Logs the messages that were sent, and replaces the claims with receipts.
+    private func finish(_ jobs: [Job]) async throws {
+        var finished: [(job: Job, completion: NotificationClaims.Completion)] = []
+        for job in jobs {
+            guard let claim = job.claim, let action = job.action else { continue }
+            switch action {
+            case .send(let message):
+                CrashPoint.reached(.messageSent)
+                count(.sent)
+                logger.announce(message.announcement)
+                finished.append((job, (claim, .done(outlets[message.channel].transport.successNote))))
+            case .skip(let reason):
+                count(.skipped)
+                finished.append((job, (claim, .done(UnsentMessage.skipped.result(because: reason)))))
+            case .deadLetter(let error):
+                try await claims.release([claim], mayHaveBeenSent: false)
+                end(job, .deadLetter(error), as: .failed)
+            }
+        }
+        guard !finished.isEmpty else { return }
+        // The log is flushed before the receipts are written, because with the transport `log`, the log line is the message.
+        // Yielding first lets other batches add their lines, so that one system call writes them all.
         await Task.yield()
         Logger.flush()
-
-        let result = HandlerResult.done(outlet.transport.successNote)
+        let results: [Result<Void, any Error>]
         do {
-            try await databaseGuard.record { try await claims.complete(claim, result) }
+            results = try await databaseGuard.record { try await claims.complete(finished.map(\.completion)) }
         } catch {
+            results = finished.map { _ in .failure(error) }
+        }
+        for ((job, completion), result) in zip(finished, results) {
+            switch result {
+            case .success:
+                CrashPoint.reached(.effectCommitted)
+                job.progress = .ended(HandlerReport(completion.result))
             // The receipt could not be written, so the next attempt sends the message again. The event is retried, not postponed,
             // because retries are limited in number, and so are the copies that the customer gets.
-            return .retry("\(error)")
-        }
-        CrashPoint.reached(.effectCommitted)
-        return result
-    }
-
-    private func count(_ outcome: Outcome) {
-        counters[outcome]?.increment()
-    }
-
-    // MARK: - Outages, and claims of other workers
-
-    /// Runs `work`. If the database is unavailable, this waits, and runs `work` again.
-    private func waitingForDatabase(_ work: @Sendable () async throws -> HandlerReport) async -> HandlerReport {
-        switch await databaseGuard.value(of: work) {
-        case .returned(let report), .gaveUp(let report): report
-        }
-    }
-
-    /// Runs `work`, which tries to take the claim. If another worker or task holds it, this pauses and tries again, up to three times.
-    /// After that, the event is postponed.
-    private func repeatWhileClaimed(
-        _ work: () async throws -> Progress,
-        then finish: (NotificationClaims.Claim) async throws -> HandlerResult
-    ) async throws -> HandlerReport {
-        var pauses: [Int] = [750, 200, 50]
-        while true {
-            switch try await work() {
-            case .claimed(let claim): return HandlerReport(try await finish(claim))
-            case .ended(let report): return report
-            case .claimedElsewhere(let remaining):
-                guard let pause = pauses.popLast() else {
-                    return HandlerReport(.postpone("a message about this order is being sent", after: remaining))
-                }
-                try? await Task.sleep(for: .milliseconds(pause))
+            case .failure(let error): job.progress = .ended(HandlerReport(.retry("\(error)")))
             }
         }
     }
 
-    /// While the server is down, has no free connection or is at its rate limit, the circuit breaker delays the call.
-    /// Nothing is claimed during that time, so another instance can send the message.
-    private func waitingForServer(
-        _ outlet: Outlet,
-        _ context: EventContext,
-        call: () async throws -> CallOutcome<Progress>
-    ) async throws -> Progress {
-        switch try await outlet.breaker.call(for: context, limits: outlet.rates, { _ in try await call() }) {
-        case .returned(let progress): progress
-        case .gaveUp(let report): .ended(await report.unlessCanceled(context, in: claims.database))
-        }
+    private func end(_ job: Job, _ result: HandlerResult, as outcome: Outcome) {
+        count(outcome)
+        job.progress = .ended(HandlerReport(result))
     }
 
-    // MARK: - Events without a message
-
-    /// Finishes an event that needs no message, and returns nil for any other. For example, only one of `order.created` and
-    /// `order.reserved` causes the confirmation, and a customer whose data was erased gets no message.
-    private func resultWithoutMessage(for event: CustomerEvent, eventID: String) async throws -> HandlerReport? {
-        if let result = try await choice.skip(eventID, event) {
-            count(.skipped)
-            return HandlerReport(result)
-        }
-        guard let reason = event.reasonForNoMessage else { return nil }
-        return try await withClaim(eventID, for: event) { try await skip($0, because: reason) }
-    }
-
-    private func withClaim(
-        _ eventID: String,
-        for event: CustomerEvent,
-        _ work: (NotificationClaims.Claim) async throws -> HandlerResult
-    ) async throws -> HandlerReport {
-        try await repeatWhileClaimed({ try await claim(eventID, for: event) }, then: work)
-    }
-
-    private func skip(_ claim: NotificationClaims.Claim, because reason: String) async throws -> HandlerResult {
-        let result = HandlerResult.done(UnsentMessage.skipped.result(because: reason))
-        try await claims.complete(claim, result)
-        count(.skipped)
-        return result
-    }
-
-    /// A customer's event becomes a dead letter, so that an operator can add the address to `customers.file` and replay it.
-    /// A guest's event is skipped, because guests are not in that file.
-    private func finishWithoutAddress(
-        _ message: Message,
-        _ claim: NotificationClaims.Claim
-    ) async throws -> HandlerResult {
-        let address = message.channel == .email ? "email address" : "telephone number"
-        let note: String = composer.onlyEmail ? ", and text messages are not set up" : ""
-        guard message.customerID == nil else {
-            try await claims.release(claim, mayHaveBeenSent: false)
-            count(.failed)
-            return .deadLetter("no \(address): neither the order nor the customer directory has one\(note)")
-        }
-        return try await skip(claim, because: "the guest gave no \(address)\(note)")
+    private func count(_ outcome: Outcome) {
+        counters[outcome]?.increment()
     }
 }

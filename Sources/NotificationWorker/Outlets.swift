@@ -24,6 +24,9 @@ struct Outlets: Sendable {
             ? .ok : .failing("messages are waiting for unavailable transports: \(unavailable.joined(separator: "; "))")
     }
 
+    /// Whether no message can wait or fail, and so delay the others in its batch.
+    var takesBatches: Bool { [email, sms].allSatisfy { $0.transport is LogTransport && $0.rates.isEmpty } }
+
     /// Nil if no transport has a server and no rate limit is set.
     var limits: CallLimits? {
         let outlets: [Outlet] = email.breaker === sms.breaker ? [email] : [email, sms]

@@ -73,6 +73,7 @@ struct WorkerRig: Sendable {
     func worker(
         drain: Duration = .seconds(25),
         prefetch: Int = 64,
+        concurrency: Int = 4,
         heartbeat: Duration = .seconds(10),
         filter: String? = nil,
         handlers: [EventHandler]? = nil,
@@ -85,7 +86,7 @@ struct WorkerRig: Sendable {
         definition.jobs = jobs
         let settings = WorkerSettings(
             prefetch: prefetch,
-            concurrency: 4,
+            concurrency: concurrency,
             drain: drain,
             retry: retry,
             exchange: exchange,

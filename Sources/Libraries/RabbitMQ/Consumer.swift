@@ -68,8 +68,11 @@ public final class Consumer: Service {
     /// The deliveries that ``next()`` returns next.
     package func firstPrefetched(_ count: Int) -> [Delivery] { configuration.buffer.first(count) }
 
-    /// Returns all prefetched deliveries at once. The caller must settle them.
-    package func takePrefetched() -> [Delivery] { configuration.buffer.takeAll() }
+    /// Returns the first prefetched deliveries without waiting. The caller must settle them.
+    package func takePrefetched(limit: Int = .max) -> [Delivery] { configuration.buffer.take(limit) }
+
+    /// Makes ``next()`` return an unsettled delivery again, before the prefetched ones.
+    package func putBack(_ delivery: Delivery) { configuration.buffer.putBack(delivery) }
 
     /// The maximum number of unsettled deliveries. A new connection begins with the initial value.
     package var prefetch: Int { configuration.statistics.prefetch.load(ordering: .relaxed) }

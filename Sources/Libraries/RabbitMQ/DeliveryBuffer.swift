@@ -19,7 +19,18 @@ final class DeliveryBuffer: Sendable {
 
     func first(_ count: Int) -> [Delivery] { contents.withLock { Array($0.deliveries.prefix(count)) } }
 
-    func takeAll() -> [Delivery] { contents.withLock { Array(exchange(&$0.deliveries, with: [])) } }
+    func take(_ limit: Int) -> [Delivery] {
+        contents.withLock { contents in
+            let first = Array(contents.deliveries.prefix(limit))
+            contents.deliveries.removeFirst(first.count)
+            return first
+        }
+    }
+
+    func putBack(_ delivery: Delivery) {
+        contents.withLock { $0.deliveries.prepend(delivery) }
+        wakeOne()
+    }
 
     /// Adds the deliveries and wakes one waiting task; `new` is empty afterwards.
     func append(_ new: inout Deque<Delivery>) {

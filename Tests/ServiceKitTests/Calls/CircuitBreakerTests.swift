@@ -262,6 +262,14 @@ struct DatabaseGuardTests {
         #expect(result == .postpone("database error (\(kind)) during commit: x", after: .seconds(1)))
     }
 
+    @Test("the events of a batch meet an outage one by one")
+    func batch() async {
+        let full = DatabaseError(.full, during: .commit, "x")
+        #expect(await databaseGuard().reports(ofBatch: 3) { throw full }.map(\.leavesBatch) == [true, true, true])
+        let single = await databaseGuard().reports(ofBatch: 1) { throw full }
+        #expect(single.map(\.result) == [.postpone("\(full)", after: .seconds(1))] && !single[0].leavesBatch)
+    }
+
     @Test("events wait while the database is full, and are applied when it has space again", .sqliteOnly)
     func waiting() async throws {
         let rig = try DatabaseRig()

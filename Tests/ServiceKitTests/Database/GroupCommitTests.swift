@@ -30,6 +30,19 @@ struct GroupCommitTests {
         #expect(try await database.names().count == 200)
     }
 
+    @Test("each item of a list gets its own result, and the list fails only if an outage hits all of them")
+    func list() async throws {
+        let rig = try DatabaseRig()
+        let timeout = DatabaseError(.unavailable, during: .statement, "too slow")
+        let batches = BatchedWrite<Int, Int>(rig.database) { items, _ in
+            if items.contains(13) { throw timeout }
+            return items.map { $0 * 2 }
+        }
+        let results = try await batches.write(contentsOf: Array(0..<300))
+        #expect(results.map { try? $0.get() } == (0..<300).map { $0 == 13 ? nil : $0 * 2 })
+        await #expect(throws: DatabaseError.self) { try await batches.write(contentsOf: [13, 13]) }
+    }
+
     @Test("a background batch lets waiting writes commit first, but not twice in a row")
     func background() async throws {
         let rig = try DatabaseRig()

@@ -187,7 +187,7 @@ struct RetryTests {
                             handlers.running.withLock { $0.isAlone = false }
                         }
                     } else {
-                        await messages.beginConcurrentRun()
+                        await messages.beginConcurrentRuns(1)
                         handlers.running.withLock { running in
                             if running.isAlone { running.overlaps += 1 }
                             running.now += 1

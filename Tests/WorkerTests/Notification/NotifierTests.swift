@@ -93,6 +93,21 @@ struct NotifierTests {
         #expect(transport.sent.count == 1)
     }
 
+    @Test("each event of a batch gets its own result, and one whose claim is taken leaves the batch")
+    func batch() async throws {
+        let transport = RecordingTransport()
+        let (notifier, claims) = (try notifier(transport), try claims())
+        _ = await notifier.notify(about: .short(order(id: "old")), eventID: "old")
+        _ = try await claims.claim("taken", for: .short(order(id: "taken")))
+        let ids = ["a", "old", "taken", "currency", "a", "b"]
+        let events: [CustomerEvent] = ids.map { .short(order(id: $0, currency: $0 == "currency" ? "usd" : "USD")) }
+        let reports = await notifier.notify(about: events, try ids.map(context))
+        #expect(reports.map(\.leavesBatch) == [false, false, true, false, true, false])
+        #expect([0, 1, 5].allSatisfy { reports[$0].result == .done("Recorded") })
+        #expect(reports[3].result == .deadLetter("currency must be three capital letters"))
+        #expect(transport.sent.map(\.eventID) == ["old", "a", "b"])
+    }
+
     @Test("an email is sent and announced as in the README")
     func email() async throws {
         let transport = RecordingTransport()
@@ -136,7 +151,7 @@ struct NotifierTests {
             throw TestFailure(description: "the confirmation got no claim")
         }
         #expect(try await claims.claim(events[1].id, for: events[1].event) == .claimedElsewhere(.seconds(1)))
-        try await claims.release(confirmation, mayHaveBeenSent: false)
+        try await claims.release([confirmation], mayHaveBeenSent: false)
         let transport = RecordingTransport()
         for (id, event) in events { _ = try await notifier(transport).notify(about: event, eventID: id) }
         #expect(transport.sent.map(\.eventID) == [events[1].id])
@@ -334,7 +349,7 @@ struct NotifierTests {
         #expect(try await other.claim("e1", for: .short(order()), at: later(-300)) == .claimedElsewhere(.seconds(60)))
         let second = try await granted(other, at: later(60))
         #expect(second.isRepeat)
-        try await other.complete(second, .done("sent"))
+        try await other.complete([(second, .done("sent"))])[0].get()
         #expect(try await other.claim("e1", for: .short(order()), at: later(9_999)) == .handled(.done("sent")))
     }
 
@@ -352,7 +367,7 @@ struct NotifierTests {
             return try #require(await group.next())
         }
         await #expect(throws: TestFailure.self) { try await granted(claims, at: .now) }
-        try await claims.release(renewed, mayHaveBeenSent: false)
+        try await claims.release([renewed], mayHaveBeenSent: false)
         #expect(try await !granted(claims, at: .now).isRepeat)
     }
 
@@ -368,10 +383,10 @@ struct NotifierTests {
         let claims = try claims()
         let first = try await granted(claims, at: start)
         let second = try await granted(claims, at: later(60))
-        try await claims.release(first, mayHaveBeenSent: false)
+        try await claims.release([first], mayHaveBeenSent: false)
         #expect(try await claims.claim("e1", for: .short(order()), at: later(61)) == .claimedElsewhere(.seconds(59)))
-        try await claims.complete(first, .done("first"))
-        try await claims.complete(second, .done("second"))
+        try await claims.complete([(first, .done("first"))])[0].get()
+        try await claims.complete([(second, .done("second"))])[0].get()
         #expect(try await claims.claim("e1", for: .short(order()), at: later(61)) == .handled(.done("first")))
     }
 
@@ -401,17 +416,28 @@ struct NotifierTests {
     }
 }
 
+private func context(_ eventID: String) throws -> EventContext {
+    let delivery = Delivery(
+        tag: DeliveryTag(epoch: 1, number: 1),
+        wasRedelivered: false,
+        exchange: "",
+        routingKey: "",
+        properties: MessageProperties(messageID: eventID, type: "test"),
+        body: []
+    )
+    return EventContext(envelope: try EventEnvelope(delivery))
+}
+
 extension Notifier {
     func notify(about event: CustomerEvent, eventID: String) async -> HandlerResult {
-        let delivery = Delivery(
-            tag: DeliveryTag(epoch: 1, number: 1),
-            wasRedelivered: false,
-            exchange: "",
-            routingKey: "",
-            properties: MessageProperties(messageID: eventID, type: "test"),
-            body: []
-        )
-        guard let envelope = try? EventEnvelope(delivery) else { return .deadLetter("invalid id") }
-        return await notify(about: event, EventContext(envelope: envelope)).result
+        guard let context = try? context(eventID) else { return .deadLetter("invalid id") }
+        return await notify(about: [event], [context])[0].result
+    }
+}
+
+extension NotificationClaims {
+    fileprivate func claim(_ id: String, for event: CustomerEvent, at now: Timestamp = .now) async throws -> ClaimResult
+    {
+        try await claim([(id, event)], at: now)[0].get()
     }
 }

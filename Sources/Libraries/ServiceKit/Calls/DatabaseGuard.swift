@@ -58,6 +58,19 @@ public final class DatabaseGuard: Sendable {
         breaker.report(error.flatMap { $0.isOutage ? "\($0)" : nil }, of: "timers")
     }
 
+    /// Like ``run(_:)``, for a batch of events. If the work throws, or during an outage, they all leave the batch, because the
+    /// breaker counts and delays single events.
+    package func reports(
+        ofBatch count: Int,
+        _ work: @Sendable () async throws -> [HandlerReport]
+    ) async -> [HandlerReport] {
+        let isWaiting: Bool = count > 1 && breaker.outage != nil
+        return switch isWaiting ? .gaveUp(HandlerReport(.release)) : await value(of: work) {
+        case .returned(let reports): reports
+        case .gaveUp(let report): Array(repeating: report.unlessInBatch(of: count), count: count)
+        }
+    }
+
     /// Like ``run(_:)``, for work that returns something other than the result of its event.
     package func value<Value>(of work: @Sendable () async throws -> Value) async -> GuardedResult<Value> {
         let call: GuardedResult<Result<Value, any Error>> = await breaker.call(for: nil, limits: []) { _ in

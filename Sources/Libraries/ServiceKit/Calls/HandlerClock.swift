@@ -10,11 +10,8 @@ final class HandlerClock: Sendable {
     /// The waits of a handler's child tasks can overlap.
     var elapsed: Duration { max(.zero, start.duration(to: .now) - waited.withLock { $0 }) }
 
-    func measure<Value, Failure>(_ handler: () async throws(Failure) -> Value) async throws(Failure) -> Value {
-        let result: Result<Value, Failure> = await Self.$current.withValue(self) {
-            do throws(Failure) { return .success(try await handler()) } catch { return .failure(error) }
-        }
-        return try result.get()
+    func measure<Value>(_ handler: () async -> Value) async -> Value {
+        await Self.$current.withValue(self) { await handler() }
     }
 
     static func excluding<Value>(_ wait: () async -> Value) async -> Value {

@@ -15,13 +15,19 @@ public final class BatchedWrite<Item: Sendable, Output: Sendable>: Sendable {
         let item: Item
         let size: Int
         let keys: [String]
-        let reply: Reply<Output>
+        let result: Mutex<Result<Output, any Error>?> = Mutex(nil)
+        private let caller: Caller
 
-        init(_ item: Item, size: Int, keys: [String], reply: Reply<Output>) {
+        init(_ item: Item, size: Int, keys: [String], of caller: Caller) {
             self.item = item
             self.size = size
             self.keys = keys
-            self.reply = reply
+            self.caller = caller
+        }
+
+        func finish(with result: Result<Output, any Error>) {
+            self.result.withLock { $0 = result }
+            caller.countResult()
         }
     }
 
@@ -88,16 +94,37 @@ public final class BatchedWrite<Item: Sendable, Output: Sendable>: Sendable {
 
     /// Writes an item, and returns its output after the commit is on disk. Throws like `Database.write`.
     public func write(_ item: Item, timeout: Duration? = nil) async throws -> Output {
-        try await database.reply(within: timeout, or: .writeTimeout) { reply in
-            let entry = Entry(item, size: size(item), keys: keys?(item) ?? [], reply: reply)
+        try await write(contentsOf: [item], timeout: timeout)[0].get()
+    }
+
+    /// Writes several items, and returns the output or the error of each.
+    ///
+    /// - Throws: `DatabaseError` if the database was unavailable for all items.
+    package func write(contentsOf items: [Item], timeout: Duration? = nil) async throws -> [Result<Output, any Error>] {
+        guard !items.isEmpty else { return [] }
+        var entries: [Entry] = []
+        try await database.reply(within: timeout, or: .writeTimeout) { (reply: Reply<Void>) in
+            let caller = Caller(reply, count: items.count)
+            for item in items { entries.append(Entry(item, size: size(item), keys: keys?(item) ?? [], of: caller)) }
             let wasRunning: Bool? = state.withLock { state in
                 guard state.waiting.count < Self.waitingLimit else { return nil }
-                state.waiting.append(entry)
+                state.waiting += entries
                 return exchange(&state.isRunning, with: true)
             }
             if wasRunning == nil { reply.fail(with: .tooManyWrites(Self.waitingLimit)) }
             if wasRunning == false { start() }
         }
+        var results: [Result<Output, any Error>] = []
+        var outages: [DatabaseError] = []
+        for entry in entries {
+            guard let result = entry.result.withLock({ $0.take() }) else { continue }
+            results.append(result)
+            guard case .failure(let error as DatabaseError) = result else { continue }
+            database.record(error)
+            if error.isOutage { outages.append(error) }
+        }
+        if outages.count == items.count { throw outages[0] }
+        return results
     }
 
     private func start() {
@@ -170,7 +197,7 @@ public final class BatchedWrite<Item: Sendable, Output: Sendable>: Sendable {
         switch result {
         case .success(let (outputs, actions)):
             for action in actions { action() }
-            for index in batch.indices { _ = batch[index].reply.resume(with: .success(outputs[index])) }
+            for index in batch.indices { batch[index].finish(with: .success(outputs[index])) }
         case .failure(let error as Suspects):
             let entries = zip(batch, error.isSuspect)
             retries =
@@ -182,8 +209,8 @@ public final class BatchedWrite<Item: Sendable, Output: Sendable>: Sendable {
                 guard lock.blocksOthers(with: error) else { return [] }
                 return exchange(&state.retries, with: []).flatMap(\.self) + exchange(&state.waiting, with: [])
             }
-            for entry in batch + others { entry.reply.fail(with: error) }
-        case .failure(let error) where batch.count == 1: _ = batch[0].reply.resume(with: .failure(error))
+            for entry in batch + others { entry.finish(with: .failure(error)) }
+        case .failure(let error) where batch.count == 1: batch[0].finish(with: .failure(error))
         case .failure: retries = [Array(batch[(batch.count / 2)...]), Array(batch[..<(batch.count / 2)])]
         }
         let continues = state.withLock { state in
@@ -193,6 +220,21 @@ public final class BatchedWrite<Item: Sendable, Output: Sendable>: Sendable {
             return state.isRunning
         }
         if continues { start() }
+    }
+}
+
+/// Resumes a caller after each of its items has a result.
+private final class Caller: Sendable {
+    private let reply: Reply<Void>
+    private let missing: Atomic<Int>
+
+    init(_ reply: Reply<Void>, count: Int) {
+        self.reply = reply
+        missing = Atomic(count)
+    }
+
+    func countResult() {
+        if missing.subtract(1, ordering: .acquiringAndReleasing).newValue == 0 { _ = reply.resume(with: .success(())) }
     }
 }
 

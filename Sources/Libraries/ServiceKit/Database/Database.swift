@@ -152,10 +152,15 @@ public final class Database: Sendable {
                 if let timeout { timeouts.add(reply, timeout: timeout, error: late) }
                 begin(reply)
             }
-        } catch let error as DatabaseError where error.kind != .closed {
-            lastErrors.withLock { $0[error.kind] = .now }
+        } catch let error as DatabaseError {
+            record(error)
             throw error
         }
+    }
+
+    /// For the metric `database_last_error_age_seconds`.
+    func record(_ error: DatabaseError) {
+        if error.kind != .closed { lastErrors.withLock { $0[error.kind] = .now } }
     }
 
     /// Removes deleted and overwritten data from the files of SQLite. Writes wait for it.

@@ -19,9 +19,10 @@ public struct EventContext: Hashable, Sendable {
     public var wasMissing: Bool { envelope.properties.headers[EventHeaders.missing] == .bool(true) }
 
     /// Whether the handler's report may have a `pendingCommit`.
-    var mayDeferReceipt: Bool = false
+    let mayDeferReceipt: Bool
 
-    package init(envelope: EventEnvelope) {
+    package init(envelope: EventEnvelope, mayDeferReceipt: Bool = false) {
         self.envelope = envelope
+        self.mayDeferReceipt = mayDeferReceipt
     }
 }

@@ -9,6 +9,8 @@ package struct HandlerReport: Sendable {
     var pendingCommit: Commit?
     /// Whether the handler has asked for its `postpone` with ``ExternalContext/snooze(_:for:)``.
     var isSnooze: Bool = false
+    /// Whether the worker must call the handler again with only this event. The event can then wait without delaying its batch.
+    private(set) var leavesBatch: Bool = false
 
     /// False if the event has only waited.
     var hasRun: Bool { result != .release && (note == nil || note?.failure != nil) }
@@ -20,6 +22,20 @@ package struct HandlerReport: Sendable {
     init(_ result: HandlerResult, note: CallNote?) {
         self.result = result
         self.note = note
+    }
+
+    /// For an event whose write has failed, although those of other events in its batch may have succeeded.
+    package init(failure error: any Error, inBatchOf count: Int) {
+        self.init(.failure(error))
+        if (error as? DatabaseError)?.isOutage == true { self = unlessInBatch(of: count) }
+    }
+
+    /// This report for a single event. An event of a larger batch leaves that batch instead.
+    package func unlessInBatch(of count: Int) -> HandlerReport {
+        guard count > 1 else { return self }
+        var report = HandlerReport(.release)
+        report.leavesBatch = true
+        return report
     }
 }
 

@@ -3,14 +3,9 @@ import Tracing
 
 extension EventHandler {
     /// Calls the handler in a span that continues the trace of the event.
-    func call(
-        _ context: EventContext,
-        from queue: String,
-        isTraced: Bool
-    ) async throws(UndecodableEvent) -> HandlerReport {
-        guard OTLPTracer.isEnabled, isTraced else { return try await handle(context) }
+    func handle(_ context: EventContext, tracingAs queue: String) async -> Result<HandlerReport, UndecodableEvent> {
         let event: EventEnvelope = context.envelope
-        let result = await OTLPTracer.withSpan(
+        return await OTLPTracer.withSpan(
             "process \(queue)",
             ofKind: .consumer,
             in: event.traceContext
@@ -28,6 +23,5 @@ extension EventHandler {
                 return .failure(error)
             }
         }
-        return try result.get()
     }
 }

@@ -8,7 +8,10 @@ package struct EventHandler: Sendable {
     var server: ExternalServer?
     /// Nil unless it waits for something outside the process, apart from the database.
     var limits: CallLimits?
-    let handle: @Sendable (EventContext) async throws(UndecodableEvent) -> HandlerReport
+    /// False if each call must have exactly one event.
+    var takesBatches: Bool = false
+    /// Returns a report for each event, in the same order.
+    let handleBatch: @Sendable ([EventContext]) async -> [Result<HandlerReport, UndecodableEvent>]
 
     package init<Event: EventPayload>(
         _ type: Event.Type,
@@ -22,13 +25,36 @@ package struct EventHandler: Sendable {
         reporting type: Event.Type,
         _ handle: @escaping @Sendable (Event, EventContext) async -> HandlerReport
     ) {
+        self.init(batchesOf: type) { [await handle($0[0], $1[0])] }
+        takesBatches = false
+    }
+
+    /// - Parameter handle: Receives at least one event, and returns a report for each.
+    init<Event: EventPayload>(
+        batchesOf type: Event.Type,
+        _ handle: @escaping @Sendable ([Event], [EventContext]) async -> [HandlerReport]
+    ) {
         eventType = type.eventType
-        self.handle = { context throws(UndecodableEvent) in
-            let event = try Self.decode(type, context.envelope)
-            CrashPoint.reached(.deliveryDecoded)
-            CrashPoint.reached(.handlerCalled, with: context.eventID)
-            return await handle(event, context)
+        takesBatches = true
+        handleBatch = { contexts in
+            var events: [Event] = []
+            var decoded: [EventContext] = []
+            let errors: [UndecodableEvent?] = contexts.map { context in
+                do throws(UndecodableEvent) { events.append(try Self.decode(type, context.envelope)) } catch {
+                    return error
+                }
+                decoded.append(context)
+                CrashPoint.reached(.deliveryDecoded)
+                CrashPoint.reached(.handlerCalled, with: context.eventID)
+                return nil
+            }
+            var reports: ArraySlice<HandlerReport> = events.isEmpty ? [] : await handle(events, decoded)[...]
+            return errors.map { $0.map { .failure($0) } ?? .success(reports.removeFirst()) }
         }
+    }
+
+    func handle(_ context: EventContext) async throws(UndecodableEvent) -> HandlerReport {
+        try await handleBatch([context])[0].get()
     }
 
     /// Handlers that receive any body and version, for some types or, with nil, for all.

@@ -69,18 +69,28 @@ struct TransactionalHandlers: Sendable {
             }
             return try watchdog.watch(new.map(\.0.context)) { try handle(events, transaction) }
         }
-        return EventHandler(type) { await write(DecodedEvent($0, $1), in: batches) }
+        return EventHandler(batchesOf: type) { events, contexts in
+            await write(events.indices.map { DecodedEvent(events[$0], contexts[$0]) }, in: batches)
+        }
     }
 
     private typealias Batches = BatchedWrite<DecodedEvent, Committed<HandlerResult>>
     /// Receives each new event with a transaction for its own actions and events.
     private typealias BatchHandler = @Sendable ([(DecodedEvent, Transaction)], Transaction) throws -> [HandlerResult]
 
-    private func write(_ event: DecodedEvent, in batches: Batches) async -> HandlerResult {
-        await commit {
-            let (result, actions) = try await batches.write(event)
-            for action in actions { action() }
-            return result
+    private func write(_ events: [DecodedEvent], in batches: Batches) async -> [HandlerReport] {
+        await databaseGuard.reports(ofBatch: events.count) {
+            try await batches.write(contentsOf: events)
+                .map { output in
+                    switch output {
+                    case .success(let (result, actions)):
+                        for action in actions { action() }
+                        CrashPoint.reached(.effectCommitted)
+                        return HandlerReport(result)
+                    case .failure(let rollback as Rollback): return HandlerReport(rollback.result)
+                    case .failure(let error): return HandlerReport(failure: error, inBatchOf: events.count)
+                    }
+                }
         }
     }
 

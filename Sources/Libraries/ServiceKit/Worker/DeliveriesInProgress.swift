@@ -10,10 +10,23 @@ final class DeliveriesInProgress: Sendable {
     }
 
     private let deliveries: Mutex<[DeliveryTag: (delivery: Delivery, start: ContinuousClock.Instant)]> = Mutex([:])
+    private let concurrency: Int
     private let metrics: WorkerMetrics
+    private let (wakeUps, wake) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
 
-    init(metrics: WorkerMetrics) {
+    init(concurrency: Int, metrics: WorkerMetrics) {
+        self.concurrency = concurrency
         self.metrics = metrics
+    }
+
+    /// The number of further deliveries that `worker.concurrency` permits.
+    var room: Int { concurrency - deliveries.withLock { $0.count } }
+
+    /// Returns false if the task is canceled. Only one task may wait.
+    func waitForRoom() async -> Bool {
+        var wakeUps = wakeUps.makeAsyncIterator()
+        while room <= 0, await wakeUps.next() != nil {}
+        return !Task.isCancelled
     }
 
     /// Leaves out the messages that cannot be decoded, which never reach a handler.
@@ -31,6 +44,10 @@ final class DeliveriesInProgress: Sendable {
 
     func end(_ delivery: Delivery) {
         metrics.end(delivery)
-        deliveries.withLock { $0[delivery.tag] = nil }
+        let wasFull: Bool = deliveries.withLock { deliveries in
+            deliveries[delivery.tag] = nil
+            return deliveries.count == concurrency - 1
+        }
+        if wasFull { wake.yield() }
     }
 }

@@ -37,8 +37,8 @@ package final class DeliveryBarrier: Sendable {
 
     private static let timeout: Duration = .seconds(5)
 
-    private let waitingType: String
-    private let blockingType: String
+    let waitingType: String
+    let blockingType: String
     private let state: Mutex<State> = Mutex(State())
 
     package init(_ waitingType: String, waitsFor blockingType: String) {

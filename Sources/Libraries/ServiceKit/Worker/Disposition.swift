@@ -78,7 +78,7 @@ enum Disposition: Equatable {
         case .otherWorker, .notDue:
             let delay: Duration? = schedule.delay(roundingUp: .zero)
             self = .passOn(pause: delay == nil ? .milliseconds(100) : .zero, delay: delay)
-        case .stale, .pending: self = .leaveUnsettled
+        case .stale, .pending, .leftBatch: self = .leaveUnsettled
         }
     }
 

@@ -3,6 +3,8 @@ enum HandlerRun {
     case returned(HandlerResult, CallNote? = nil)
     /// The handler has succeeded, but its receipt is not stored yet.
     case pending(HandlerReport.Commit)
+    /// The handler must be called again, with only this event.
+    case leftBatch
     /// The handler has asked for a later call; see ``Snooze``.
     case snoozed(String, Duration)
     /// The job has left its retry queue before the shortest snooze has ended.
@@ -15,4 +17,14 @@ enum HandlerRun {
     case otherWorker
     /// The connection was lost while the event waited. The broker delivers it again.
     case stale
+
+    init(_ report: HandlerReport) {
+        if let commit = report.pendingCommit {
+            self = .pending(commit)
+        } else if report.isSnooze, case .postpone(let reason, let delay) = report.result {
+            self = .snoozed(reason, delay)
+        } else {
+            self = report.leavesBatch ? .leftBatch : .returned(report.result, report.note)
+        }
+    }
 }

@@ -74,11 +74,11 @@ package final class PoisonMessages: Sendable {
         )
     }
 
-    /// Waits while a possible poison message is handled. Call ``endConcurrentRun()`` after the handler.
-    func beginConcurrentRun() async {
+    /// Waits while a possible poison message is handled. Call ``endConcurrentRun()`` after each of the events.
+    func beginConcurrentRuns(_ count: Int) async {
         await enter { state in
             guard !state.isExclusive, state.waitingForExclusive == 0 else { return false }
-            state.running += 1
+            state.running += count
             return true
         }
     }

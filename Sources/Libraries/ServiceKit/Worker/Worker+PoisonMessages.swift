@@ -43,7 +43,7 @@ extension Worker {
             await recordCrash(delivery, event)
         } else {
             metrics.count(.isolated, of: event.type)
-            let run = await runHandler(delivery, event)
+            let run: HandlerRun = await runHandler([(delivery, event)])[0]
             await poisonMessages.end(event.id)
             await settle(delivery, event, after: run)
         }
@@ -82,6 +82,13 @@ extension Worker {
     }
 
     // MARK: - Hung handlers
+
+    /// Runs the handler while no other one runs. Handlers normally share a database transaction, so a second hang would block the
+    /// other events in that transaction.
+    func processAfterHang(_ delivery: Delivery, _ event: EventEnvelope) async {
+        await definition.barrier?.wait(delivery.tag, type: event.type)
+        await poisonMessages.runExclusively { await settle(delivery, event, after: runHandler([(delivery, event)])[0]) }
+    }
 
     /// Records the failure of a handler that never returns, without the database, and closes the consumer. The caller
     /// must then end the process.

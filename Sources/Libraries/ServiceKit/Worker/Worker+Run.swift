@@ -89,30 +89,45 @@ extension Worker {
         await copies.returnToQueue(copyable)
     }
 
+    /// Takes as many deliveries as `worker.concurrency` permits, and starts a task for each batch of them.
     private func runHandlers() async {
-        await withTaskGroup { group in
-            for _ in 0..<settings.concurrency {
-                group.addTask { await takeDeliveries(handle) }
+        await withDiscardingTaskGroup { group in
+            // After the drain timeout, the consumer still has events that were prefetched.
+            while await inProgress.waitForRoom(), let first = await consumer.next() {
+                let deliveries: [Delivery] = [first] + consumer.takePrefetched(limit: inProgress.room - 1)
+                for batch in batches(of: deliveries.map(begin)) {
+                    // Starts at once, so that the batches reach the database in the order of the queue.
+                    group.addImmediateTask { await process(batch) }
+                }
             }
         }
     }
 
-    /// The loop of one of the `worker.concurrency` handlers.
-    func takeDeliveries(_ handle: (Delivery) async -> Void) async {
-        // After the drain timeout, the consumer still has events that were prefetched.
-        while !Task.isCancelled, let delivery = await consumer.next() {
-            metrics.countResubscriptions(consumer.resubscriptions)
-            await handle(delivery.restartingRetries())
+    /// Combines the deliveries of a type if their handler takes batches. A task and a change of threads for each event would
+    /// make a worker a third slower in `Config/bench flow`.
+    ///
+    /// The batches start in their order. So an event joins an earlier batch only if it then passes neither an event with the
+    /// same subject nor its blocker at the ``DeliveryBarrier``.
+    func batches(of deliveries: [Delivery]) -> [[Delivery]] {
+        // A task has one current span, so each traced event needs its own task.
+        guard deliveries.count > 1, !isTraced else { return deliveries.map { [$0] } }
+        var batches: [[Delivery]] = []
+        var indexOfType: [String?: Int] = [:]
+        var indexOfSubject: [String?: Int] = [:]
+        for delivery in deliveries {
+            let type: String? = delivery.shared.value.event(body: delivery.body).type
+            let subject: String? = delivery.shared.value.subject
+            if let index = indexOfType[type], index >= indexOfSubject[subject] ?? 0 {
+                batches[index].append(delivery)
+                indexOfSubject[subject] = index
+            } else {
+                if type.flatMap(definition.handler)?.takesBatches == true { indexOfType[type] = batches.count }
+                indexOfSubject[subject] = batches.count
+                batches.append([delivery])
+            }
+            if let barrier = definition.barrier, type == barrier.blockingType { indexOfType[barrier.waitingType] = nil }
         }
-    }
-
-    /// Processes a delivery, and again for as long as a full queue refuses its copy.
-    func handle(_ delivery: Delivery) async {
-        await process(delivery)
-        // During a pause, `process` returns the event to the queue.
-        while let kept = copies.takeKeptEvent(delivery.tag), !Task.isShuttingDownGracefully, !Task.isCancelled {
-            await process(kept)
-        }
+        return batches
     }
 
     private func logDrainTimeout() {

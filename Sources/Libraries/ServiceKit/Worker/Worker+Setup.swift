@@ -71,7 +71,7 @@ extension Worker {
             logger: logger
         )
         timers = definition.hasTimers ? relay : nil
-        inProgress = DeliveriesInProgress(metrics: metrics)
+        inProgress = DeliveriesInProgress(concurrency: settings.concurrency, metrics: metrics)
         copies = CopyPublisher(
             service: service,
             consumer: consumer,

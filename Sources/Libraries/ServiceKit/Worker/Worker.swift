@@ -6,8 +6,9 @@ internal import ServiceLifecycle
 
 /// Consumes the queue of one service and runs its handlers.
 ///
-/// This file follows one delivery: decode it, admit it (decide whether its handler may run now), run the handler, and settle
-/// the message with the broker. ``Disposition`` decides how it is settled:
+/// This file follows a batch of deliveries, which is a single one unless its handler takes batches. The worker decodes each
+/// delivery, admits it (decides whether its handler may run now), runs the handler once for all that it has admitted, and settles
+/// each message with the broker. ``Disposition`` decides how a message is settled:
 ///
 /// * `done` or `rejected`: the worker acks the message, after the handler has stored the effect.
 /// * `retry`: a copy waits in a retry queue, and returns to this service only.
@@ -16,7 +17,7 @@ internal import ServiceLifecycle
 /// The broker confirms a copy before the worker acks the original. A crash between these steps leaves both messages. That is safe,
 /// because a handler stores a receipt with its effect, and skips an event that has one.
 ///
-/// `Worker+Setup.swift` creates the parts, and `Worker+Run.swift` calls `process` for up to `worker.concurrency` deliveries at a time.
+/// `Worker+Setup.swift` creates the parts, and `Worker+Run.swift` forms the batches, of up to `worker.concurrency` deliveries in all.
 package struct Worker: Service {
     let definition: WorkerDefinition
     let service: ServiceTopology
@@ -33,93 +34,138 @@ package struct Worker: Service {
     let metrics: WorkerMetrics
     let logger: Logger
 
-    func process(_ delivery: Delivery) async {
+    /// A delivery whose envelope is valid.
+    typealias Job = (delivery: Delivery, event: EventEnvelope)
+
+    /// Tracing is off for the one `Worker` without a `reporter`: the one in the order service, which consumes the other services'
+    /// results.
+    var isTraced: Bool { OTLPTracer.isEnabled && reporter != nil }
+
+    /// Call it for each delivery that is taken from the consumer, and pass the result to `process` or `end`.
+    func begin(_ delivery: Delivery) -> Delivery {
+        metrics.countResubscriptions(consumer.resubscriptions)
+        let delivery: Delivery = delivery.restartingRetries()
         inProgress.begin(delivery)
-        var isCommitPending = false
-        defer {
-            definition.barrier?.release(delivery.tag)
-            if !isCommitPending { inProgress.end(delivery) }
-        }
-        let event: EventEnvelope
-        do throws(UndecodableEvent) {
-            event = try EventEnvelope(delivery)
-        } catch {
-            return await deadLetter(delivery, nil, .undecodable, error.description)
-        }
-        switch await admit(delivery, event) {
-        case .run:
-            await definition.barrier?.wait(delivery.tag, type: event.type)
-            await poisonMessages.beginConcurrentRun()
-            let run: HandlerRun = await runHandler(delivery, event, mayDeferReceipt: true)
-            if case .pending(let commit) = run {
-                isCommitPending = true
-                return commit { await finish(delivery, event, afterCommit: $0) }
+        return delivery
+    }
+
+    /// Each delivery ends in a task of its own, so that one that waits, for example for room in the dead letters, delays no other.
+    ///
+    /// - Parameter deliveries: They have the same type.
+    func process(_ deliveries: [Delivery]) async {
+        await withDiscardingTaskGroup { group in
+            var batch: [Job] = []
+            for delivery in deliveries {
+                switch await admit(delivery) {
+                case .run(let event): batch.append((delivery, event))
+                case .instead(let action):
+                    group.addImmediateTask {
+                        await action()
+                        end(delivery)
+                    }
+                }
             }
-            await settle(delivery, event, after: run)
-            poisonMessages.endConcurrentRun()
-        case .runAlone:
-            await definition.barrier?.wait(delivery.tag, type: event.type)
-            await poisonMessages.runExclusively { await settle(delivery, event, after: runHandler(delivery, event)) }
-        case .runAsPossiblePoisonMessage: await processPossiblePoisonMessage(delivery, event)
-        case .skip: await settle(delivery, event, after: .filtered)
-        case .refuse(let reason): await deadLetter(delivery, event, .permanent, reason)
-        case .requeue: consumer.settle(delivery.tag, .requeue)
+            guard let last = batch.last else { return }
+            await definition.barrier?.wait(last.delivery.tag, type: last.event.type)
+            await poisonMessages.beginConcurrentRuns(batch.count)
+            let runs: [HandlerRun] = await runHandler(batch, mayDeferReceipt: true)
+            for (job, run) in zip(batch.dropLast(), runs) {
+                group.addImmediateTask { await complete(job, after: run) }
+            }
+            await complete(last, after: runs[batch.count - 1])
         }
     }
 
-    /// Completes `process` for a handler that has left its receipt to a later commit.
-    private func finish(_ delivery: Delivery, _ event: EventEnvelope, afterCommit result: HandlerResult) async {
-        await settle(delivery, event, after: .returned(result))
-        // The commit has failed, and a full queue has refused the copy. No task is left that could handle the event again.
-        if copies.takeKeptEvent(delivery.tag) != nil { consumer.settle(delivery.tag, .requeue) }
-        poisonMessages.endConcurrentRun()
+    private func complete(_ job: Job, after run: HandlerRun) async {
+        switch run {
+        case .leftBatch: await complete(job, after: runHandler([job])[0])
+        case .pending(let commit): commit { await complete(job, after: .returned($0)) }
+        default:
+            await settle(job.delivery, job.event, after: run)
+            poisonMessages.endConcurrentRun()
+            end(job.delivery)
+        }
+    }
+
+    /// If a full queue has refused the delivery's copy, the worker handles the delivery again, before the prefetched ones.
+    func end(_ delivery: Delivery) {
+        definition.barrier?.release(delivery.tag)
         inProgress.end(delivery)
+        if let kept = copies.takeKeptEvent(delivery.tag), !Task.isShuttingDownGracefully { consumer.putBack(kept) }
     }
 
     // MARK: - Admit and run
 
     private enum Admission {
-        case run, runAlone, runAsPossiblePoisonMessage, skip, requeue
-        case refuse(String)
+        case run(EventEnvelope)
+        /// The delivery leaves its batch, and this function settles it.
+        case instead(@Sendable () async -> Void)
     }
 
-    private func admit(_ delivery: Delivery, _ event: EventEnvelope) async -> Admission {
+    private func admit(_ delivery: Delivery) async -> Admission {
+        let event: EventEnvelope
+        do throws(UndecodableEvent) {
+            event = try EventEnvelope(delivery)
+        } catch {
+            return .instead { await deadLetter(delivery, nil, .undecodable, error.description) }
+        }
         if let origins = definition.originCheck(for: event, from: delivery.exchange) {
             do {
-                if let reason = try await origins.refusal(event.type, delivery.exchange) { return .refuse(reason) }
+                if let reason = try await origins.refusal(event.type, delivery.exchange) {
+                    return .instead { await deadLetter(delivery, event, .permanent, reason) }
+                }
             } catch {
-                return .requeue
+                return .instead { consumer.settle(delivery.tag, .requeue) }
             }
         }
-        guard event.isTimer || settings.filter?.accepts(event) ?? true else { return .skip }
-        // An event whose handler has hung before runs alone. Handlers normally share a database transaction, so a second hang
-        // would block the other events in that transaction.
-        if PoisonMessages.hasOnlyHung(delivery) { return .runAlone }
-        return PoisonMessages.isSuspect(delivery) ? .runAsPossiblePoisonMessage : .run
+        guard event.isTimer || settings.filter?.accepts(event) ?? true else {
+            return .instead { await settle(delivery, event, after: .filtered) }
+        }
+        if PoisonMessages.hasOnlyHung(delivery) { return .instead { await processAfterHang(delivery, event) } }
+        if PoisonMessages.isSuspect(delivery) {
+            return .instead { await processPossiblePoisonMessage(delivery, event) }
+        }
+        return .run(event)
     }
 
-    func runHandler(_ delivery: Delivery, _ event: EventEnvelope, mayDeferReceipt: Bool = false) async -> HandlerRun {
-        defer { definition.barrier?.release(delivery.tag) }
+    /// Calls the handler once, and returns a result for each job.
+    func runHandler(_ batch: [Job], mayDeferReceipt: Bool = false) async -> [HandlerRun] {
+        let handler: EventHandler? = definition.handler(for: batch[0].event.type)
+        var withoutCall: [HandlerRun?] = []
+        var contexts: [EventContext] = []
+        for (delivery, event) in batch {
+            var run: HandlerRun? = reasonNotToRun(delivery)
+            if run == nil, handler == nil { run = await resultWithoutHandler(event) }
+            if run == nil { contexts.append(EventContext(envelope: event, mayDeferReceipt: mayDeferReceipt)) }
+            withoutCall.append(run)
+        }
+        var called: ArraySlice<HandlerRun> = []
+        if let handler, !contexts.isEmpty { called = await call(handler, with: contexts)[...] }
+        return withoutCall.map { $0 ?? called.removeFirst() }
+    }
+
+    private func reasonNotToRun(_ delivery: Delivery) -> HandlerRun? {
         guard !consumer.isStale(delivery.tag) else { return .stale }
         guard !pause.isActive else { return .returned(.release) }
         CrashPoint.reached(.deliveryReceived)
-        guard !Snooze.hasTimeLeft(event.properties.headers, settings.retry) else { return .notDue }
-        guard let handler = definition.handler(for: event.type) else { return await resultWithoutHandler(event) }
-        var context = EventContext(envelope: event)
-        context.mayDeferReceipt = mayDeferReceipt
+        return Snooze.hasTimeLeft(delivery.headers, settings.retry) ? .notDue : nil
+    }
+
+    private func call(_ handler: EventHandler, with contexts: [EventContext]) async -> [HandlerRun] {
         let clock = HandlerClock()
-        do throws(UndecodableEvent) {
-            // Tracing is off for the one `Worker` without a `reporter`: the one in the order service, which consumes the other
-            // services' results.
-            let report: HandlerReport = try await clock.measure { [context] () throws(UndecodableEvent) in
-                try await handler.call(context, from: service.queue, isTraced: reporter != nil)
+        let results: [Result<HandlerReport, UndecodableEvent>] = await clock.measure {
+            isTraced
+                ? [await handler.handle(contexts[0], tracingAs: service.queue)] : await handler.handleBatch(contexts)
+        }
+        let duration: Duration = clock.elapsed
+        return results.map { result in
+            switch result {
+            case .failure(let error): return .undecodable(error.description)
+            case .success(let report):
+                if report.hasRun { metrics.recordDuration(duration, of: contexts[0].eventType) }
+                CrashPoint.reached(.outcomeDecided)
+                return HandlerRun(report)
             }
-            if report.hasRun { metrics.recordDuration(clock.elapsed, of: event.type) }
-            CrashPoint.reached(.outcomeDecided)
-            if report.isSnooze, case .postpone(let reason, let delay) = report.result { return .snoozed(reason, delay) }
-            return report.pendingCommit.map { .pending($0) } ?? .returned(report.result, report.note)
-        } catch {
-            return .undecodable(error.description)
         }
     }
 
@@ -127,6 +173,7 @@ package struct Worker: Service {
 
     /// Acks or requeues the message, replaces it with a copy, or leaves it unsettled, as ``Disposition`` decides.
     func settle(_ delivery: Delivery, _ event: EventEnvelope, after run: HandlerRun) async {
+        definition.barrier?.release(delivery.tag)
         var delivery = delivery
         if case .returned(_, let note?) = run { note.history.write(to: &delivery.properties.headers) }
         if case .snoozed = run { Snooze.record(in: &delivery.properties.headers) }

@@ -336,25 +336,31 @@ public final class WorkerSetup {
         _ handle: @escaping @Sendable (Event, EventContext) async -> HandlerResult
     ) {
         typesWithoutReceipts.append(type.eventType)
-        onExternalWithoutReceipt(type, limits: CallLimits()) { event, context in
-            HandlerReport(await BlockingExecutor.run { await handle(event, context) })
+        onExternalWithoutReceipt(type, limits: CallLimits(), takesBatches: false) { events, contexts in
+            [HandlerReport(await BlockingExecutor.run { await handle(events[0], contexts[0]) })]
         }
     }
 
     /// Like the method above, for a handler that never blocks its thread, and always writes its receipts.
     ///
-    /// - Parameter limits: Nil if the handler takes as little time as one that only uses the database.
+    /// - Parameters:
+    ///   - limits: Nil if the handler takes as little time as one that only uses the database.
+    ///   - takesBatches: False if each call must have exactly one event.
     package func onExternalWithoutReceipt<Event: EventPayload>(
         _ type: Event.Type,
         limits: CallLimits?,
-        _ handle: @escaping @Sendable (Event, EventContext) async -> HandlerReport
+        takesBatches: Bool,
+        _ handle: @escaping @Sendable ([Event], [EventContext]) async -> [HandlerReport]
     ) {
-        var handler = EventHandler(reporting: type) { [database] event, context in
-            if Task.isStoppingOrPaused { return HandlerReport(.release) }
-            let report: HandlerReport = await handle(event, context)
-            if report.result.keepsEffect { await Timers.remove(context.envelope, from: database) }
-            return report
+        var handler = EventHandler(batchesOf: type) { [database] events, contexts in
+            if Task.isStoppingOrPaused { return contexts.map { _ in HandlerReport(.release) } }
+            let reports: [HandlerReport] = await handle(events, contexts)
+            for (context, report) in zip(contexts, reports) where report.result.keepsEffect {
+                await Timers.remove(context.envelope, from: database)
+            }
+            return reports
         }
+        handler.takesBatches = takesBatches
         handler.limits = limits
         handlers.append(handler)
     }

@@ -17,7 +17,7 @@ import Synchronization
 /// `Config/bench jobs` measures the result.
 package final class HTTPJobs: Sendable {
     /// The most jobs that a worker holds beyond its concurrency, unless `endpoint.prefetch` is set. Also the most finished
-    /// jobs that a crash repeats.
+    /// jobs that have left their slots without a receipt. A crash repeats those, and the jobs in the slots.
     static let maxExtraJobs: Int = 64
 
     package let recentCalls = RecentCalls()
@@ -71,7 +71,10 @@ package final class HTTPJobs: Sendable {
                 let slot = Slot(consumer: worker.consumer)
                 group.addTask(executorPreference: slot) {
                     await Slot.$current.withValue(slot) {
-                        await worker.takeDeliveries { await self.handle($0, in: worker, prefetch) }
+                        // After the drain timeout, the consumer still has jobs that were prefetched.
+                        while !Task.isCancelled, let delivery = await worker.consumer.next() {
+                            await self.handle(worker.begin(delivery), in: worker, prefetch)
+                        }
                     }
                 }
             }
@@ -86,12 +89,13 @@ package final class HTTPJobs: Sendable {
         {
             return await moveToEndOfQueue(delivery, event, of: worker)
         }
-        await worker.handle(delivery)
+        await worker.process([delivery])
         if !worker.pause.isActive { prefetch?.record(start..<ContinuousClock.now) }
     }
 
     private func moveToEndOfQueue(_ delivery: Delivery, _ event: EventEnvelope, of worker: Worker) async {
         await worker.copies.returnToQueue([delivery])
+        worker.end(delivery)
         worker.logger.warning(
             "A job has waited too long in this worker, and moves to the end of the queue",
             metadata: ["event": "\(event.id)"]
