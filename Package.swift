@@ -317,7 +317,7 @@ package.targets += [
     ),
 ]
 
-// MARK: - Builds of the scripts in Config
+// MARK: - Builds of the scripts in Config and Tests/Scripts
 
 // `Config/build` disables the index store, but SwiftPM cannot build tests without an index of the test targets.
 if let store = Context.environment["ORDER_EVENTS_TEST_INDEX"] {
@@ -335,8 +335,8 @@ if Context.environment["ORDER_EVENTS_PROGRAMS_ONLY"] != nil {
     package.targets.removeAll { $0.isTest || $0.path?.hasPrefix("Tests/") == true || unneeded.contains($0.name) }
 }
 
-// `Config/fuzz` sets this to the path of libFuzzer. The fuzz tests become a program with a `main` of its own, so the
-// programs that it links become libraries.
+// `Tests/Scripts/fuzz` sets this to the path of libFuzzer. The fuzz tests become a program with a `main` of its own,
+// so the programs that it links become libraries.
 if let fuzzerLibrary = Context.environment["ORDER_EVENTS_FUZZER_LIBRARY"] {
     let programs = package.products.flatMap { ($0 as? Product.Executable)?.targets ?? [] }
     package.products = []

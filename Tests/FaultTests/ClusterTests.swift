@@ -10,7 +10,7 @@ import Testing
     "Node failures in a cluster of three",
     .serialized,
     .brokerInstalled,
-    .enabled(if: FaultSettings.hasCluster, "`Config/laboratory cluster` runs it"),
+    .enabled(if: FaultSettings.hasCluster, "`Tests/Scripts/laboratory cluster` runs it"),
     .tags(.onDisk)
 )
 struct ClusterTests {

@@ -78,7 +78,7 @@ struct FaultRun {
         var verdict = "RED"
         var record = OrderLoad.Record()
         FaultSettings.report("fault \(name) seed \(seed) begins")
-        // Config/laboratory reads this line.
+        // Tests/Scripts/laboratory reads this line.
         defer {
             let seconds = started.duration(to: .now).components.seconds
             FaultSettings.report("fault \(name) seed \(seed) \(verdict) \(seconds) s: \(record.summary)")
@@ -128,7 +128,7 @@ extension OrderLoad.Record {
     }
 }
 
-/// The environment variables of `Config/laboratory`.
+/// The environment variables of `Tests/Scripts/laboratory`.
 enum FaultSettings {
     private static let environment = ProcessInfo.processInfo.environment
 

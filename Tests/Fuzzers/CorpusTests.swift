@@ -3,7 +3,7 @@ import SystemPackage
 import TestSupport
 import Testing
 
-/// Runs the fuzzers on stored inputs; `Config/fuzz` runs them on generated ones.
+/// Runs the fuzzers on stored inputs; `Tests/Scripts/fuzz` runs them on generated ones.
 @Suite("The fuzzers' stored inputs")
 struct CorpusTests {
     @Test("are handled correctly", arguments: Fuzzer.all.map(\.name))

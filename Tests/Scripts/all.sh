@@ -17,7 +17,7 @@ everything() {
   step 'every test has run' every_test_has_run
 }
 
-install_django_6() { prepare Config/django-6 'the tests on Django 6, which is not available on this machine'; }
+install_django_6() { prepare Tests/Scripts/django-6 'the tests on Django 6, which is not available on this machine'; }
 
 other_checks() { each static_checks api_reference distinct_closures; }
 
@@ -51,13 +51,13 @@ tests_with_servers() {
 
 on_sqlite() { TEST_SUITES=others tests --filter "$WITH_SERVERS"; }
 
-on_postgresql() { TEST_SUITES=postgresql SERVERS=Config/postgresql tests --filter "$WITH_SERVERS"; }
+on_postgresql() { TEST_SUITES=postgresql SERVERS=Tests/Scripts/postgresql tests --filter "$WITH_SERVERS"; }
 
 # The fault scripts run two instances of each service here. Of the scripts that concern only the broker, wire-cut is
 # enough: it delivers an event to one instance while the other may still be handling it.
 on_postgresql_on_disk() {
   local scripts=workers-crash,copies-crash,order-service-crashes,wire-cut
-  FAULT_SCRIPTS=${FAULT_SCRIPTS:-$scripts} TEST_MEMORY='' TEST_SUITES=postgresql-on-disk SERVERS=Config/postgresql \
+  FAULT_SCRIPTS=${FAULT_SCRIPTS:-$scripts} TEST_MEMORY='' TEST_SUITES=postgresql-on-disk SERVERS=Tests/Scripts/postgresql \
     tests --filter "$WITH_SERVERS"
 }
 
@@ -65,7 +65,7 @@ on_postgresql_on_disk() {
 # a batch of outcomes can then hold the order service's lock for over 2 s, after which a new order rightly gets 503.
 restart_on_postgresql() {
   needs build || return 1
-  FAULT_SCRIPTS=everything-restarted TEST_MEMORY='' TEST_SUITES=postgresql-on-disk SERVERS=Config/postgresql \
+  FAULT_SCRIPTS=everything-restarted TEST_MEMORY='' TEST_SUITES=postgresql-on-disk SERVERS=Tests/Scripts/postgresql \
     tests --filter '^FaultTests.FaultScriptTests/exactlyOnce'
 }
 
@@ -74,19 +74,20 @@ restart_on_postgresql() {
 on_rabbitmq_4() {
   local scripts=workers-crash,copies-crash,permissions-revoked,queue-deleted,broker-killed
   # Otherwise, `prepare` has reported the reason.
-  has_passed Config/rabbitmq-4 || return 0
-  FAULT_SCRIPTS=${FAULT_SCRIPTS:-$scripts} TEST_SUITES=rabbitmq-4 SERVERS=Config/rabbitmq-4 tests --filter "$WITH_SERVERS"
+  has_passed Tests/Scripts/rabbitmq-4 || return 0
+  FAULT_SCRIPTS=${FAULT_SCRIPTS:-$scripts} TEST_SUITES=rabbitmq-4 SERVERS=Tests/Scripts/rabbitmq-4 \
+    tests --filter "$WITH_SERVERS"
 }
 
 on_django_6() {
   # Otherwise, `prepare` has reported the reason.
-  has_passed Config/django-6 || return 0
-  TEST_SUITES=core SERVERS=Config/django-6 tests --filter '^EndToEndTests.DjangoTests/'
+  has_passed Tests/Scripts/django-6 || return 0
+  TEST_SUITES=core SERVERS=Tests/Scripts/django-6 tests --filter '^EndToEndTests.DjangoTests/'
 }
 
 single_checks() { with_turn each libraries_on_postgresql commands soak; }
 
-commands() { timed Config/commands; }
+commands() { timed Tests/Scripts/commands; }
 
 # Laboratory starts the programs in the folder of its own path, without following links.
 soak() { timed "${TEST_PROGRAMS:-.build/debug}/Laboratory" soak --minutes 1; }
@@ -99,8 +100,8 @@ every_test_has_run() {
   needs build || return 1
   missing=$(LC_ALL=C comm -23 <(test_names "${logs:?}"/*.skipped) <({
     grep -ahE '^(✔|✘) Test .* (passed|failed) after' "$logs"/*.tests
-    # The cluster tests are exempt, because Config/laboratory runs them.
-    grep -ah Config/laboratory "$logs"/*.skipped
+    # The cluster tests are exempt, because Tests/Scripts/laboratory runs them.
+    grep -ah Tests/Scripts/laboratory "$logs"/*.skipped
   } | test_names))
   [ -z "$missing" ] || cannot_run "these tests, which have run on no server:"$'\n'"$missing"
 }

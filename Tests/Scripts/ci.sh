@@ -20,32 +20,32 @@ prepare() {
   esac
 }
 
-install_rabbitmq_4() { prepare Config/rabbitmq-4 'the tests on RabbitMQ 4, which is not available on this machine'; }
+install_rabbitmq_4() { prepare Tests/Scripts/rabbitmq-4 'the tests on RabbitMQ 4, which is not available on this machine'; }
 
 # This machine has the packages of all tests, so a gap in the everyday list would not be noticed on it.
 fresh_debian() {
   local status=0 check
-  prepare Config/fresh-debian 'a fresh Debian, which is not available on this machine. The everyday checks ran without it' ||
-    status=1
-  if ! has_passed Config/fresh-debian; then
+  prepare Tests/Scripts/fresh-debian \
+    'a fresh Debian, which is not available on this machine. The everyday checks ran without it' || status=1
+  if ! has_passed Tests/Scripts/fresh-debian; then
     each lint_swift lint_shell lint_python && return "$status"
     return 1
   fi
   no_enabled_servers || status=1
   # Ruff is installed in the root, because its installation needs packages too.
   for check in lint_swift lint_shell 'install_ruff && lint_python'; do
-    RUFF_PARENT=/opt Config/fresh-debian bash -c "set -euo pipefail; source Tests/Scripts/lint.sh; $check" || status=1
+    RUFF_PARENT=/opt Tests/Scripts/fresh-debian bash -c "set -euo pipefail; source Tests/Scripts/lint.sh; $check" || status=1
   done
   return "$status"
 }
 
 everyday_on_fresh_debian() {
-  if has_passed Config/fresh-debian; then SERVERS=Config/fresh-debian everyday_tests; else everyday_tests; fi
+  if has_passed Tests/Scripts/fresh-debian; then SERVERS=Tests/Scripts/fresh-debian everyday_tests; else everyday_tests; fi
 }
 
 no_enabled_servers() {
   local links
-  links=$(Config/fresh-debian find /etc/systemd/system /etc/rc2.d -type l -not -name 'K*') || return 1
+  links=$(Tests/Scripts/fresh-debian find /etc/systemd/system /etc/rc2.d -type l -not -name 'K*') || return 1
   ! grep -E 'rabbitmq|epmd' <<<"$links" || { echo 'Config/install has left these enabled at boot.' >&2 && return 1; }
 }
 
@@ -92,18 +92,20 @@ core_on_sqlite() {
     tests --filter "$WITH_SERVERS"
 }
 
-core_on_postgresql() { TEST_MEMORY='' SERVERS=Config/postgresql each main_job fault_script; }
+core_on_postgresql() { TEST_MEMORY='' SERVERS=Tests/Scripts/postgresql each main_job fault_script; }
 
-upgrades_on_postgresql() { TEST_SUITES=core SERVERS=Config/postgresql tests --filter '^CompatibilityTests.UpgradeTests'; }
+upgrades_on_postgresql() {
+  TEST_SUITES=core SERVERS=Tests/Scripts/postgresql tests --filter '^CompatibilityTests.UpgradeTests'
+}
 
 django_on_postgresql() {
-  TEST_SUITES=core SERVERS=Config/postgresql tests --filter '^EndToEndTests.DjangoTests/(faults|rules)'
+  TEST_SUITES=core SERVERS=Tests/Scripts/postgresql tests --filter '^EndToEndTests.DjangoTests/(faults|rules)'
 }
 
 core_on_rabbitmq_4() {
   # Otherwise, `prepare` has reported the reason.
-  has_passed Config/rabbitmq-4 || return 0
-  SERVERS=Config/rabbitmq-4 each main_job fault_script
+  has_passed Tests/Scripts/rabbitmq-4 || return 0
+  SERVERS=Tests/Scripts/rabbitmq-4 each main_job fault_script
 }
 
 fault_script() { FAULT_SCRIPTS=workers-crash TEST_SUITES=core tests --filter '^FaultTests.FaultScriptTests/exactlyOnce'; }
@@ -111,6 +113,6 @@ fault_script() { FAULT_SCRIPTS=workers-crash TEST_SUITES=core tests --filter '^F
 core_libraries() { with_turn libraries_on_postgresql; }
 
 libraries_on_postgresql() {
-  TEST_SUITES=postgresql SERVERS=Config/postgresql tests --no-parallel \
+  TEST_SUITES=postgresql SERVERS=Tests/Scripts/postgresql tests --no-parallel \
     --filter '^(ServiceKit|Worker|OrderService|Operations)Tests'
 }

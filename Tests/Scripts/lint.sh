@@ -4,7 +4,7 @@
 lint_swift() {
   local status=0
   swift format lint --strict --recursive --parallel Sources Tests Package.swift || status=1
-  Config/gates && return "$status"
+  Tests/Scripts/gates && return "$status"
 }
 
 lint_shell() {
@@ -29,7 +29,7 @@ install_ruff() {
 lint_python() {
   /usr/bin/python3 -B Tests/Scripts/unused_tests.py || return 1
   if install_ruff; then
-    "$ruff/bin/ruff" check --quiet --no-cache Config Config/layers Sources Tests
+    "$ruff/bin/ruff" check --quiet --no-cache Config Sources Tests Tests/Scripts/layers
   else
     cannot_run 'the Python lint, because Ruff could not be installed from PyPI'
   fi

@@ -120,7 +120,7 @@ suite_times() {
   else
     sed -nE 's/^[^ ]+ Suite (.*) (passed|failed) after ([0-9]+)\.[0-9]+ seconds.*/\3 \1/p' "$1"
   fi | while read -r seconds name; do
-    printf '%5d s  %s%s\n' "$seconds" "$name" "${SERVERS:+ (${SERVERS#Config/})}"
+    printf '%5d s  %s%s\n' "$seconds" "$name" "${SERVERS:+ (${SERVERS##*/})}"
   done
 }
 

@@ -46,7 +46,7 @@ def problems(script, swift_tests, shell):
 
 def main():
     swift_tests = [test for text in without_comments(ROOT.glob("Tests/**/*.swift")) for test in text.split("@Test")]
-    shell = "".join(without_comments([*FOLDER.glob("*.sh"), ROOT / "Config/laboratory"]))
+    shell = "".join(without_comments([*FOLDER.glob("*.sh"), FOLDER / "laboratory"]))
     scripts = {*FOLDER.glob("*.py"), *FOLDER.glob("Scenarios/*.py")} - {RECORDER}
     lines = []
     for script in sorted(scripts):

@@ -52,7 +52,7 @@ drain_to_postgresql() {
 # Sets $postgresql to the URL of the server.
 begin_postgresql() {
   [ -z "${begun[postgresql]:-}" ] || return 0
-  begin postgresql "$work/postgresql.log" Config/postgresql sh -c 'printenv TEST_POSTGRES_URL && exec sleep infinity'
+  begin postgresql "$work/postgresql.log" Tests/Scripts/postgresql sh -c 'printenv TEST_POSTGRES_URL && exec sleep infinity'
   await 60 postgresql grep '^postgres://' "$work/postgresql.log"
   postgresql=$(grep '^postgres://' "$work/postgresql.log")
 }

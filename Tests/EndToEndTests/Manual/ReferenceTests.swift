@@ -46,7 +46,7 @@ struct ReferenceTests {
     func links() throws {
         let pages = try DocumentationTests.files(below: DocumentationPage.folder, ending: ".md")
         #expect(pages.count > 20)
-        for path in ["README.md", "Config/README.md"] + pages {
+        for path in ["README.md", "Config/README.md", "Tests/Scripts/README.md"] + pages {
             let folder = FilePath(path).removingLastComponent()
             for link in try DocumentationPage(path).prose.flatMap({ $0.matches(of: /\]\(([^)]+)\)/) })
             where !link.1.hasPrefix("http") {

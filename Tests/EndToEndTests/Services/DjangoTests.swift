@@ -4,7 +4,7 @@ import Testing
 
 @Suite("The backend for Django's tasks", .serialized, .broker, .tags(.core, .postgreSQL))
 struct DjangoTests {
-    /// `Config/django-6` sets the variable.
+    /// `Tests/Scripts/django-6` sets the variable.
     private let python: String = ProcessInfo.processInfo.environment["TEST_PYTHON"] ?? Scenario.pythonWithPackages
 
     @Test("the guide's code and commands work in a new project")

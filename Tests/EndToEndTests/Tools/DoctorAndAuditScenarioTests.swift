@@ -13,7 +13,7 @@ struct DoctorAndAuditScenarioTests {
         try await Scenario.run("same_findings", python: Scenario.pythonWithPackages)
     }
 
-    /// `Config/laboratory cluster` runs the other faults.
+    /// `Tests/Scripts/laboratory cluster` runs the other faults.
     @Test("on three nodes, the first is drained or down, and then the majority", .brokerInstalled, .tags(.onDisk))
     func cluster() async throws {
         try await Scenario.run("cluster", "-k", "first_node", "-k", "no_leader", "-k", "dead_leader")

@@ -1,6 +1,6 @@
 /// A function that must handle any bytes.
 struct Fuzzer: Sendable {
-    /// The name of the folder in `Corpus`, and the argument of `Config/fuzz`.
+    /// The name of the folder in `Corpus`, and the argument of `Tests/Scripts/fuzz`.
     let name: String
     /// Throws ``FuzzerFailure`` if a result is wrong. It must not crash or leak memory.
     let body: @Sendable ([UInt8]) throws -> Void

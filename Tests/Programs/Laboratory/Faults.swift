@@ -125,7 +125,8 @@ struct PrivateSystem: Sendable {
 
 /// Every 5 to 15 s, kills or freezes a program or the broker, or closes the connections of a service.
 ///
-/// Returns the number of faults when the task is cancelled. `Config/laboratory` tests faults of single connections.
+/// Returns the number of faults when the task is cancelled. `Tests/Scripts/laboratory` tests faults of single
+/// connections.
 func injectFaults(into system: PrivateSystem, seed: UInt64) async throws -> Int {
     var random = SeededGenerator(state: seed)
     var count = 0

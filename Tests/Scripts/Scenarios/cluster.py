@@ -1,6 +1,6 @@
 """Follows the guide Cluster.md on three nodes, then lets nodes fail while orders arrive.
 
-`Config/laboratory cluster` runs all of it on PostgreSQL. Without TEST_POSTGRES_URL, the databases stay on SQLite.
+`Tests/Scripts/laboratory cluster` runs all of it on PostgreSQL. Without TEST_POSTGRES_URL, the databases use SQLite.
 """
 
 import json

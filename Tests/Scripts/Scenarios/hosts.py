@@ -7,7 +7,7 @@ Each host is a network namespace. They are connected by a bridge:
     host 3  RabbitMQ, order service, inventory worker
     host 4  inventory worker
 
-Run it with Config/laboratory hosts. It requires root.
+Run it with Tests/Scripts/laboratory hosts. It requires root.
 """
 import argparse, base64, functools, glob, http.client, json, os, shutil, signal, subprocess, sys, tempfile, threading, time, urllib.request
 

@@ -1,6 +1,6 @@
 """Records the fixtures of a release with its own programs.
 
-usage: Config/postgresql .build/test-python/bin/python3 Tests/Scripts/Scenarios/record.py CHECKOUT NAME
+usage: Tests/Scripts/postgresql .build/test-python/bin/python3 Tests/Scripts/Scenarios/record.py CHECKOUT NAME
 
 CHECKOUT is a clone of the release after `swift build`. The fixtures go to the new folder NAME in
 Tests/CompatibilityTests/Releases, and its commands and declarations replace the lists there.

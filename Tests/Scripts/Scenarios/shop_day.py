@@ -6,7 +6,7 @@ FILE has the columns of the data set Online Retail; without it, the orders are g
 Some products are short. Payments are whole, split, doubled, short, refunded, late or missing. Each program and the broker are
 killed once, and the webhook receiver is down at first. At noon, the whole system stays down past a deadline, and the provider
 repeats its calls afterwards. With --restore, the afternoon runs in an empty system that was restored from a backup.
-For PostgreSQL, run it through Config/postgresql.
+For PostgreSQL, run it through Tests/Scripts/postgresql.
 """
 
 import argparse

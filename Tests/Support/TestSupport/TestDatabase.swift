@@ -4,7 +4,7 @@ package import Testing
 
 /// The databases of a test run: files, or schemas of the PostgreSQL server that `TEST_POSTGRES_URL` names.
 ///
-/// `Config/postgresql swift test …` starts such a server.
+/// `Tests/Scripts/postgresql swift test …` starts such a server.
 package enum TestDatabase {
     static let url = ProcessInfo.processInfo.environment["TEST_POSTGRES_URL"]
 

@@ -27,7 +27,7 @@ package struct TestPostgreSQL: Sendable {
     ) async throws {
         try RequiredTool.check("/usr/lib/postgresql")
         try await ProgramUnderTest.with(
-            PackageLayout.configuration.appending("postgresql").string,
+            PackageLayout.root.appending("Tests/Scripts/postgresql").string,
             ["sh", "-c", "printenv TEST_POSTGRES_URL && exec sleep infinity"],
             environment: [
                 "STANDBY_OF": primary?.url ?? "",
