@@ -19,6 +19,7 @@ from standardwebhooks import Webhook
 
 from .client import batch_url
 from .compat import BaseTaskBackend, InvalidTask, Task, TaskResult, TaskResultDoesNotExist, signals
+from .cron import next_period
 
 if TYPE_CHECKING:
     from .models import Row
@@ -93,7 +94,6 @@ class Backend(BaseTaskBackend):
 
     def _problems(self) -> Iterator[checks.CheckMessage]:
         from .models import database, import_task
-        from .schedule import next_period
 
         name = f'TASKS["{self.alias}"]'
         try:

@@ -2,15 +2,15 @@
 
 import logging
 import time
-from datetime import datetime, timedelta
+from datetime import timedelta
 from uuid import UUID
 
-from cronsim import CronSim
 from django.db import transaction
 from django.utils.timezone import get_default_timezone, now
 
 from .backend import Backend
 from .compat import TaskResultStatus
+from .cron import next_period
 from .models import Timer, database, import_task, rows, timers
 
 logger = logging.getLogger("order_events")
@@ -67,14 +67,3 @@ def is_blocked(timer: Timer) -> bool:
     """Runs must not pile up behind a backlog, but one whose job is lost must not end the schedule."""
     not_started = rows().filter(id=timer.last_run, status=TaskResultStatus.READY, started_at=None)
     return not_started.filter(enqueued_at__gt=now() - timedelta(hours=1)).exists()
-
-
-def next_period(expression: str, after: float) -> float:
-    """Both times are seconds since 1970. Raises if the expression is invalid."""
-    if len(expression.split()) != 5:
-        raise ValueError("the expression must have five fields: minute, hour, day, month and weekday")
-    # In the hour that repeats when summer time ends, cronsim can yield a time of the first pass.
-    for period in CronSim(expression, datetime.fromtimestamp(after, get_default_timezone())):
-        if period.timestamp() > after:
-            return period.timestamp()
-    raise ValueError("the expression matches no date")
