@@ -76,7 +76,7 @@ def starting(row: Row, job: Job) -> dict[str, object]:
         "last_attempted_at": now,
         "finished_at": None,
         "worker_ids": [*row.worker_ids, f"{socket.gethostname()}:{os.getpid()}"],
-        "failed_posts": Row.POSTED,
+        "failed_posts": Row.NEEDS_NO_POST,
         "job_id": job.id,
         "replay": max(job.replay or 0, row.replay or 0),
     }

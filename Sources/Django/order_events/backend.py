@@ -57,11 +57,13 @@ class Backend(BaseTaskBackend):
     def enqueue(self, task: "Task[..., Any]", args: Any, kwargs: Any) -> "TaskResult[Any, Any]":
         from .posting import post_after_commit
 
-        row, result = self.store(task, args, kwargs)
+        row, result = self.enqueue_without_posting(task, args, kwargs)
         post_after_commit(row)
         return result
 
-    def store(self, task: "Task[..., Any]", args: Any, kwargs: Any) -> "tuple[Row, TaskResult[Any, Any]]":
+    def enqueue_without_posting(
+        self, task: "Task[..., Any]", args: Any, kwargs: Any
+    ) -> "tuple[Row, TaskResult[Any, Any]]":
         from .models import Row, encode
 
         self.validate_task(task)
@@ -75,7 +77,7 @@ class Backend(BaseTaskBackend):
             queue=task.queue_name,
             arguments=encode([args, kwargs]),
             run_after=due,
-            failed_posts=0,
+            failed_posts=Row.NEEDS_POST,
         )
         row.insert()
         result = row.result(task)

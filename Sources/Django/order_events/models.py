@@ -23,16 +23,16 @@ class Rows(models.QuerySet["Row"]):
         return self.filter(status__in=[TaskResultStatus.READY, TaskResultStatus.RUNNING])
 
     def unposted(self) -> "Rows":
-        return self.filter(failed_posts__gte=0)
+        return self.filter(failed_posts__gte=Row.NEEDS_POST)
 
     def posted(self) -> "Rows":
-        return self.enqueued().filter(failed_posts=Row.POSTED)
+        return self.enqueued().filter(failed_posts=Row.NEEDS_NO_POST)
 
     def enqueued(self) -> "Rows":
         return self.exclude(queue=Row.FROM_HANDLERS)
 
     def post_again(self) -> int:
-        return self.unfinished().enqueued().update(failed_posts=0, reposted_at=timezone.now())
+        return self.unfinished().enqueued().update(failed_posts=Row.NEEDS_POST, reposted_at=timezone.now())
 
     def cancel(self, running: bool = False) -> int:
         """A running task keeps its status until its attempt has ended."""
@@ -41,7 +41,7 @@ class Rows(models.QuerySet["Row"]):
             finished_at=Case(When(is_ready, then=Value(now))),
             status=Case(When(is_ready, then=Value("FAILED")), default="status"),
             canceled_at=now,
-            failed_posts=Row.POSTED,
+            failed_posts=Row.NEEDS_NO_POST,
         )
 
     def end_canceled(self) -> int:
@@ -52,8 +52,10 @@ class Rows(models.QuerySet["Row"]):
 class Row(models.Model):
     # The `queue` of a task that an event has started. Such a task is never posted.
     FROM_HANDLERS = ""
-    # The `failed_posts` of a task that needs no post, usually because the order service has accepted it.
-    POSTED = None
+    # `failed_posts` also records whether the task must be posted. It counts up from NEEDS_POST with each refusal.
+    NEEDS_POST = 0
+    # The order service has accepted the task, or the task has started, is canceled, or comes from HANDLERS.
+    NEEDS_NO_POST = None
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4)
     backend = models.CharField(max_length=255)
@@ -116,9 +118,12 @@ class Row(models.Model):
     def mark_posted(job_ids: dict[uuid.UUID, str]) -> None:
         connection = connections[database()]
         # The order prevents a deadlock between two processes that post the same rows.
-        pairs = [(job_ids[each], Row._meta.pk.get_db_prep_value(each, connection)) for each in sorted(job_ids)]
+        values = [
+            (Row.NEEDS_NO_POST, job_ids[each], Row._meta.pk.get_db_prep_value(each, connection))
+            for each in sorted(job_ids)
+        ]
         with transaction.atomic(using=database()), connection.cursor() as cursor:
-            cursor.executemany("UPDATE order_events_row SET failed_posts = NULL, job_id = %s WHERE id = %s", pairs)
+            cursor.executemany("UPDATE order_events_row SET failed_posts = %s, job_id = %s WHERE id = %s", values)
 
     def task(self) -> "Task[..., Any]":
         task = import_task(self.path)

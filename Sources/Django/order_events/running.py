@@ -39,20 +39,20 @@ def run(row: Row, job: Job, is_started: bool) -> Failure | None:
     with contextlib.suppress(BaseException):
         limit = policy_of(import_task(row.path).func).attempts
     try:
-        if not is_started and not patiently(lambda: attempts.start(row, job, limit)):
+        if not is_started and not retry_on_database_error(lambda: attempts.start(row, job, limit)):
             return None
     except PermanentError as error:
         if row.status == TaskResultStatus.FAILED:
             raise
         return fail(row, job, row.task(), error)
-    if is_started and limit and not patiently(lambda: attempts.secure_start(row)):
+    if is_started and limit and not retry_on_database_error(lambda: attempts.secure_start(row)):
         raise Postpone(1)
     try:
         task = row.task()
         with connections[database()].execute_wrapper(note_use):
             value = call(task, row, job)
     except Postpone as error:
-        store(row, lambda: attempts.fail(row, [], is_final=False, is_counted=False))
+        try_status_query(row, lambda: attempts.fail(row, [], is_final=False, is_counted=False))
         return None if row.canceled_at else Failure(error, is_permanent=False)
     except BaseException as error:  # Also `sys.exit()` in a task, and the cancellation of a coroutine.
         return fail(row, job, task, error)
@@ -61,8 +61,9 @@ def run(row: Row, job: Job, is_started: bool) -> Failure | None:
     except Exception as error:
         logger.warning("A task's result cannot be stored, and becomes None. task=%s error=%s", row, type(error))
         stored = "null"
+    is_saved = try_status_query(row, lambda: attempts.succeed(row, stored))
     # The database itself can refuse a result, for example for its size.
-    if store(row, lambda: attempts.succeed(row, stored)) or store(row, lambda: attempts.succeed(row, "null"), 0):
+    if is_saved or try_status_query(row, lambda: attempts.succeed(row, "null"), seconds=0):
         signals.task_finished.send_robust(type(task.get_backend()), task_result=row.result(task))
     return None
 
@@ -88,25 +89,25 @@ def fail(row: Row, job: Job, task: "Task[..., Any] | None", error: BaseException
     trace = "".join(traceback.format_exception(error)) + (EXIT_CAUSES if isinstance(error, SystemExit) else "")
     kind = f"{type(error).__module__}.{type(error).__qualname__}"
     details = {"exception_class_path": kind, "traceback": storable(trace)[-20_000:]}
-    if store(row, lambda: attempts.fail(row, [details], is_final, is_counted=bool(task))):
+    if try_status_query(row, lambda: attempts.fail(row, [details], is_final, is_counted=bool(task))):
         if task and row.status == TaskResultStatus.FAILED:
             signals.task_finished.send_robust(type(task.get_backend()), task_result=row.result(task))
-    elif store(row, rows().filter(id=row.id, status=TaskResultStatus.SUCCESSFUL).exists, seconds=0):
+    elif try_status_query(row, rows().filter(id=row.id, status=TaskResultStatus.SUCCESSFUL).exists, seconds=0):
         # An overlapping attempt has succeeded.
         return None
     return None if row.canceled_at else Failure(error, gives_up, policy.after)
 
 
-def store(row: Row, change: Callable[[], bool], seconds: float = OUTAGE_SECONDS) -> bool:
-    """Never raises, because the response must report what the task has done."""
+def try_status_query(row: Row, query: Callable[[], bool], seconds: float = OUTAGE_SECONDS) -> bool:
+    """Logs an error and returns False instead of raising, because the response must report what the task has done."""
     try:
-        return patiently(change, seconds)
+        return retry_on_database_error(query, seconds)
     except Exception as error:
         logger.error("Storing a task's status failed. task=%s error=%s", row, type(error))
         return False
 
 
-def patiently(statement: Callable[[], Value], seconds: float = OUTAGE_SECONDS) -> Value:
+def retry_on_database_error(statement: Callable[[], Value], seconds: float = OUTAGE_SECONDS) -> Value:
     """Reconnects and repeats, because the database may be restarting, or may have closed an idle connection."""
     deadline, pause = time.monotonic() + seconds, 0.0
     while True:

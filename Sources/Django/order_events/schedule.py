@@ -46,7 +46,7 @@ def enqueue_if_due(backend: Backend, path: str, expression: str) -> list[UUID]:
     with transaction.atomic(using=database()):
         if not timer.advance(next_period(expression, moment), rule=rule, checked=moment):
             return []
-        row, _ = backend.store(task, [], {})
+        row, _ = backend.enqueue_without_posting(task, [], {})
         timers(backend.alias).filter(id=timer.id).update(last_run=row.id)
     return [row.id]
 

@@ -38,7 +38,7 @@ def resend(backend: Backend) -> str:
     return f"Posted {outcome.posted}{failures}"
 
 
-def stand_in(backend: Backend) -> None:
+def run_if_late(backend: Backend) -> None:
     """Does the work for at most a second if it is late, and no other process has taken it. Never raises."""
     start = time.monotonic()
     if start < next_look.get(backend.alias, 0):

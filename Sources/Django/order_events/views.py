@@ -17,7 +17,7 @@ from .backend import Backend
 from .compat import task_backends
 from .models import Row, find, rows
 from .retries import PermanentError, Postpone
-from .running import EXIT_CAUSES, Failure, patiently, run, storable
+from .running import EXIT_CAUSES, Failure, retry_on_database_error, run, storable
 
 logger = logging.getLogger("order_events")
 
@@ -59,15 +59,15 @@ def respond(job: Job, backend: Backend) -> HttpResponse:
     name = job.event["type"]
     try:
         if name == "tasks.resend":
-            return JsonResponse({"detail": patiently(lambda: upkeep.resend(backend), seconds=1)})
-        row, is_started = patiently(lambda: row_for(job, backend))
+            return JsonResponse({"detail": retry_on_database_error(lambda: upkeep.resend(backend), seconds=1)})
+        row, is_started = retry_on_database_error(lambda: row_for(job, backend))
         name = row.path
         failure = run(row, job, is_started)
     except BaseException as error:
         return failed(name, Failure(error, is_permanent=isinstance(error, PermanentError)))
     # After SystemExit, the server is about to kill the process.
     if not (failure and isinstance(failure.error, SystemExit)):
-        upkeep.stand_in(backend)
+        upkeep.run_if_late(backend)
     if failure:
         return failed(name, failure)
     return JsonResponse({"detail": "The task was canceled"}) if row.canceled_at else HttpResponse(status=204)

@@ -108,7 +108,7 @@ class Faults(DjangoTest):
     def test_a_delayed_task_is_scheduled_once_and_can_run_early(self):
         due = "datetime.now(timezone.utc) + timedelta(days=3650, seconds=-1)"
         self.shop.python(f"rows().filter(id=email.using(run_after={due}).enqueue('late 0').id).update(failed_posts=0)")
-        pending = "print(rows().filter(arguments__contains='late', failed_posts__isnull=False).count())"
+        pending = "print(rows().unposted().filter(arguments__contains='late').count())"
         eventually("it is posted again", lambda: self.shop.python(pending), "0")
         [job] = self.system.report("jobs", "list", "--subject", "django_shop.tasks.email", "--state", "scheduled")
         self.assertEqual(self.shop.emails("late"), [])

@@ -61,7 +61,7 @@ from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
 from order_events import PermanentError, Postpone, attempts, client, compat, models, posting, schedule, upkeep
 from order_events.compat import InvalidTask, TaskResultDoesNotExist, signals
-from order_events.models import Timer, rows, timers
+from order_events.models import Row, Timer, rows, timers
 from standardwebhooks import Webhook
 
 calls, plans, posts, responses, batches, known_keys = [], [], [], [], [], set()
@@ -203,7 +203,7 @@ class Case(TransactionTestCase):
         event = {"type": "tasks.default", "subject": "os.abort", "data": {"id": result.id}}
         return self.deliver(event, **options)
 
-    def run_job_that_may_stand_in(self, result):
+    def run_job_with_late_upkeep(self, result):
         del upkeep.next_look["default"]
         return self.run_job(result)
 
@@ -278,7 +278,7 @@ class Enqueue(Case):
         with mock.patch.multiple(posting, BATCH=2, send=slowly), self.assertNoLogs("order_events"), transaction.atomic():
             results = [planned.enqueue() for _ in range(5)]
         self.assertEqual(len(posts), 2)
-        self.run_job_that_may_stand_in(results[0])
+        self.run_job_with_late_upkeep(results[0])
         self.assertEqual(self.posted(), [result.id for result in results])
 
     def test_a_slow_lookup_of_the_host_counts_toward_the_deadline(self):
@@ -332,7 +332,7 @@ class Enqueue(Case):
             with override_settings(USE_TZ=use_tz), timezone.override("America/Lima"):
                 result = planned.using(run_after=value).enqueue()
                 self.assertEqual(posts[-1]["at"], due.isoformat())
-                rows().update(failed_posts=0)
+                rows().update(failed_posts=Row.NEEDS_POST)
                 self.resend()
                 self.assertEqual([post["at"] for post in posts], [due.isoformat()])
                 self.assertEqual(self.run_job(result).status_code, 204)
@@ -431,11 +431,11 @@ class Resend(Case):
     def test_another_job_does_the_work_only_if_it_is_late(self):
         self.resend()
         ids = self.unposted(1)
-        self.run_job_that_may_stand_in(result := planned.enqueue())
+        self.run_job_with_late_upkeep(result := planned.enqueue())
         self.assertEqual(self.posted(), [result.id])
         timers("default").update(due=F("due") - 70)
         for _ in range(2):
-            self.assertEqual(self.run_job_that_may_stand_in(result).status_code, 204)
+            self.assertEqual(self.run_job_with_late_upkeep(result).status_code, 204)
             self.unposted(1)
         self.assertEqual(self.posted(), [result.id, *ids])
 
@@ -466,12 +466,12 @@ class Resend(Case):
             responses.append(status)
             start = time.monotonic()
             with self.assertLogs("order_events", "ERROR") as logs:
-                self.assertEqual(self.run_job_that_may_stand_in(result).status_code, 204)
+                self.assertEqual(self.run_job_with_late_upkeep(result).status_code, 204)
             self.assertLess(time.monotonic() - start, 4)
             self.assertIn(text, logs.output[0])
         timers("default").update(due=0)
         with mock.patch.object(upkeep, "work", side_effect=KeyError):
-            self.assertEqual(self.run_job_that_may_stand_in(result).status_code, 204)
+            self.assertEqual(self.run_job_with_late_upkeep(result).status_code, 204)
 
     def test_only_unfinished_tasks_that_are_overdue_by_five_minutes_to_a_day_are_posted_again(self):
         def posted_task(minutes, **changes):
@@ -490,7 +490,7 @@ class Resend(Case):
 
     def test_they_are_posted_in_rotation_and_a_limited_number_per_minute(self):
         ids = self.unposted(5, age=timedelta(minutes=10))
-        rows().update(failed_posts=None)
+        rows().update(failed_posts=Row.NEEDS_NO_POST)
         minute = time.time() // 60 * 60
         for seconds, expected in [(0, ids[:2]), (59, []), (60, ids[2:4]), (120, [ids[0], ids[4]])]:
             with mock.patch.object(upkeep, "MAX_REPOSTS", 2), clock(minute + seconds):
@@ -499,7 +499,7 @@ class Resend(Case):
 
     def test_one_failure_to_post_a_task_again_is_no_alarm(self):
         self.unposted(1, age=timedelta(minutes=10))
-        rows().update(failed_posts=None)
+        rows().update(failed_posts=Row.NEEDS_NO_POST)
         responses.append(401)
         self.assertContains(self.resend(), "1 failed")
 
@@ -784,7 +784,7 @@ class Retries(Case):
 
     def test_a_permanent_failure_is_reported_while_the_database_is_down(self):
         def fail_with_the_database():
-            outage.enter_context(mock.patch("order_events.running.patiently", lambda statement, _: statement()))
+            outage.enter_context(mock.patch("order_events.running.retry_on_database_error", lambda statement, _: statement()))
             outage.enter_context(connection.execute_wrapper(lambda *_: throw(OperationalError())))
             raise KeyError
 

@@ -65,7 +65,7 @@ def run_job(row_id):
 
 # The frames would put the paths of the recording machine into the fixtures.
 @mock.patch.object(traceback, "format_exception", partial(traceback.format_exception, limit=0))
-@mock.patch.object(upkeep, "stand_in", lambda _: None)
+@mock.patch.dict(upkeep.next_look, default=float("inf"))
 def leave_rows():
     global is_recording
     is_recording = True
@@ -73,7 +73,7 @@ def leave_rows():
     act.using(run_after=datetime.now(UTC) + timedelta(days=3000), queue_name="reports").enqueue("delayed")
     assert rows().filter(id=act.enqueue("canceled").id).cancel() == 1
     run_schedule()
-    assert not rows().filter(failed_posts__isnull=False).exists(), "a post has timed out during the recording"
+    assert not rows().unposted().exists(), "a post has timed out during the recording"
     with mock.patch.object(posting, "post_after_commit"):
         act.enqueue("unposted")
     assert deliver(ORDER_CREATED, "event-1") == 204
