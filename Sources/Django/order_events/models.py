@@ -152,8 +152,8 @@ class Row(models.Model):
         return result
 
 
-class Timer(models.Model):
-    """When some recurring work is next due. Whoever advances the timer does the work, so it is done once."""
+class RecurringWork(models.Model):
+    """When the upkeep or an entry of SCHEDULE is next due. Only the process that advances `due` does the work."""
 
     # The other names are the paths in SCHEDULE.
     UPKEEP = "upkeep"
@@ -171,21 +171,22 @@ class Timer(models.Model):
     checked = models.FloatField(null=True)
 
     class Meta:
+        db_table = "order_events_timer"
         default_permissions = ()
         unique_together = [("backend", "name")]
 
     @staticmethod
-    def named(alias: str, name: str) -> "Timer":
-        return timers(alias).get_or_create(backend=alias, name=name)[0]
+    def named(alias: str, name: str) -> "RecurringWork":
+        return recurring_work(alias).get_or_create(backend=alias, name=name)[0]
 
     def claim(self, until: float) -> bool:
-        """Returns True, for only one process, if the timer is due. Some hosted databases return rounded fractions."""
-        is_due = timers(self.backend).filter(id=self.id, due__lte=time.time())
+        """Returns True, for only one process, if the work is due. Some hosted databases return rounded fractions."""
+        is_due = recurring_work(self.backend).filter(id=self.id, due__lte=time.time())
         return self.due <= time.time() and is_due.update(due=round(until)) == 1
 
     def advance(self, due: float, **changes: object) -> bool:
-        """Returns False, and changes nothing, if another process has advanced the timer since it was read."""
-        unchanged = timers(self.backend).filter(id=self.id, due=self.due, last_run=self.last_run)
+        """Returns False, and changes nothing, if another process has advanced `due` since it was read."""
+        unchanged = recurring_work(self.backend).filter(id=self.id, due=self.due, last_run=self.last_run)
         return unchanged.update(due=due, **changes) == 1
 
 
@@ -201,8 +202,8 @@ def rows() -> Rows:
     return Rows(Row, using=database())
 
 
-def timers(alias: str) -> models.QuerySet[Timer]:
-    return Timer.objects.using(database()).filter(backend=alias)
+def recurring_work(alias: str) -> models.QuerySet[RecurringWork]:
+    return RecurringWork.objects.using(database()).filter(backend=alias)
 
 
 def parse_id(row_id: object) -> uuid.UUID | None:

@@ -14,7 +14,7 @@ from django.db.models import F
 
 from .client import Answer, PostError, send
 from .compat import task_backends
-from .models import Row, Timer, database, rows, timers
+from .models import RecurringWork, Row, database, recurring_work, rows
 
 logger = logging.getLogger("order_events")
 BATCH = 500
@@ -61,7 +61,7 @@ class Commit:
             outcome = post(self.alias, ids, time.monotonic() + BRIEF_SECONDS)
             # On a busy machine, a full batch can take the whole time.
             if outcome.has_more or (outcome.is_down and len(ids) >= BATCH):
-                timers(self.alias).filter(name=Timer.UPKEEP).update(due=0)
+                recurring_work(self.alias).filter(name=RecurringWork.UPKEEP).update(due=0)
         except Exception as error:
             outcome = Outcome(errors={ids[0]: type(error).__name__}, is_down=True)
         if outcome.is_down:

@@ -11,7 +11,7 @@ from django.utils.timezone import get_default_timezone, now
 from .backend import Backend
 from .compat import TaskResultStatus
 from .cron import next_period
-from .models import Timer, database, import_task, rows, timers
+from .models import RecurringWork, database, import_task, recurring_work, rows
 
 logger = logging.getLogger("order_events")
 # A new entry runs a period of this age, because its first check can be a minute after the deploy.
@@ -22,7 +22,7 @@ UNKNOWN_SECONDS = 3600
 def enqueue_due_runs(backend: Backend) -> list[UUID]:
     """Stores the runs, but leaves it to the caller to post them."""
     # During a deploy, another version of the application can have other entries.
-    unknown = timers(backend.alias).exclude(rule="").exclude(name__in=backend.schedule)
+    unknown = recurring_work(backend.alias).exclude(rule="").exclude(name__in=backend.schedule)
     unknown.filter(checked=None).update(checked=time.time())
     unknown.filter(checked__lt=time.time() - UNKNOWN_SECONDS).delete()
     ids = []
@@ -36,34 +36,34 @@ def enqueue_due_runs(backend: Backend) -> list[UUID]:
 
 def enqueue_if_due(backend: Backend, path: str, expression: str) -> list[UUID]:
     rule = f"{' '.join(expression.split())} {get_default_timezone()}"
-    timer = Timer.named(backend.alias, path)
+    entry = RecurringWork.named(backend.alias, path)
     moment = time.time()
-    due = timer.due if timer.rule == rule else next_period(expression, settled_until(timer, moment))
-    if due > moment or is_blocked(timer):
-        timer.advance(due, rule=rule, checked=moment)
+    due = entry.due if entry.rule == rule else next_period(expression, settled_until(entry, moment))
+    if due > moment or is_blocked(entry):
+        entry.advance(due, rule=rule, checked=moment)
         return []
     task = import_task(path).using(backend=backend.alias)
     with transaction.atomic(using=database()):
-        if not timer.advance(next_period(expression, moment), rule=rule, checked=moment):
+        if not entry.advance(next_period(expression, moment), rule=rule, checked=moment):
             return []
         row, _ = backend.enqueue_without_posting(task, [], {})
-        timers(backend.alias).filter(id=timer.id).update(last_run=row.id)
+        recurring_work(backend.alias).filter(id=entry.id).update(last_run=row.id)
     return [row.id]
 
 
-def settled_until(timer: Timer, moment: float) -> float:
+def settled_until(entry: RecurringWork, moment: float) -> float:
     """A new or changed expression runs its periods after this time."""
-    since = timer.checked or moment - NEW_SECONDS
-    if timer.rule:
-        since, runs = min(since, timer.due - 1), rows().filter(id=timer.last_run)
+    since = entry.checked or moment - NEW_SECONDS
+    if entry.rule:
+        since, runs = min(since, entry.due - 1), rows().filter(id=entry.last_run)
     else:
         # A process of 2.0.0 deletes the entries that it does not know, even if they have just run.
         recent = rows().filter(enqueued_at__gt=now() - timedelta(seconds=NEW_SECONDS))
-        runs = recent.filter(backend=timer.backend, path=timer.name)
+        runs = recent.filter(backend=entry.backend, path=entry.name)
     return max([since, *(each.timestamp() for each in runs.values_list("enqueued_at", flat=True))])
 
 
-def is_blocked(timer: Timer) -> bool:
+def is_blocked(entry: RecurringWork) -> bool:
     """Runs must not pile up behind a backlog, but one whose job is lost must not end the schedule."""
-    not_started = rows().filter(id=timer.last_run, status=TaskResultStatus.READY, started_at=None)
+    not_started = rows().filter(id=entry.last_run, status=TaskResultStatus.READY, started_at=None)
     return not_started.filter(enqueued_at__gt=now() - timedelta(hours=1)).exists()

@@ -10,7 +10,7 @@ from django.utils.timezone import now
 
 from .backend import Backend
 from .compat import TaskResultStatus
-from .models import Row, Timer, rows, timers
+from .models import RecurringWork, Row, recurring_work, rows
 from .posting import BRIEF_SECONDS, Outcome, post
 from .retries import PermanentError
 from .schedule import enqueue_due_runs
@@ -27,8 +27,8 @@ next_look: dict[str, float] = {}
 
 def resend(backend: Backend) -> str:
     """The job tasks.resend. It ends within gunicorn's default timeout of 30 s, and the next run continues."""
-    timer = Timer.named(backend.alias, Timer.UPKEEP)
-    timers(backend.alias).filter(id=timer.id).update(due=round(time.time()) + LATE_AFTER_SECONDS)
+    upkeep = RecurringWork.named(backend.alias, RecurringWork.UPKEEP)
+    recurring_work(backend.alias).filter(id=upkeep.id).update(due=round(time.time()) + LATE_AFTER_SECONDS)
     outcome = work(backend, time.monotonic() + 20)
     row = stuck_row(backend.alias, outcome)
     if row and not rows().filter(backend=backend.alias, reported_at__gt=now() - timedelta(hours=1)).exists():
@@ -45,9 +45,10 @@ def run_if_late(backend: Backend) -> None:
         return
     next_look[backend.alias] = start + 0.5
     try:
-        timer = Timer.named(backend.alias, Timer.UPKEEP)
-        is_free = timer.due <= time.time() and Timer.named(backend.alias, Timer.POSTING).due <= time.time()
-        if is_free and timer.claim(until=time.time() + LATE_AFTER_SECONDS):
+        upkeep = RecurringWork.named(backend.alias, RecurringWork.UPKEEP)
+        is_late = upkeep.due <= time.time()
+        is_free = is_late and RecurringWork.named(backend.alias, RecurringWork.POSTING).due <= time.time()
+        if is_free and upkeep.claim(until=time.time() + LATE_AFTER_SECONDS):
             outcome = work(backend, start + BRIEF_SECONDS)
             if row := stuck_row(backend.alias, outcome):
                 logger.error("Cannot post tasks.%s. id=%s error=%s", row.queue, row.id, outcome.errors[row.id])
@@ -58,13 +59,13 @@ def run_if_late(backend: Backend) -> None:
 def work(backend: Backend, deadline: float) -> Outcome:
     """The workers of all queues call at the same time. Each checks its schedule, but only one does the rest."""
     runs = enqueue_due_runs(backend)
-    turn = Timer.named(backend.alias, Timer.POSTING)
+    turn = RecurringWork.named(backend.alias, RecurringWork.POSTING)
     if not turn.claim(until=time.time() + deadline - time.monotonic() + 5):
         return post(backend.alias, runs, deadline)
     try:
         return post_and_tidy(backend.alias, deadline)
     finally:
-        timers(backend.alias).filter(id=turn.id).update(due=0)
+        recurring_work(backend.alias).filter(id=turn.id).update(due=0)
 
 
 def post_and_tidy(alias: str, deadline: float) -> Outcome:
@@ -74,7 +75,7 @@ def post_and_tidy(alias: str, deadline: float) -> Outcome:
     ids = list(unposted.values_list("id", flat=True)[:MAX_POSTS])
     outcome = post(alias, ids, deadline)
     if outcome.posted and (outcome.has_more or len(ids) == MAX_POSTS):
-        timers(alias).filter(name=Timer.UPKEEP).update(due=0)
+        recurring_work(alias).filter(name=RecurringWork.UPKEEP).update(due=0)
     # No further request ends a canceled task whose process was killed in its last attempt.
     rows().filter(status=TaskResultStatus.RUNNING, last_attempted_at__lt=now() - LONGEST_TASK).end_canceled()
     delete_old_rows(min(deadline, time.monotonic() + 2))
@@ -87,10 +88,10 @@ def mark_overdue_rows(alias: str) -> None:
     # After a day, the order service may have forgotten the key, and would create a second job.
     overdue = waiting.filter(due__range=(now() - timedelta(days=1), now() - OVERDUE))
     in_rotation = overdue.order_by(F("reposted_at").asc(nulls_first=True), "enqueued_at")
-    timer = Timer.named(alias, Timer.REPOSTS)
-    if timer.due <= time.time():
+    reposts = RecurringWork.named(alias, RecurringWork.REPOSTS)
+    if reposts.due <= time.time():
         ids = list(in_rotation.values_list("id", flat=True)[:MAX_REPOSTS])
-        if ids and timer.claim(until=(time.time() // 60 + 1) * 60):
+        if ids and reposts.claim(until=(time.time() // 60 + 1) * 60):
             rows().filter(id__in=ids).post_again()
 
 

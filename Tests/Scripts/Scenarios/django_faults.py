@@ -238,7 +238,8 @@ class Losses(DjangoTest):
             self.system.orderctl("scale", "idle=1")
             self.shop.enqueue("held.enqueue('long')")
             self.expect_emails("long", 1)
-            eventually("the period is due", lambda: self.shop.python("print(Timer.objects.exclude(rule='').update(due=0))"), "1")
+            advance = "print(RecurringWork.objects.exclude(rule='').update(due=0))"
+            eventually("the period is due", lambda: self.shop.python(advance), "1")
             eventually("it runs", lambda: self.shop.emails("tick"), ["tick"], timeout=30)
             (self.shop.folder / "long").touch()
 

@@ -142,7 +142,7 @@ class Guide(unittest.TestCase):
             self.paste(orders[2], self.checkout)
             eventually("the invoice", lambda: self.emails("Write an invoice"), 1)
             # Monday comes at once.
-            advance = 'print(Timer.objects.filter(name="shop.tasks.clean_up").update(due=0))'
+            advance = 'print(RecurringWork.objects.filter(name="shop.tasks.clean_up").update(due=0))'
             self.resend_now()
             eventually("the entry is stored", lambda: self.python(advance), "1")
             self.resend_now()

@@ -61,7 +61,7 @@ from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
 from order_events import PermanentError, Postpone, attempts, client, compat, models, posting, schedule, upkeep
 from order_events.compat import InvalidTask, TaskResultDoesNotExist, signals
-from order_events.models import Row, Timer, rows, timers
+from order_events.models import RecurringWork, Row, recurring_work, rows
 from standardwebhooks import Webhook
 
 calls, plans, posts, responses, batches, known_keys = [], [], [], [], [], set()
@@ -124,7 +124,7 @@ def configured(**options):
 
 @contextlib.contextmanager
 def clock(seconds):
-    """Sets the time for the timers and the rows only, so that signatures stay valid."""
+    """Sets the time for the recurring work and the rows only, so that signatures stay valid."""
 
     class Clock(datetime):
         @classmethod
@@ -433,7 +433,7 @@ class Resend(Case):
         ids = self.unposted(1)
         self.run_job_with_late_upkeep(result := planned.enqueue())
         self.assertEqual(self.posted(), [result.id])
-        timers("default").update(due=F("due") - 70)
+        recurring_work("default").update(due=F("due") - 70)
         for _ in range(2):
             self.assertEqual(self.run_job_with_late_upkeep(result).status_code, 204)
             self.unposted(1)
@@ -450,26 +450,26 @@ class Resend(Case):
             self.assertContains(self.resend(), "Posted 2")
         self.assertEqual(self.posted(), ids)
 
-    def test_the_timer_has_whole_seconds_and_needs_no_exact_read(self):
+    def test_the_due_time_has_whole_seconds_and_needs_no_exact_read(self):
         self.resend()
-        timer = Timer.named("default", Timer.UPKEEP)
-        self.assertEqual(timer.due % 1, 0)
-        timers("default").update(due=1000.123456789)
-        timer.due = 1000.12346
-        self.assertEqual([timer.claim(until=time.time() + 65) for _ in range(2)], [True, False])
+        work = RecurringWork.named("default", RecurringWork.UPKEEP)
+        self.assertEqual(work.due % 1, 0)
+        recurring_work("default").update(due=1000.123456789)
+        work.due = 1000.12346
+        self.assertEqual([work.claim(until=time.time() + 65) for _ in range(2)], [True, False])
 
     def test_that_work_never_changes_the_response(self):
         self.unposted(1, age=timedelta(minutes=10))
         for status, text in [(401, "Cannot post tasks.default"), (None, "no response")]:
             result = planned.enqueue()
-            timers("default").update(due=0)
+            recurring_work("default").update(due=0)
             responses.append(status)
             start = time.monotonic()
             with self.assertLogs("order_events", "ERROR") as logs:
                 self.assertEqual(self.run_job_with_late_upkeep(result).status_code, 204)
             self.assertLess(time.monotonic() - start, 4)
             self.assertIn(text, logs.output[0])
-        timers("default").update(due=0)
+        recurring_work("default").update(due=0)
         with mock.patch.object(upkeep, "work", side_effect=KeyError):
             self.assertEqual(self.run_job_with_late_upkeep(result).status_code, 204)
 
@@ -784,7 +784,8 @@ class Retries(Case):
 
     def test_a_permanent_failure_is_reported_while_the_database_is_down(self):
         def fail_with_the_database():
-            outage.enter_context(mock.patch("order_events.running.retry_on_database_error", lambda statement, _: statement()))
+            no_retries = mock.patch("order_events.running.retry_on_database_error", lambda statement, _: statement())
+            outage.enter_context(no_retries)
             outage.enter_context(connection.execute_wrapper(lambda *_: throw(OperationalError())))
             raise KeyError
 
@@ -838,7 +839,7 @@ class Schedule(Case):
     def day(self, *steps):
         """Each step is an expression and a time in Tokyo. Returns the times at which a run was posted."""
         rows().delete()
-        timers("default").delete()
+        recurring_work("default").delete()
         return [each for expression, each in steps if self.runs(expression, f"2027-01-04T{each}+09")]
 
     def test_a_version_without_the_entry_takes_no_period_away(self):
@@ -857,7 +858,7 @@ class Schedule(Case):
 
     def test_a_process_that_records_no_checks_causes_no_second_run(self):
         """A process of 2.0.0 also deletes the entries that it does not know."""
-        entry = timers("default").exclude(rule="")
+        entry = recurring_work("default").exclude(rule="")
         for old_process in [lambda: entry.update(checked=None), lambda: entry.update(checked=1), entry.delete]:
             self.assertEqual(self.day(("38 5 * * *", "05:38")), ["05:38"])
             old_process()
@@ -892,9 +893,9 @@ class Schedule(Case):
 
     def test_of_two_processes_only_one_enqueues_a_period(self):
         self.runs("* * * * *", "2027-01-04T00:00Z")
-        stale = Timer.named("default", "__main__.periodic")
+        stale = RecurringWork.named("default", "__main__.periodic")
         self.assertEqual(self.runs("* * * * *", "2027-01-04T00:01Z"), 1)
-        with mock.patch("order_events.schedule.Timer.named", return_value=stale):
+        with mock.patch("order_events.schedule.RecurringWork.named", return_value=stale):
             self.assertEqual(self.runs("* * * * *", "2027-01-04T00:01Z"), 0)
 
     def test_a_period_that_cannot_be_stored_stays_due_and_blocks_no_other_work(self):
@@ -909,7 +910,7 @@ class Schedule(Case):
             midnight = datetime.fromisoformat(f"{day}T00:00Z")
             times = [midnight + timedelta(minutes=minutes) for minutes in range(-30, 150, 10)]
             with override_settings(TIME_ZONE="Europe/Berlin", USE_TZ=use_tz):
-                timers("default").delete()
+                recurring_work("default").delete()
                 ran = [f"{each:%H:%M}" for each in times if self.runs("30 2 * * *", each.isoformat())]
             self.assertEqual(ran, [expected])
 

@@ -20,7 +20,7 @@ import json, order_events
 from datetime import *
 from django_shop.tasks import *
 from django_shop.fault_tasks import *
-from order_events.models import Timer, rows
+from order_events.models import RecurringWork, rows
 """
 
 

@@ -8,11 +8,12 @@ from functools import partial
 from unittest import mock
 
 from django.conf import settings
+from django.db import connection
 from django.test import Client
 from django_shop.tasks import task
 from order_events import PermanentError, posting, schedule, upkeep
 from order_events.compat import task_backends
-from order_events.models import rows, timers
+from order_events.models import rows
 from standardwebhooks import Webhook
 
 ORDER_CREATED = {"type": "order.created", "subject": "march", "data": {}}
@@ -45,7 +46,10 @@ def report():
 
 def run_schedule():
     """Prints the numbers of stored entries and of runs that were due, and deletes the runs."""
-    print(timers("default").exclude(rule="").count())
+    # The name of the model depends on the release.
+    with connection.cursor() as cursor:
+        cursor.execute("SELECT COUNT(*) FROM order_events_timer WHERE backend = 'default' AND rule <> ''")
+        print(cursor.fetchone()[0])
     settings.OPTIONS["SCHEDULE"] = {report.module_path: "* * * * *"}
     schedule.enqueue_due_runs(task_backends["default"])
     print(rows().filter(path=report.module_path).delete()[0])
