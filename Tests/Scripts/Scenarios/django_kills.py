@@ -20,7 +20,7 @@ from harness.ports import reserve
 from harness.postgresql import PostgreSQL
 from harness.system import PROGRAMS, System
 
-# At least one period of the schedule begins in this time.
+# A new entry of the schedule runs at once, and at least one further period begins in this time.
 SECONDS = 90
 PROCESSES = 3
 SCHEDULE = {"django_shop.fault_tasks.tick": "* * * * *"}
@@ -65,6 +65,14 @@ class Kills(DjangoTest):
         self.database.kill()
         self.database.start()
 
+    def interrupt_task(self, fault):
+        """The other tasks are so short that a kill at a random time often meets none."""
+        name = f"during-{fault.__name__}"
+        self.shop.enqueue(f"held.enqueue({name!r})")
+        eventually(f"the task {name} runs", lambda: self.shop.emails(name))
+        fault()
+        (self.shop.folder / name).touch()
+
     @contextlib.contextmanager
     def visitors(self):
         """Yields the names whose page has succeeded. Every third page rolls back."""
@@ -93,6 +101,8 @@ class Kills(DjangoTest):
         kills = collections.Counter()
         deadline = time.monotonic() + SECONDS
         with self.visitors() as confirmed:
+            for fault in [self.kill_django, self.kill_worker, self.kill_database]:
+                self.interrupt_task(fault)
             while time.monotonic() < deadline:
                 for fault in generator.sample(faults, len(faults)):
                     time.sleep(generator.uniform(1, 5))
@@ -103,6 +113,7 @@ class Kills(DjangoTest):
             self.rows = json.loads(self.shop.python(ROWS))
             return collections.Counter(row["status"] for row in self.rows if row["status"] != "SUCCESSFUL")
 
+        eventually("a second period has run", lambda: len(self.shop.emails("tick")) >= 2)
         eventually("all tasks have succeeded", unfinished, {}, pause=2)
         committed = {json.loads(row["arguments"])[0][0] for row in self.rows if row["path"].endswith(".parent")}
         periods = [row["enqueued_at"] // 60 for row in self.rows if row["path"] in SCHEDULE]
@@ -112,7 +123,7 @@ class Kills(DjangoTest):
         for kind in ["parent", "child"]:
             self.assertEqual(set(self.shop.emails(kind)), {f"{kind} {name}" for name in committed})
         self.assertEqual([line for line in self.shop.emails("") if "undone" in line], [])
-        self.assertTrue(periods)
+        self.assertGreaterEqual(len(periods), 2)
         self.assertEqual(len(periods), len(set(periods)))
         self.assertEqual(self.system.report("dead-letters", "list", "tasks"), [])
 
