@@ -17,6 +17,8 @@ from harness.system import PROGRAMS, System
 
 JOBS, WORKERS, CONCURRENCY = 20_000, 2, 2
 OUTAGE = 8
+SETTINGS = {"concurrency": CONCURRENCY, "delays": "1s,1s,1s,1s,1s"}
+REPEATS_PER_CRASH = 64 + CONCURRENCY
 
 
 class Faults(FastJobsTest):
@@ -61,15 +63,28 @@ class Faults(FastJobsTest):
                 time.sleep(seconds or 1)
         return 0
 
+    def crash_with_pending_receipts(self):
+        """The worst moment for a crash. The workers come back with the default prefetch."""
+        with self.no_commits():
+            eventually("a commit has timed out", lambda: "Database unavailable" in self.log())
+            pending = len(set(self.called())) - self.count("event_receipts")
+            self.assertIn(pending, range(1, WORKERS * REPEATS_PER_CRASH + 1))
+            self.configure(**SETTINGS)
+            for pid in self.workers():
+                os.kill(pid, signal.SIGKILL)
+        return WORKERS
+
     def test_nothing_is_lost_and_few_jobs_are_repeated(self):
         random.seed(int(os.environ.get("FAULT_SEED", "1")))
         kinds = [self.fail_workers, self.fail_broker, self.fail_database]
         faults = [(kind, seconds) for kind in kinds for seconds in [0, OUTAGE]] + [(self.fail_workers, 0)] * 4
         random.shuffle(faults)
         jobs = [{"sleep": 1.2 if random.random() < 0.001 else 0.002} for _ in range(JOBS)]
-        with self.up(concurrency=CONCURRENCY, delays="1s,1s,1s,1s,1s"):
+        # With the default prefetch, a worker does not hold enough jobs to exceed the limit on repeats.
+        with self.up(**SETTINGS, prefetch=500):
             ids = self.backlog(jobs, WORKERS)
-            interrupted = 0
+            eventually("jobs run", lambda: len(self.started) >= 500, pause=0.01, timeout=300)
+            interrupted = self.crash_with_pending_receipts()
             for fault, seconds in faults:
                 target = len(self.started) + random.randrange(500, 1500)
                 eventually("jobs run", lambda target=target: len(self.started) >= target, pause=0.01, timeout=300)
@@ -78,8 +93,8 @@ class Faults(FastJobsTest):
             calls = collections.Counter(self.called())
             self.assertEqual((set(calls), self.system.report("dead-letters", "list", "invoice")), (set(ids), []))
             repeats = calls.total() - JOBS
-            print(f"{repeats} repeats after {len(faults)} faults, which have interrupted a worker {interrupted} times")
-            self.assertLessEqual(repeats, interrupted * (64 + CONCURRENCY))
+            print(f"{repeats} repeats after {len(faults) + 1} faults, which have interrupted a worker {interrupted} times")
+            self.assertLessEqual(repeats, interrupted * REPEATS_PER_CRASH)
 
 
 if __name__ == "__main__":
