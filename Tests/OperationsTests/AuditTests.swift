@@ -59,13 +59,6 @@ struct AuditTests {
         #expect(try await late.receipt(for: "e").state == "rejected")
     }
 
-    @Test("an event without a receipt is not published, dead, in a queue, or missing")
-    func places() throws {
-        let queues = ServiceQueues(waiting: 1, dead: ["dead": "permanent: unknown product 4242", "pending": "-"])
-        let places = PresumedPlace.of(try AuditVerdictTests.events("lost pending dead new"), in: queues)
-        #expect(places == [.missing, .inOutbox, .dead(reason: "permanent: unknown product 4242"), .queued])
-    }
-
     @Test("the sums show an effect that was applied twice, or never")
     func sums() throws {
         var expected = AuditSums()

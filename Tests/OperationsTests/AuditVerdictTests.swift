@@ -28,15 +28,29 @@ struct AuditVerdictTests {
         ServiceQueues(waiting: ready + retrying + held, dead: ["dead": "why"], retrying: retrying, ready: ready)
     }
 
-    private static let outcomes: [(JobState, String?, PresumedPlace?)] = [
-        (.skipped, "own", .skipped), (.done, "own", nil), (.done, nil, nil), (.done, "copy", .copyDone),
-        (.rejected, "copy", .copyRejected),
-        (.deadLettered, "dead", .dead(reason: "why")), (.deadLettered, "copy", nil), (.retrying, "copy", nil),
+    private static func reading(_ ids: String, in queues: ServiceQueues) throws -> UnhandledEvents.Reading {
+        UnhandledEvents.Reading(service: "shop", queues: queues, events: try events(ids))
+    }
+
+    /// The last outcome, its event id, and the category in which the event `own` counts.
+    private static let outcomes: [(JobState, String?, String?)] = [
+        (.skipped, "own", "skipped"), (.done, "own", nil), (.done, nil, nil), (.done, "copy", "done"),
+        (.rejected, "own", nil), (.rejected, "copy", "refused"),
+        (.deadLettered, "dead", "dead"), (.deadLettered, "copy", nil), (.retrying, "copy", nil),
     ]
 
     @Test("only a filter or an edited copy explains a missing receipt", arguments: outcomes)
-    func explanation(state: JobState, id: String?, expected: PresumedPlace?) {
-        #expect(PresumedPlace.of("own", after: Self.outcome(state, of: id), in: Self.queues()) == expected)
+    func explanation(state: JobState, id: String?, expected: String?) throws {
+        var report = AuditReport()
+        let reading = try Self.reading("own", in: Self.queues())
+        let isCounted = reading.countIfSkippedOrEdited(
+            reading.events[0],
+            lastOutcome: Self.outcome(state, of: id),
+            in: &report
+        )
+        let counts: [String: Int]? = expected.map { [$0: 1] }
+        #expect(isCounted == (expected != nil))
+        #expect(report.services["shop"] == counts)
     }
 
     @Test(
@@ -44,15 +58,23 @@ struct AuditVerdictTests {
         arguments: [(0, ["dead", "new"], 1), (1, ["dead", "new"], 0), (2, ["dead", "old", "new"], 0)]
     )
     func earlierEvents(ready: Int, kept: [String], missing: Int) throws {
-        let entries: [UnhandledEvents.Entry] = try Self.events("dead old new").map { ($0, nil) }
-        let result = UnhandledEvents.expected(among: entries, in: Self.queues(ready: ready)) { $0.id == "new" }
-        let ids = result.entries.map(\.event.id)
-        #expect(ids == kept && result.missing == missing)
+        var reading = try Self.reading("dead old new", in: Self.queues(ready: ready))
+        _ = reading.removeLostEvents { $0.id != "new" }
+        let ids = reading.events.map(\.id)
+        #expect(ids == kept && reading.lost.count == missing)
     }
 
-    @Test("dead and unpublished events cannot be lost", arguments: [("a", 1), ("dead", 0), ("pending", 0)])
-    func candidates(id: String, count: Int) throws {
-        #expect(UnhandledVerdict.candidates(among: try Self.events(id), of: "shop", in: Self.queues()).count == count)
+    @Test("an event without a receipt is not published, dead, in a queue, or missing")
+    func places() throws {
+        var report = AuditReport()
+        let queues = ServiceQueues(waiting: 1, dead: ["dead": "why", "pending": "-"], ready: 1)
+        try Self.reading("lost pending dead new", in: queues).add(to: &report)
+        let unfinished = [
+            "pending  shop: waiting: not published yet", "dead  shop: dead: why", "new  shop: waiting: in a queue",
+        ]
+        let lost = report.findings.map(\.order)
+        #expect(report.unfinished == unfinished)
+        #expect(lost == ["lost"])
     }
 
     /// The queues, the event that was last reported as retrying, and the lost ones.
@@ -65,26 +87,13 @@ struct AuditVerdictTests {
     @Test("lost events are named only if the counts agree with the journeys", arguments: losses)
     func loss(queues: ServiceQueues, retrying: String, expected: String) throws {
         var report = AuditReport()
-        let outcomes = [retrying: Self.outcome(.retrying, of: retrying)]
-        UnhandledVerdict(try Self.events("a dead b c pending"), of: "shop", in: queues, lastOutcomes: outcomes)
-            .add(to: &report)
+        var reading = try Self.reading("a dead b c pending", in: queues)
+        reading.lastOutcomes[retrying] = Self.outcome(.retrying, of: retrying)
+        reading.add(to: &report)
         let lost = report.findings.map { $0.order ?? "?" }.joined()
         #expect(lost == expected)
         #expect(report.deadLetters == ["dead  shop: dead: why"])
         #expect(report.services["shop"]?["waiting"] == queues.waiting + 1)
-    }
-
-    @Test(
-        "each place has a category",
-        arguments: [
-            (.inOutbox, "waiting"), (.queued, "waiting"), (.missing, "missing"), (.skipped, "skipped"),
-            (.dead(reason: ""), "dead"), (.copyDone, "done"), (.copyRejected, "refused"),
-        ] as [(PresumedPlace, String)]
-    )
-    func category(place: PresumedPlace, expected: String) {
-        var report = AuditReport()
-        report.count(at: place, "shop", nil)
-        #expect(report.services == ["shop": [expected: 1]])
     }
 
     private static let oldID = UUIDv7(firstAt: Timestamp(milliseconds: 1_000)).description

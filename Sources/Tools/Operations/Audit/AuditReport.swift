@@ -64,19 +64,6 @@ package struct AuditReport: Encodable {
         if category == .dead, deadLetters.count < Self.maxListed { deadLetters.append(line) }
     }
 
-    /// - Parameter order: It is listed if the job is unfinished.
-    mutating func count(at place: PresumedPlace, _ service: String, _ order: String?) {
-        switch place {
-        case .inOutbox: count(.waiting, service, order, "not published yet")
-        case .queued: count(.waiting, service, order, "in a queue")
-        case .dead(let reason): count(.dead, service, order, reason)
-        case .missing: count(.missing, service)
-        case .skipped: count(.skipped, service)
-        case .copyDone: count(.done, service)
-        case .copyRejected: count(.refused, service)
-        }
-    }
-
     mutating func add(_ kind: Category, _ service: String, _ order: String?, _ detail: String, isAllowed: Bool = false)
     {
         count(kind, service)

@@ -1,4 +1,4 @@
-/// The arithmetic of the check for missing events: how many events exceed what the queues of their service can hold.
+/// How many events exceed what the queues of their service can hold. `audit`, `doctor` and the dashboard report them as missing.
 struct LossVerdict: Equatable {
     /// One count of the service's queues.
     struct Reading {

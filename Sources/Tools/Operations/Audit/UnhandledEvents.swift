@@ -3,7 +3,9 @@ import ServiceKit
 
 /// The audit's first question: where are the events that have no receipt?
 ///
-/// They may have been handled in the meantime, discarded, skipped or edited. ``UnhandledVerdict`` decides about the rest.
+/// They may have been handled in the meantime, discarded, skipped or edited. As in `doctor`, ``JobPlaceFacts`` and
+/// ``LossVerdict`` decide about the rest. The audit reads the facts itself, because it prints more than ``JobPlaceReader``
+/// collects: the state in each receipt, the reason for each dead letter, and the result of each edited copy.
 struct UnhandledEvents {
     /// An event with the id of the one before it, after which its receipt would be listed.
     typealias Entry = (event: LoggedEvent, previous: String?)
@@ -19,17 +21,6 @@ struct UnhandledEvents {
     /// The repairs are read only when the first event without a receipt is found.
     private var hasReadRepairs: Bool = false
 
-    /// One look at the open events of a service, and at its queues.
-    private struct Reading {
-        let service: String
-        let queues: ServiceQueues
-        var events: [LoggedEvent]
-        /// How many of the events are in no queue.
-        let missing: Int
-
-        var candidates: [LoggedEvent] { UnhandledVerdict.candidates(among: events, of: service, in: queues) }
-    }
-
     /// Reports each open event of the service. While some seem lost or edited, it waits until the broker's statistics are
     /// current.
     ///
@@ -44,16 +35,19 @@ struct UnhandledEvents {
         defer { addHintOnEarlierEvents(of: service, to: &report) }
         var reading: Reading? = try await read(service, in: scope, report: &report)
         for _ in 0..<BrokerStatistics.secondsForAudit {
-            guard let last = reading, last.missing > 0 || unmatchedReceipts > 0 else { break }
+            guard let last = reading, !last.lost.isEmpty || unmatchedReceipts > 0 else { break }
             try await Task.sleep(for: .seconds(1))
             try await readReceiptsAgain(of: service, in: scope, orders: &orders, report: &report)
             reading = try await read(service, in: scope, report: &report)
         }
         guard var reading else { return }
-        let limit: Int = max(reading.missing, unmatchedReceipts)
+        let limit: Int = max(reading.lost.count, unmatchedReceipts)
         try await removeSkippedAndEdited(from: &reading, limit: limit, client: scope.client, report: &report)
         noteUnreadQueues(in: reading, report: &report)
-        try await verdict(on: reading, client: scope.client).add(to: &report)
+        for event in reading.lost.isEmpty ? [] : reading.queuedOrMissing {
+            reading.lastOutcomes[event.id] = try await scope.client.reports(about: event, of: service).last
+        }
+        reading.add(to: &report)
     }
 
     /// Also removes the open events that are discarded, or older than their handler. Returns nil if all have a receipt.
@@ -66,24 +60,11 @@ struct UnhandledEvents {
         let queues: ServiceQueues = try await scope.queues(of: service)
         await readRepairs(at: scope.client.location, &report)
         let kept = withoutDiscarded(entries, of: service, dead: queues.dead, &report)
-        let (expected, missing) = Self.expected(among: kept, in: queues) { scope.isExpected($0, by: service) }
-        earlierEvents[service, default: 0] += kept.count - expected.count
-        open[service] = expected
-        return Reading(service: service, queues: queues, events: expected.map(\.event), missing: missing)
-    }
-
-    /// Leaves out the events that only seem lost because they are older than their handler. If such an event is queued or
-    /// dead, it stays.
-    ///
-    /// - Returns: The other events, and how many of them are missing.
-    static func expected(
-        among entries: [Entry],
-        in queues: ServiceQueues,
-        hadHandler: (LoggedEvent) -> Bool
-    ) -> (entries: [Entry], missing: Int) {
-        let placed = zip(entries, PresumedPlace.of(entries.map(\.event), in: queues))
-            .filter { $1 != .missing || hadHandler($0.event) }
-        return (placed.map(\.0), placed.count { $1 == .missing })
+        var reading = Reading(service: service, queues: queues, events: kept.map(\.event))
+        let earlier: Set<String> = reading.removeLostEvents { !scope.isExpected($0, by: service) }
+        earlierEvents[service, default: 0] += earlier.count
+        open[service] = kept.filter { !earlier.contains($0.event.id) }
+        return reading
     }
 
     private func addHintOnEarlierEvents(of service: String, to report: inout AuditReport) {
@@ -171,14 +152,14 @@ struct UnhandledEvents {
     ) async throws {
         let service: String = reading.service
         var explained: Set<String> = []
-        for event in reading.candidates where explained.count < limit {
-            let copy: String? = repairs?.lastCopy(of: event.id, for: service)
-            guard let last = try await client.reports(about: event, of: service, copy: copy).last,
-                let place = PresumedPlace.of(event.id, after: last, in: reading.queues)
+        for event in reading.queuedOrMissing where explained.count < limit {
+            // The journey also shows the copies of which `repairs` has no record.
+            let recordedCopy: String? = repairs?.lastCopy(of: event.id, for: service)
+            guard let last = try await client.reports(about: event, of: service, copy: recordedCopy).last,
+                reading.countIfSkippedOrEdited(event, lastOutcome: last, in: &report)
             else { continue }
             explained.insert(event.id)
-            report.count(at: place, service, event.subject)
-            if place != .skipped, let id = last.eventId { editedCopies[service, default: []].insert(id) }
+            if last.state != .skipped, let copy = last.eventId { editedCopies[service, default: []].insert(copy) }
         }
         reading.events.removeAll { explained.contains($0.id) }
     }
@@ -191,14 +172,118 @@ struct UnhandledEvents {
             "\(reading.service), because the broker login cannot read \(names); events that are there count as missing"
         )
     }
+}
 
-    /// Reads the last outcomes of the events only if the queues have too few messages.
-    private func verdict(on reading: Reading, client: ServiceClient) async throws -> UnhandledVerdict {
-        let candidates: [LoggedEvent] = reading.candidates
-        var outcomes: [String: Journey.Entry] = [:]
-        for event in candidates where candidates.count > reading.queues.waiting {
-            outcomes[event.id] = try await client.reports(about: event, of: reading.service).last
+extension UnhandledEvents {
+    /// One look at the open events of a service, and at its queues.
+    struct Reading {
+        let service: String
+        let queues: ServiceQueues
+        /// In the order of their ids.
+        var events: [LoggedEvent]
+        /// By the id of the event. They are needed only if some events are lost.
+        var lastOutcomes: [String: Journey.Entry] = [:]
+
+        var queuedOrMissing: [LoggedEvent] {
+            let facts = JobPlaceFacts(service: service, deadLetters: Set(queues.dead.keys))
+            return events.filter { !$0.isPending && facts.place(of: $0.id) == .queuedOrMissing }
         }
-        return UnhandledVerdict(reading.events, of: reading.service, in: reading.queues, lastOutcomes: outcomes)
+
+        /// Queues can be counted, but not searched, so this is a presumption: a purge removes the oldest messages, and
+        /// leaves those in the retry queues.
+        var lost: [LoggedEvent] {
+            let open: [LoggedEvent] = retryingLast(queuedOrMissing)
+            let verdict = LossVerdict(open: Set(open.map(\.id)), readings: [.init(atMost: queues.waiting)])
+            return Array(open.prefix(verdict.count))
+        }
+
+        /// Returns the ids of the removed events.
+        mutating func removeLostEvents(where isExcused: (LoggedEvent) -> Bool) -> Set<String> {
+            let ids = Set(lost.filter(isExcused).map(\.id))
+            events.removeAll { ids.contains($0.id) }
+            return ids
+        }
+
+        /// Returns false unless the event needs no receipt, because a filter has skipped it, or a copy has replaced it.
+        func countIfSkippedOrEdited(
+            _ event: LoggedEvent,
+            lastOutcome: Journey.Entry,
+            in report: inout AuditReport
+        ) -> Bool {
+            let id: String = lastOutcome.eventId ?? event.id
+            switch lastOutcome.state {
+            case .skipped: report.count(.skipped, service)
+            case .done where id != event.id: report.count(.done, service)
+            case .rejected where id != event.id: report.count(.refused, service)
+            default:
+                guard let reason = queues.dead[id] else { return false }
+                report.count(.dead, service, event.subject, reason)
+            }
+            return true
+        }
+
+        func add(to report: inout AuditReport) {
+            let lostEvents: [LoggedEvent] = lost
+            let lostIDs = Set(lostEvents.map(\.id))
+            let isCertain: Bool = lostEvents.isEmpty || queues.waiting == 0 || countsAgreeWithOutcomes
+            for event in retryingLast(events) where !lostIDs.contains(event.id) {
+                let order: String? = isCertain ? event.subject : nil
+                // The outbox publishes an unconfirmed event again, even if it is a dead letter.
+                if event.isPending {
+                    report.count(.waiting, service, order, "not published yet")
+                } else if let reason = queues.dead[event.id] {
+                    report.count(.dead, service, event.subject, reason)
+                } else {
+                    report.count(.waiting, service, order, "in a queue")
+                }
+            }
+            if isCertain {
+                addLoss(of: lostEvents, to: &report)
+            } else {
+                addLoss(of: lostEvents.count, among: queuedOrMissing, to: &report)
+            }
+        }
+
+        /// If not, only the number of lost events is known.
+        private var countsAgreeWithOutcomes: Bool {
+            events.count(where: isRetrying) == queues.retrying && queues.waiting == queues.retrying + queues.ready
+        }
+
+        private func isRetrying(_ event: LoggedEvent) -> Bool { lastOutcomes[event.id]?.state == .retrying }
+
+        private func retryingLast(_ events: [LoggedEvent]) -> [LoggedEvent] {
+            events.filter { !isRetrying($0) } + events.filter(isRetrying)
+        }
+
+        private func addLoss(of lost: [LoggedEvent], to report: inout AuditReport) {
+            for event in lost {
+                let name: String = UUIDv7(event.subject) == nil ? "\(event.type) \(event.id)" : event.type
+                var detail = "\(name) was published, but there is no receipt and no message in a queue"
+                if let last = lastOutcomes[event.id] {
+                    detail += "; last reported as \(last.stateText): \(last.detail ?? "-")"
+                }
+                report.add(.missing, service, event.subject.isEmpty ? nil : event.subject, detail)
+            }
+            addHintToReplay(lost, to: &report)
+        }
+
+        private func addLoss(of count: Int, among suspects: [LoggedEvent], to report: inout AuditReport) {
+            let detail: String =
+                "the queues have only \(queues.waiting) of \(suspects.count) events without a receipt; "
+                + "the audit cannot tell which are lost"
+            for _ in 0..<count { report.add(.missing, service, nil, detail) }
+            addHintToReplay(suspects, to: &report)
+            report.hints.append(
+                "First let the queues of \(service) drain, or the external calls of queued events can repeat."
+            )
+        }
+
+        private func addHintToReplay(_ events: [LoggedEvent], to report: inout AuditReport) {
+            guard let first = events.map(\.time).min(), let last = events.map(\.time).max() else { return }
+            var selection = "--since \(first) --until \(last)"
+            if events.count == 1, let order = UUIDv7(events[0].subject) { selection = "--order \(order)" }
+            let replay = report.installation.adapted("orderctl events replay --to \(service) \(selection) --missing")
+            report.hints.append("To send the missing events again, run: \(replay)")
+        }
     }
 }
