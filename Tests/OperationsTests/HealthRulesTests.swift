@@ -138,7 +138,23 @@ struct HealthRulesTests {
         Case("? events: not checked: all services") { $0.missingEvents = MissingEventsReport(failure: "timeout") },
     ]
 
-    @Test("a fault has one level and one cause", arguments: programs + queues)
+    private static let storedData: [Case] = [
+        Case("! payments: a payment or refund was refused this week") { $0.stored.ambiguousReferences = ["1001"] },
+        Case("! inventory: is retired") { $0.stored.hasUndecidedOrders = true },
+        Case("✗ database file: analytics and inventory") {
+            $0.stored.sharedDatabases = [.init(location: "file", services: ["analytics", "inventory"])]
+        },
+        Case("! database file: analytics and inventory both handle") {
+            $0.stored.sharedDatabases = [
+                .init(location: "file", services: ["analytics", "inventory"], hasFilter: ["analytics": true])
+            ]
+        },
+        Case("! database file: inventory and mail share it; whether") {
+            $0.stored.sharedDatabases = [.init(location: "file", services: ["inventory", "mail"])]
+        },
+    ]
+
+    @Test("a fault has one level and one cause", arguments: programs + queues + storedData)
     func fault(row: Case) { check(row) }
 
     @Test("an outage of the broker comes first, and says whether orders are accepted", arguments: [true, false])

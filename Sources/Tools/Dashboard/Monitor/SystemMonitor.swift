@@ -78,6 +78,7 @@ actor SystemMonitor {
     private var isCluster: Bool = false
     private var differences: (all: [SettingDifference], at: ContinuousClock.Instant) = ([], .now - .seconds(60))
     private var unhandledTypes: (all: [Finding], at: ContinuousClock.Instant) = ([], .now - .seconds(60))
+    private var stored: (facts: StoredDataFacts, at: ContinuousClock.Instant) = (StoredDataFacts(), .now - .seconds(60))
     private var failures: [String: (groups: [FailureGroup], count: Int, at: ContinuousClock.Instant)] = [:]
     private var readingFailures: [String: Task<[FailureGroup], any Error>] = [:]
 
@@ -185,6 +186,10 @@ actor SystemMonitor {
         if facts.queues.values.contains(where: { $0.workers ?? 0 > 1 }) {
             facts.settingDifferences = await settingDifferences(api)
         }
+        if let known, stored.at.duration(to: .now) > .seconds(15) {
+            stored = (await StoredDataFacts(known, client, api, timeout: .seconds(2)), .now)
+        }
+        facts.stored = stored.facts
 
         new.findings = facts.findings.merged
         new.isBrokerDown = reader == nil

@@ -141,9 +141,9 @@ extension ServiceClient {
     }
 
     /// The references for which a payment was refused this week, because several orders have them.
-    func referencesOfAmbiguousPayments() async throws(CommandError) -> [String] {
+    func referencesOfAmbiguousPayments(timeout: Duration) async throws(CommandError) -> [String] {
         struct List: Decodable { var references: [String] }
-        return try await get(List.self, "/payments/ambiguous", from: OrderEvents.orderService, timeout: .seconds(5))
+        return try await get(List.self, "/payments/ambiguous", from: OrderEvents.orderService, timeout: timeout)
             .references
     }
 }

@@ -42,7 +42,6 @@ package struct Doctor {
             health.services[index].commonError = await commonError(of: service.name)
         }
         var findings = health.orderService.instances.flatMap(\.clock)
-        findings += await ambiguousPayments() + undecidedOrders(known)
         // Without its database, the order service cannot list the announced types. Other checks report the outage.
         if known.errors.records?.cause != .unavailable {
             findings += await AwaitedTypes(at: location).findings(for: known.addressed, records: known.records)
@@ -50,11 +49,11 @@ package struct Doctor {
         health.unhandledTypes = await UnhandledTypes(client, timeout: .seconds(5)).findings(known)
         health.missingEvents = await check.run(known, on: events)
         health.settingDifferences = SettingDifference.all(among: consumers)
+        health.stored = await StoredDataFacts(known, client, consumers: consumers, timeout: .seconds(5))
         let shared = health.findings
         // The comparison of the topology also finds missing queues.
         findings = shared + findings + ofBroker.filter { !shared.contains($0) }
         findings += newHTTPServices(known) + SettingsFileChecks(location: location).findings
-        findings += await SharedFileChecks(client: client, records: known.records).findings(for: consumers)
         for index in findings.indices { findings[index].remedy = findings[index].remedy.map(adapted) }
         return findings
     }
@@ -69,26 +68,6 @@ package struct Doctor {
         }
         guard let common = totals.max(by: { $0 < $1 }) else { return "their errors are unknown" }
         return "the most common error (\(common.count)\(scope)): \(common.example)"
-    }
-
-    /// Other rules report an order service that does not respond or refuses the key.
-    private func ambiguousPayments() async -> [Finding] {
-        ((try? await client.referencesOfAmbiguousPayments()) ?? [])
-            .map { reference in
-                .warning(
-                    "payments",
-                    "a payment or refund was refused this week, because several orders have the reference \(reference)",
-                    "orderctl orders --reference \(reference.shellQuoted)  # post it again with an order's id as the subject"
-                )
-            }
-    }
-
-    private func undecidedOrders(_ known: KnownServices) async -> [Finding] {
-        guard known.retired.contains(StandardService.inventory.name),
-            (try? await client.orders([.status: "accepted"], limit: 1))?.orders.isEmpty == false
-        else { return [] }
-        let remedy: String = "orderctl events replay --to inventory  # after you have started a worker of inventory"
-        return [.warning("inventory", "is retired, so orders stay accepted, and none is reserved", remedy)]
     }
 
     /// Their queues are reported as missing, too, but declaring those starts no worker.

@@ -83,6 +83,7 @@ package struct HealthFacts: Sendable {
     package var missingEvents = MissingEventsReport()
     package var unhandledTypes: [Finding] = []
     package var settingDifferences: [SettingDifference] = []
+    package var stored = StoredDataFacts()
 
     /// The number of messages in the retry queues of a service.
     package func retrying(at service: String) -> Int {

@@ -13,6 +13,7 @@ extension HealthFacts {
         findings += services.flatMap(pause(of:))
         findings += queueContents + services.flatMap { consumers(of: $0) + retries(of: $0) + delays(of: $0) }
         findings += lostEvents + unhandledTypes
+        findings += ambiguousPayments + retiredInventory + sharedDatabases
         findings += settingDifferences.map {
             .warning($0.service, $0.text, "orderctl doctor  # after you have started them with the same settings")
         }
@@ -171,6 +172,22 @@ extension HealthFacts {
             let remedy = "orderctl orders --payment \(status.rawValue)"
             return .warning("payments", "\(text) for \(counted(count, "order"))", remedy)
         }
+    }
+
+    private var ambiguousPayments: [Finding] {
+        stored.ambiguousReferences.map { reference in
+            .warning(
+                "payments",
+                "a payment or refund was refused this week, because several orders have the reference \(reference)",
+                "orderctl orders --reference \(reference.shellQuoted)  # post it again with an order's id as the subject"
+            )
+        }
+    }
+
+    private var retiredInventory: [Finding] {
+        guard stored.hasUndecidedOrders else { return [] }
+        let remedy = "orderctl events replay --to inventory  # after you have started a worker of inventory"
+        return [.warning("inventory", "is retired, so orders stay accepted, and none is reserved", remedy)]
     }
 
     private var outbox: [Finding] {
@@ -353,6 +370,61 @@ extension HealthFacts {
         guard service.pause == nil else { return findings }
         let addWorker = location.commandToAddWorker(of: name, running: queues[name]?.workers ?? 0)
         return findings + [load.backlogWarning(addWorker: addWorker)].compactMap(\.self)
+    }
+
+    // MARK: - Shared SQLite files
+
+    private var sharedDatabases: [Finding] {
+        var findings: [Finding] = []
+        for file in stored.sharedDatabases {
+            for (index, first) in file.services.enumerated() {
+                findings += file.services[(index + 1)...].compactMap { conflict(between: first, and: $0, in: file) }
+            }
+        }
+        return findings.sorted { $0.detail < $1.detail }
+    }
+
+    private func conflict(
+        between first: String,
+        and second: String,
+        in file: StoredDataFacts.SharedDatabase
+    ) -> Finding? {
+        let pair = [first, second]
+        var types: [String: [String]] = [:]
+        var mayHaveTimers = false
+        for name in pair {
+            let record: ServiceRecord? = services.first { $0.name == name }?.record
+            types[name] = record?.types ?? StandardService(rawValue: name)?.eventTypes
+            if file.hasTimers == nil, record?.hasTimers == true { mayHaveTimers = true }
+        }
+        let check = "database \(file.location)"
+        let remedy = "orderctl audit  # first stop them, and \(SharedFile.remedy)"
+        if let conflict = SharedFile.conflict(
+            between: first,
+            and: second,
+            types: types,
+            hasFilter: pair.contains { file.hasFilter[$0] == true },
+            hasTimers: file.hasTimers == true
+        ) {
+            let isCertain = file.hasTimers == true || pair.allSatisfy { file.hasFilter[$0] != nil }
+            return .problem(
+                check,
+                isCertain ? conflict : "\(conflict), unless their filters select different events",
+                remedy
+            )
+        }
+        if let events = SharedFile.commonEvents(of: first, and: second, types: types) {
+            let detail =
+                "\(first) and \(second) both handle \(events) and share their receipts; if their filters select "
+                + "the same event, only one of them handles it"
+            return .warning(check, detail, remedy)
+        }
+        guard types.count < pair.count || mayHaveTimers else { return nil }
+        return .warning(
+            check,
+            "\(first) and \(second) share it; whether they also share a type or timers is unknown",
+            remedy
+        )
     }
 
     // MARK: - Lost events
