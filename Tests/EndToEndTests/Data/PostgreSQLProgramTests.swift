@@ -113,11 +113,11 @@ struct PostgreSQLProgramTests {
         try await database.query(
             "GRANT USAGE ON SCHEMA inventory TO \(role)",
             "GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA inventory TO \(role)",
-            "REVOKE SELECT, UPDATE ON inventory.handler_leases FROM \(role)"
+            "REVOKE SELECT, UPDATE ON inventory.service_leases FROM \(role)"
         )
         let login = ["DATABASE_URL": database.login(as: role).url]
         let refused = try await system.start("inventory-worker", login)
-        let grant = "GRANT SELECT, UPDATE ON inventory.handler_leases TO \(role);"
+        let grant = "GRANT SELECT, UPDATE ON inventory.service_leases TO \(role);"
         #expect(try await refused.exit() == .code(70))
         #expect(refused.count(grant) == 1, "\(refused.transcript)")
         try await database.query(grant)

@@ -82,7 +82,7 @@ struct DeployTests {
             _ = try await flow(of: cancel) { try await restartJobs(system) }
             _ = try await cancel()
             #expect(try await system.orderctl("audit").exit == .code(0))
-            try await system.change("jobs", "UPDATE handler_leases SET renewed_ms = 0 WHERE type LIKE '%cancel%'")
+            try await system.change("jobs", "UPDATE service_leases SET renewed_ms = 0 WHERE type LIKE '%cancel%'")
             try await system.waitUntilIdle()
             #expect(try await since() == [])
             #expect(try await Set(effects()).count == effects().count)

@@ -28,7 +28,7 @@ class RemovedTypes(JobsTest):
 
     def start_with(self, events):
         """Deletes the leases, which would otherwise pass the events of a removed type on for a minute."""
-        self.system.execute("invoice", "DELETE FROM handler_leases;")
+        self.system.execute("invoice", "DELETE FROM service_leases;")
         self.configure(url=self.url, events=events)
         self.system.orderctl("scale", "invoice=1")
 

@@ -54,7 +54,7 @@ class Schedules(JobsTest):
             eventually("the run is removed", lambda: self.count("event_timers WHERE type = 'shop.report'"), 0)
             # As an old worker would, before its lease expires.
             again = "INSERT INTO event_timers SELECT * FROM stored WHERE type = 'shop.report';"
-            self.system.execute("invoice", again + "DELETE FROM handler_leases WHERE type LIKE 'shop.%';")
+            self.system.execute("invoice", again + "DELETE FROM service_leases WHERE type LIKE 'shop.%';")
             eventually("no run is left", lambda: self.count("event_timers"), 0, timeout=30)
             self.assertEqual(self.dead_letters("invoice"), "[]")
 

@@ -29,7 +29,7 @@ class FilterTest(FastJobsTest):
 
     def forget_leases(self):
         """They would otherwise keep a removed type for a minute."""
-        self.system.execute("invoice", "DELETE FROM handler_leases; DELETE FROM service_leases;")
+        self.system.execute("invoice", "DELETE FROM service_leases;")
 
 
 class Filter(FilterTest):

@@ -15,7 +15,7 @@ class Unhandled(JobsTest):
     def remove_type(self, **settings):
         """The leases would otherwise pass its events on for a minute."""
         self.system.orderctl("scale", "invoice=0")
-        self.system.execute("invoice", "DELETE FROM handler_leases;")
+        self.system.execute("invoice", "DELETE FROM service_leases;")
         self.configure(events="order.created", **settings)
 
     def await_errors(self, count):
@@ -129,7 +129,7 @@ class Unhandled(JobsTest):
             self.check(done := self.job())
             self.remove_type()
             self.age_announcements()
-            self.system.execute("invoice", "DELETE FROM job_types; DELETE FROM service_leases;")
+            self.system.execute("invoice", "DELETE FROM job_types;")
             self.system.orderctl("scale", "invoice=1")
             late = self.job()
             [finding] = eventually("a warning", lambda: self.findings("event.types"), timeout=30)
@@ -206,7 +206,7 @@ class Deploys(JobsTest):
                     eventually("further events arrive", lambda: len(voided) > count + 30)
                     self.system.execute("invoice", "ALTER TABLE unreadable RENAME TO service_leases;")
                     self.system.orderctl("restart", "invoice")
-                    leases = "SELECT COUNT(*) FROM handler_leases WHERE type = 'invoice.voided'"
+                    leases = "SELECT COUNT(*) FROM service_leases WHERE type = 'invoice.voided'"
                     eventually("the lease expires", lambda: self.system.number("invoice", leases), 0)
                 finally:
                     stop.set()

@@ -6,11 +6,9 @@ import Synchronization
 /// Records which event types the workers of a service handle. During a deploy, a worker that lacks a handler uses these
 /// leases to pass an event on to another worker instead of skipping it.
 ///
-/// Each worker renews a row of `handler_leases` for each of its types. A type counts as handled for as long as its row
-/// exists, and the workers delete the rows that are no longer renewed.
-///
-/// `service_leases` records which service handles each type, because several services can share a SQLite file.
-/// Both tables are needed, because workers of 2.0.0 read both.
+/// Each worker renews a row of `service_leases` for each of its types. A type counts as handled for as long as its row
+/// exists, and the workers delete the rows that are no longer renewed. The rows name the service, because several services
+/// can share a SQLite file.
 final class HandlerLeases: Service {
     static let migrations: [Migration] = [
         Migration(
@@ -73,8 +71,7 @@ final class HandlerLeases: Service {
     @discardableResult
     func acquire() async throws -> ClosedRange<Timestamp>? {
         let select: SQLStatement = """
-            SELECT type FROM service_leases JOIN handler_leases USING (type) JOIN event_subscriptions USING (type)
-            WHERE service = \(service)
+            SELECT type FROM service_leases JOIN event_subscriptions USING (type) WHERE service = \(service)
             """
         let stored: [String] = try await database.read(timeout: .seconds(10)) {
             // A login that lacks the privileges for a table fails now, when the error can name the remedy.
@@ -154,16 +151,22 @@ final class HandlerLeases: Service {
     private static func age(in tx: Transaction) -> SQLStatement { "ABS(renewed_ms - \(unescaped: tx.currentTime))" }
 
     private static func selectTypes(of service: String) -> SQLStatement {
-        "SELECT type FROM handler_leases WHERE type IN (SELECT type FROM service_leases WHERE service = \(service))"
+        "SELECT type FROM service_leases WHERE service = \(service)"
     }
 
     private func types(in tx: Transaction) throws -> [String] {
         try tx.query(sql: Self.selectTypes(of: service), as: String.self)
     }
 
+    /// Includes those of the other services in a SQLite file.
+    private static func allTypes(in tx: Transaction) throws -> [String] {
+        try tx.query(sql: "SELECT type FROM service_leases", as: String.self)
+    }
+
     private func renew(in tx: Transaction) throws {
         try removals?.update(tx)
         for type in subscriptions.handled {
+            // Only workers of 2.0.0 read this table. They delete its expired rows, and skip a type that has none.
             try tx.enqueue(
                 sql: """
                     INSERT INTO handler_leases VALUES (\(type), \(unescaped: tx.currentTime))
@@ -183,11 +186,9 @@ final class HandlerLeases: Service {
     private func deleteExpired() async throws {
         let expired: [String]? = try await database.writeUnlessBusy { tx in
             let isExpired: SQLStatement = "\(sql: Self.age(in: tx)) > \(Self.lifetime.milliseconds)"
-            let types: [String] = try tx.query(
-                sql: "DELETE FROM handler_leases WHERE \(sql: isExpired) RETURNING type",
-                as: String.self
-            )
-            try tx.enqueue(sql: "DELETE FROM service_leases WHERE \(sql: isExpired)")
+            let delete: SQLStatement = "DELETE FROM service_leases WHERE \(sql: isExpired) RETURNING type"
+            let deleted: [String] = try tx.query(sql: delete, as: String.self)
+            let types: [String] = try Set(deleted).subtracting(Self.allTypes(in: tx)).sorted()
             if !types.isEmpty { try tx.enqueue(sql: "DELETE FROM event_subscriptions WHERE type \(in: types)") }
             return types
         }
@@ -200,9 +201,7 @@ final class HandlerLeases: Service {
     /// Stores this worker's types in `event_subscriptions`, and keeps every leased type, also those of other services
     /// in the file.
     func storeSubscriptions() async throws {
-        let leased: [String] = try await database.read(timeout: .seconds(10)) {
-            try $0.query(sql: "SELECT type FROM handler_leases", as: String.self)
-        }
+        let leased: [String] = try await database.read(timeout: .seconds(10)) { try Self.allTypes(in: $0) }
         try await subscriptions.store(in: database, keeping: leased)
     }
 }
