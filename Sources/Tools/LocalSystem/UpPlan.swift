@@ -156,10 +156,7 @@ package struct UpPlan: Sendable {
     ) throws {
         for service in services {
             var variables = environment(of: service)
-            // A user's program may not know the entry `local`. No proxy can find its port, which changes with each start.
-            let isShipped: Bool = OrderEvents.shippedServices.contains(service) && folder.added[service] == nil
-            let isOurs: Bool = isShipped || httpServices.contains(service)
-            variables["HTTP_KEYS"] = keys(of: "\(service)-worker", variables, default: isOurs ? .local : .open)
+            variables["HTTP_KEYS"] = keys(of: "\(service)-worker", variables)
             workerEnvironments[service] = variables
         }
         programs = try [orderService(port: httpPort)] + workers.map(worker)
@@ -212,7 +209,7 @@ package struct UpPlan: Sendable {
     private func orderService(port: UInt16) throws -> Program {
         let name = OrderEvents.orderService
         var variables = environment(of: name)
-        variables["HTTP_KEYS"] = keys(of: name, variables, default: .local)
+        variables["HTTP_KEYS"] = keys(of: name, variables)
         variables["HTTP_PORT"] = "\(port)"
         variables.merge(OrphanedProcesses.mark(name, in: directory)) { $1 }
         let executable = try folder.program(name)
@@ -386,15 +383,11 @@ package struct UpPlan: Sendable {
     }
 
     /// The value of `http.keys` for a program: its own setting and the operator's key.
-    private func keys(
-        of program: String,
-        _ environment: [String: String],
-        default standard: APIKeys.Admission
-    ) -> String {
+    private func keys(of program: String, _ environment: [String: String]) -> String {
         let entry: String = logins.operatorKeyEntry
         var reader = SettingsReader(of: program, environment: environment)
         let keys = reader.text("http.keys", default: "none", isSecret: true, "")
-        if keys == "none" { return "\(standard.rawValue),\(entry)" }
+        if keys == "none" { return "local,\(entry)" }
         // The names of keys must differ.
         return keys.contains("\(BrokerLogins.operatorName)/") ? "\(keys),up-\(entry)" : "\(keys),\(entry)"
     }

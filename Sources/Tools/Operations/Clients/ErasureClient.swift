@@ -144,17 +144,15 @@ struct ErasureClient {
         return try await post(Reply.self, body, "/erasures/timers", to: service)?.timers
     }
 
-    /// Erases the results of these events, and the addresses in all other results. False if the service lacks the route.
-    func eraseReceipts(of events: [String], emails: [String], in service: String) async throws -> Bool {
+    /// Erases the results of these events, and the addresses in all other results. Only for a Swift worker.
+    func eraseReceipts(of events: [String], emails: [String], in service: String) async throws {
         for (name, texts) in [("events", events), ("emails", emails)] {
             for batch in texts.batches(of: 1_000) {
                 let body = JSONWriter.object { $0.member(name, list(batch)) }
                 let response = try await client.post(body, "/erasures/receipts", to: service, timeout: Self.timeout)
-                if response.status == 404 { return false }
                 guard response.status == 204 else { throw ServiceClient.error(response, from: service) }
             }
         }
-        return true
     }
 
     /// Returns whether the deleted rows are gone from the service's files; nil if it lacks the route.

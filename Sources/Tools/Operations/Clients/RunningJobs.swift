@@ -14,8 +14,8 @@ package struct RunningJobs: Sendable {
         /// Nil for a worker of 2.0.0.
         var canPause: Bool?
         var pause: ServicePause?
-        /// The number of prefetched events that have a handler, and the requested subject. A worker of 1.12.0 does not report it.
-        var prefetchedJobs: Int?
+        /// The number of prefetched events that have a handler, and the requested subject.
+        var prefetchedJobs: Int = 0
         /// The age of the newest event among its jobs.
         var youngestAgeMs: Int64?
         /// The jobs whose server is unavailable, and the time since a call to it failed.

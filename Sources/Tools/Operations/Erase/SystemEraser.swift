@@ -302,11 +302,7 @@ package struct SystemEraser {
         var events = try await erasures.pendingReceipts(of: service)
         var emails = addresses(in: found)
         repeat {
-            guard try await erasures.eraseReceipts(of: events, emails: emails, in: service) else {
-                return report.notReached.append(
-                    "The results in the receipts of \(service). Build it with the libraries of 2.0.0 or later, and erase again."
-                )
-            }
+            try await erasures.eraseReceipts(of: events, emails: emails, in: service)
             emails = []
             events = try await erasures.pendingReceipts(
                 of: service,

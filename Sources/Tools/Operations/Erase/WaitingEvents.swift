@@ -34,7 +34,7 @@ struct WaitingEvents {
         guard queues.waiting == 0, queues.skipped.isEmpty else { return false }
         // The broker's count of unacked messages is a few seconds old.
         return await client.runningJobs(of: service).workers
-            .allSatisfy { $0.jobs.isEmpty && $0.prefetchedJobs ?? 0 == 0 }
+            .allSatisfy { $0.jobs.isEmpty && $0.prefetchedJobs == 0 }
     }
 
     /// Those of the services that have never registered or reported, so that waiting for them is useless.

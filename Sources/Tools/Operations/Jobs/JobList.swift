@@ -174,7 +174,7 @@ package struct JobList: Sendable {
         let workers: [RunningJobs.Worker] = running.workers
         if let wait = running.waitForRoom(of: name) { notes.append("\(wait).") }
         jobs = running.jobs.filter(selection.hasType).sorted { $0.id < $1.id }
-        let prefetched: Int = workers.compactMap(\.prefetchedJobs).reduce(0, +)
+        let prefetched: Int = workers.map(\.prefetchedJobs).reduce(0, +)
         if prefetched > 0, selection.type == nil {
             notes.append("\(name): \(counted(prefetched, "job")) prefetched, and waiting in a worker.")
         }

@@ -83,7 +83,7 @@ package struct UpFile: Codable, Equatable, Sendable {
         }
     }
 
-    /// The services whose workers `up` can start, sorted; nil if its version does not support `orderctl scale`.
+    /// The services whose workers `up` can start, sorted.
     package var scalableServices: [String] { environments?.keys.sorted() ?? [] }
 
     /// Whether `up` can start a `webhooks-worker`.
