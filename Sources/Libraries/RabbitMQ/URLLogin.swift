@@ -46,6 +46,8 @@ public struct URLLogin: Sendable {
     }
 
     /// Returns `nil` if a `%` is not followed by two hexadecimal digits.
+    ///
+    /// `URLComponents` and libcurl accept such a `%`, and `removingPercentEncoding` needs all of Foundation.
     package static func percentDecoded(_ text: Substring) -> [UInt8]? {
         var bytes: [UInt8] = []
         var rest = text.utf8[...]

@@ -35,8 +35,12 @@ public struct Timestamp: Hashable, Sendable, Comparable {
 
     /// The time as RFC 3339 with milliseconds, always 24 characters: `2026-01-02T03:04:05.678Z`.
     public var text: String {
-        let (days, time) = milliseconds.quotientAndRemainder(dividingBy: 86_400_000)
-        let (year, month, day) = Self.date(ofDay: days)
+        // `ISO8601Format` gets half of all milliseconds wrong, and appending them to its result takes 0.9 µs.
+        let date = Self.calendar.dateComponents(
+            [.year, .month, .day],
+            from: Date(timeIntervalSince1970: Double(seconds))
+        )
+        let time = milliseconds % 86_400_000
         var text = Array("0000-00-00T00:00:00.000Z".utf8)
         func write(_ number: Int64, endingBefore end: Int) {
             var (rest, index) = (number, end)
@@ -46,9 +50,9 @@ public struct Timestamp: Hashable, Sendable, Comparable {
                 rest /= 10
             }
         }
-        write(year, endingBefore: 4)
-        write(month, endingBefore: 7)
-        write(day, endingBefore: 10)
+        write(Int64(date.year ?? 0), endingBefore: 4)
+        write(Int64(date.month ?? 0), endingBefore: 7)
+        write(Int64(date.day ?? 0), endingBefore: 10)
         write(time / 3_600_000, endingBefore: 13)
         write(time / 60_000 % 60, endingBefore: 16)
         write(time / 1_000 % 60, endingBefore: 19)
@@ -77,38 +81,30 @@ public struct Timestamp: Hashable, Sendable, Comparable {
             else { return nil }
             offset = (hours * 60 + minutes) * (isBehind ? -60_000 : 60_000)
         }
-        let days = Self.day(ofYear: year, month, day)
-        // 60 is a leap second; it counts as the first second of the next minute. A date such as February 30 does not
-        // exist.
-        guard reader.isAtEnd, (1...12).contains(month), Self.date(ofDay: days) == (year, month, day),
-            hour < 24,
-            minute < 60, second <= 60
+        // 60 is a leap second; it counts as the first second of the next minute.
+        guard reader.isAtEnd, hour < 24, minute < 60, second <= 60, let midnight = Self.midnight(year, month, day)
         else { return nil }
-        milliseconds = days * 86_400_000 + ((hour * 60 + minute) * 60 + second) * 1_000 + thousandths - offset
+        milliseconds = midnight + ((hour * 60 + minute) * 60 + second) * 1_000 + thousandths - offset
         guard (0...Self.latest).contains(milliseconds) else { return nil }
     }
 
-    // The Gregorian calendar after Howard Hinnant's "chrono-Compatible Low-Level Date Algorithms". Days count from
-    // 1970-01-01, and years begin in March, so that the leap day is the last day of a year.
-
-    private static func date(ofDay day: Int64) -> (year: Int64, month: Int64, day: Int64) {
-        let (era, dayOfEra) = (day + 719_468).quotientAndRemainder(dividingBy: 146_097)
-        let yearOfEra = (dayOfEra - dayOfEra / 1_460 + dayOfEra / 36_524 - dayOfEra / 146_096) / 365
-        let dayOfYear = dayOfEra - (365 * yearOfEra + yearOfEra / 4 - yearOfEra / 100)
-        let monthFromMarch = (5 * dayOfYear + 2) / 153
-        let month = monthFromMarch < 10 ? monthFromMarch + 3 : monthFromMarch - 9
-        let dayOfMonth = dayOfYear - (153 * monthFromMarch + 2) / 5 + 1
-        return (era * 400 + yearOfEra + (month <= 2 ? 1 : 0), month, dayOfMonth)
+    /// In milliseconds since 1970; nil for a date that does not exist, such as February 30.
+    private static func midnight(_ year: Int64, _ month: Int64, _ day: Int64) -> Int64? {
+        guard (1...12).contains(month),
+            let date = calendar.date(from: DateComponents(year: Int(year), month: Int(month), day: Int(day))),
+            day == calendar.component(.day, from: date)
+        else { return nil }
+        return Int64(date.timeIntervalSince1970) * 1_000
     }
 
-    private static func day(ofYear year: Int64, _ month: Int64, _ day: Int64) -> Int64 {
-        let (era, yearOfEra) = (month <= 2 ? year - 1 : year).quotientAndRemainder(dividingBy: 400)
-        let dayOfYear = (153 * (month > 2 ? month - 3 : month + 9) + 2) / 5 + day - 1
-        return era * 146_097 + yearOfEra * 365 + yearOfEra / 4 - yearOfEra / 100 + dayOfYear - 719_468
-    }
+    private static let calendar: Calendar = {
+        var calendar = Calendar(identifier: .gregorian)
+        calendar.timeZone = .gmt
+        return calendar
+    }()
 }
 
-/// Reads a time character by character, without allocating memory: analytics parses one time per order.
+/// Reads a time character by character. `Date.ISO8601FormatStyle` would accept February 30 and text after the time.
 private struct DigitReader {
     private var rest: String.UTF8View.Iterator
     private var next: UInt8?

@@ -1,4 +1,5 @@
 import FoundationEssentials
+import Glibc
 package import OrderEvents
 import SMTP
 
@@ -61,17 +62,16 @@ package struct Mail: Sendable {
 
     /// `Fri, 02 Jan 2026 03:04:05 +0000`.
     static func date(_ time: Timestamp) -> String {
-        // 2026-01-02T03:04:05.678Z
-        let text = time.text
-        let date = text.prefix(10).split(separator: "-")
-        let months = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"]
-        // 1970-01-01 was a Thursday.
-        let days = ["Thu", "Fri", "Sat", "Sun", "Mon", "Tue", "Wed"]
-        let (day, month) = (days[Int(time.milliseconds / 86_400_000 % 7)], months[(Int(date[1]) ?? 1) - 1])
-        return "\(day), \(date[2]) \(month) \(date[0]) \(text.dropFirst(11).prefix(8)) +0000"
+        var seconds = time_t(time.seconds)
+        var parts = unsafe tm()
+        unsafe gmtime_r(&seconds, &parts)
+        // The names are English unless the program calls setlocale(3), which ours do not.
+        var text = [UInt8](repeating: 0, count: 32)
+        let length = unsafe strftime(&text, text.count, "%a, %d %b %Y %T +0000", &parts)
+        return String(decoding: text.prefix(length), as: UTF8.self)
     }
 
-    /// RFC 2045, section 6.7.
+    /// RFC 2045, section 6.7. libcurl encodes this only during a transfer, but an email can also go to a file.
     static func quotedPrintable(_ text: String) -> String {
         let bytes = Array(text.utf8)
         let digits = Array("0123456789ABCDEF".utf8)
