@@ -20,7 +20,7 @@ struct AuditVerdictTests {
             }
     }
 
-    private static func outcome(_ state: JobState, of id: String?) -> Journey.Entry {
+    private static func outcome(_ state: ReportedState, of id: String?) -> Journey.Entry {
         Journey.Entry(service: "shop", state: state, attempt: 1, at: .now, eventId: id)
     }
 
@@ -33,14 +33,14 @@ struct AuditVerdictTests {
     }
 
     /// The last outcome, its event id, and the category in which the event `own` counts.
-    private static let outcomes: [(JobState, String?, String?)] = [
+    private static let outcomes: [(ReportedState, String?, String?)] = [
         (.skipped, "own", "skipped"), (.done, "own", nil), (.done, nil, nil), (.done, "copy", "done"),
         (.rejected, "own", nil), (.rejected, "copy", "refused"),
         (.deadLettered, "dead", "dead"), (.deadLettered, "copy", nil), (.retrying, "copy", nil),
     ]
 
     @Test("only a filter or an edited copy explains a missing receipt", arguments: outcomes)
-    func explanation(state: JobState, id: String?, expected: String?) throws {
+    func explanation(state: ReportedState, id: String?, expected: String?) throws {
         var report = AuditReport()
         let reading = try Self.reading("own", in: Self.queues())
         let isCounted = reading.countIfSkippedOrEdited(

@@ -13,7 +13,7 @@ struct JobLookupTests {
     private static let timer = StoredJobs(jobs: [job])
     private static let receipt = StoredJobs(jobs: [], state: .rejected)
 
-    private static func outcome(_ state: JobState, dueIn seconds: Int? = nil) -> Journey.Entry {
+    private static func outcome(_ state: ReportedState, dueIn seconds: Int? = nil) -> Journey.Entry {
         Journey.Entry(service: "shop", state: state, attempt: 1, at: now, nextAt: seconds.map { now + .seconds($0) })
     }
 
@@ -64,12 +64,12 @@ struct JobLookupTests {
     @Test(
         "a canceled or superseded job is named so, and stays rejected in JSON",
         arguments: [
-            (JobState.rejected, "Canceled by an operator", "canceled"),
+            (ReportedState.rejected, "Canceled by an operator", "canceled"),
             (.rejected, "Superseded by the next run, because the handler was unreachable", "superseded"),
             (.rejected, "Out of stock: 21", "rejected"), (.done, "Canceled by an operator", "done"),
         ]
     )
-    func stateText(state: JobState, detail: String, expected: String) throws {
+    func stateText(state: ReportedState, detail: String, expected: String) throws {
         var outcome = Self.outcome(state)
         outcome.detail = detail
         #expect(JobLookup(lastOutcome: outcome, stored: Self.nothing).stateText == expected)

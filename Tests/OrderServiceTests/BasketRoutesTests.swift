@@ -22,7 +22,7 @@ struct BasketRoutesTests {
     }
 
     private func report(
-        _ state: JobState,
+        _ state: ReportedState,
         _ order: String,
         _ rig: OrderRig,
         from service: String = "inventory"

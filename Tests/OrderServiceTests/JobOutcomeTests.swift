@@ -31,7 +31,7 @@ struct JobOutcomeTests {
     private func report(
         _ rig: OrderRig,
         _ id: String,
-        _ state: JobState,
+        _ state: ReportedState,
         type: String = "office.report",
         subject: String? = nil,
         attempt: Int = 1,
@@ -120,7 +120,7 @@ struct JobOutcomeTests {
             key: "k"
         )
         let id = String(try #require(posted.headers[.location]).suffix(36))
-        func report(_ service: String, _ state: JobState, attempt: Int) async throws {
+        func report(_ service: String, _ state: ReportedState, attempt: Int) async throws {
             let outcome = Outcome(
                 eventID: id,
                 eventType: "export.requested",

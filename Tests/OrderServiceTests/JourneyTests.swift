@@ -8,12 +8,12 @@ import Testing
 @Suite("The journey of an order")
 struct JourneyTests {
     private struct Step: Hashable {
-        var state: JobState
+        var state: ReportedState
         var attempt: Int64
         var at: Int64
         var detail: String?
 
-        init(_ state: JobState, _ attempt: Int64, at: Int64, _ detail: String? = nil) {
+        init(_ state: ReportedState, _ attempt: Int64, at: Int64, _ detail: String? = nil) {
             self.state = state
             self.attempt = attempt
             self.at = at
@@ -199,10 +199,10 @@ struct JourneyTests {
 
     @Test(
         "a replay marks only its own failure, and a newer result wins in either order of arrival",
-        arguments: [JobState.done, .retrying, .deadLettered],
+        arguments: [ReportedState.done, .retrying, .deadLettered],
         [false, true]
     )
-    func replayed(result: JobState, isMarkLate: Bool) async throws {
+    func replayed(result: ReportedState, isMarkLate: Bool) async throws {
         let rig = try await Rig()
         func last() async throws -> JourneyEntry {
             try #require(await rig.orders.journeys.entries(of: rig.order.id).last)

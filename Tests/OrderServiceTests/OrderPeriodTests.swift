@@ -75,7 +75,7 @@ struct OrderPeriodTests {
         let ids = try await fill(rig)
         var outcomes: [Outcome] = []
         for (index, id) in ids.enumerated() {
-            let states: [JobState] =
+            let states: [ReportedState] =
                 [.retrying, .retrying] + (index % 3 == 0 ? [.deadLettered] : []) + (index % 4 == 0 ? [.done] : [])
             outcomes += states.enumerated()
                 .map {

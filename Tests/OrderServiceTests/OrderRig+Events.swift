@@ -39,7 +39,7 @@ extension OrderRig {
     }
 
     /// Records inventory's result for each order, as one message.
-    func decide(_ state: JobState, _ orders: [StoredOrder]) async throws {
+    func decide(_ state: ReportedState, _ orders: [StoredOrder]) async throws {
         let outcomes = orders.map {
             Outcome(eventID: $0.eventID, eventType: "order.created", subject: $0.id, state: state, attempt: 1, at: .now)
         }

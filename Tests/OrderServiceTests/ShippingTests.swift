@@ -58,7 +58,7 @@ struct ShippingTests {
         #expect(try await rig.post(body, path: path)["status"] == .string("shipped"))
         #expect(try await rig.send(.post, path).status == 200)
 
-        for state in JobState.outcomes { try await rig.decide(state, [order]) }
+        for state in ReportedState.outcomes { try await rig.decide(state, [order]) }
         let rejection = Order.Rejected(order.order, shortages: [], rejectedAt: .now)
         try await rig.database.write { try InventoryDecisions.record(rejection, in: $0) }
         #expect(try await rig.send(.get, "/orders?status=shipped")["orders"]?.array?.count == 1)

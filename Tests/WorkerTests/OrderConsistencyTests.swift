@@ -214,7 +214,7 @@ struct OrderConsistencyTests {
             return []
         }
 
-        private func deliver(_ event: StoredEvent, to worker: WorkerFixture) async throws -> (JobState, String?) {
+        private func deliver(_ event: StoredEvent, to worker: WorkerFixture) async throws -> (ReportedState, String?) {
             let result = try await worker.handle(
                 body: event.body,
                 type: event.type,

@@ -58,8 +58,8 @@ struct EventStateRoute: Sendable {
 
     private static func stateWithoutResult(_ entry: EventLog.Entry) -> String {
         switch entry.state {
-        case .scheduled: JobState.scheduled.rawValue
-        case .canceled: JobState.rejected.rawValue
+        case .scheduled: ReportedState.scheduled.rawValue
+        case .canceled: ReportedState.rejected.rawValue
         case .pending, .published: "pending"
         }
     }

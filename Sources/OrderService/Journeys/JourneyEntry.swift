@@ -9,7 +9,7 @@ struct JourneyEntry: Hashable, Sendable {
     let service: String
     let eventType: String
     let eventID: String
-    let state: JobState
+    let state: ReportedState
     let attempt: Int64
     var at: Timestamp
     /// The time of the next attempt, if the state is `retrying`. See also ``isReplayed``.
@@ -41,7 +41,7 @@ extension JourneyEntry {
 
     /// Returns nil if a newer version of the program wrote a state that this one does not know.
     init?(_ row: Row) throws(DatabaseError) {
-        guard let state = JobState(outcome: try row.text("state")) else { return nil }
+        guard let state = ReportedState(outcome: try row.text("state")) else { return nil }
         self.init(
             number: try row.integer("number"),
             service: try row.text("service"),

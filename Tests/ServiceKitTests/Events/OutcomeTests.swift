@@ -9,7 +9,7 @@ struct OutcomeTests {
     @Test("a batch reads back as it was written")
     func roundTrip() throws {
         let details = [nil, "Remaining stock: 48", "\"quoted\" \\ é 漢 🙂 </script>", "", "x"]
-        let outcomes = zip(details, JobState.outcomes)
+        let outcomes = zip(details, ReportedState.outcomes)
             .map { detail, state in
                 Outcome(
                     eventID: "event",

@@ -43,7 +43,7 @@ public enum HandlerResult: Hashable, Sendable {
     package var keepsEffect: Bool { finalOutcome != nil }
 
     /// What the receipt contains; nil if the event has no effect yet.
-    package var finalOutcome: (state: JobState, detail: String?)? {
+    package var finalOutcome: (state: ReportedState, detail: String?)? {
         switch self {
         case .done(let detail): (.done, detail)
         case .rejected(let detail): (.rejected, detail)

@@ -9,7 +9,7 @@ package struct Outcome: Hashable, Sendable {
     package var eventID: String
     package var eventType: String
     package var subject: String?
-    package var state: JobState
+    package var state: ReportedState
     /// The number of the attempt that ended with this state, starting at 1.
     package var attempt: Int
     package var at: Timestamp
@@ -20,7 +20,7 @@ package struct Outcome: Hashable, Sendable {
         eventID: String,
         eventType: String,
         subject: String?,
-        state: JobState,
+        state: ReportedState,
         attempt: Int,
         at: Timestamp,
         nextAt: Timestamp? = nil,

@@ -58,7 +58,7 @@ package struct OutcomeBatch: EventPayload, Hashable {
         guard let elements = batch["outcomes"]?.array else { throw UndecodableEvent("outcomes is not an array") }
         outcomes = try elements.compactMap { element in
             let fields = element.object ?? JSONObject()
-            guard let state = JobState(outcome: try fields.string("state")) else { return nil }
+            guard let state = ReportedState(outcome: try fields.string("state")) else { return nil }
             return Outcome(
                 eventID: try fields.string("event_id"),
                 eventType: try fields.string("event_type"),

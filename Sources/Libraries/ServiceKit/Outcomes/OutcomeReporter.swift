@@ -55,7 +55,7 @@ final class OutcomeReporter: Sendable {
     /// - Parameter delay: The time until its next attempt.
     func report(
         _ event: EventEnvelope,
-        _ state: JobState,
+        _ state: ReportedState,
         at now: Timestamp = .now,
         after delay: Duration? = nil,
         detail: String? = nil

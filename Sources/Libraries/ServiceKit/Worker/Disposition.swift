@@ -5,7 +5,7 @@ import ServiceLifecycle
 /// A `delay` is that of a retry queue. If it is nil, there is none, and the copy goes to the end of the service's queue. A `pause`
 /// is a wait in the worker, without which the event would circulate as fast as the broker delivers it.
 enum Disposition: Equatable {
-    case acknowledge(JobState, detail: String?)
+    case acknowledge(ReportedState, detail: String?)
     /// Acks the message, and reports that the filter has skipped it.
     case skip
     /// Acks a message for which no worker has a handler.

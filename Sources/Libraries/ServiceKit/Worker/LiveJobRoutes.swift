@@ -34,7 +34,7 @@ struct LiveJobRoutes: Sendable {
                 let id: String = reader.value("id", isRequired: true, "must be an event's id", Self.id) ?? ""
                 let newID: String? = reader.value("new_id", "must be an event's id", Self.id)
                 try reader.finish()
-                let state: JobState? =
+                let state: ReportedState? =
                     switch context.parameters.get("action").flatMap({ JobRequest(rawValue: $0) }) {
                     case .stop: try await stop(id)
                     case .run: try await runTimer(id, as: newID)
@@ -83,7 +83,7 @@ struct LiveJobRoutes: Sendable {
             json.member("prefetched_jobs", prefetchedJobs)
             json.member("jobs", objects: jobs) { json, job in
                 json.member("service", service)
-                json.member("state", JobState.running.rawValue)
+                json.member("state", ReportedState.running.rawValue)
                 json.member("id", job.event.id)
                 json.member("type", job.event.type)
                 json.member("subject", job.event.subject.map(PersonalData.withoutAddresses))
@@ -102,7 +102,7 @@ struct LiveJobRoutes: Sendable {
 
     /// Stops the job's handler, and returns the job's state afterwards. If no handler can be stopped, returns the state
     /// in the job's receipt, or nil without a receipt.
-    private func stop(_ id: String) async throws -> JobState? {
+    private func stop(_ id: String) async throws -> ReportedState? {
         let stopped: [DeliveryTag] = worker.inProgress.jobs.filter { $0.event.id == id }.map(\.delivery.tag)
         guard attempts.stop(id) else { return try await result(of: id) }
         let deadline: ContinuousClock.Instant = .now + Self.timeout
@@ -116,8 +116,8 @@ struct LiveJobRoutes: Sendable {
     }
 
     /// The state in the event's receipt, if it has one.
-    private func result(of id: String) async throws -> JobState? {
-        try await receipt(of: id).flatMap { JobState(outcome: try $0.text("state")) }
+    private func result(of id: String) async throws -> ReportedState? {
+        try await receipt(of: id).flatMap { ReportedState(outcome: try $0.text("state")) }
     }
 
     private func receipt(of id: String) async throws -> Row? {
@@ -148,7 +148,7 @@ struct LiveJobRoutes: Sendable {
             }
             json.member("jobs", objects: timers) { json, timer in
                 json.member("service", service)
-                json.member("state", JobState.scheduled.rawValue)
+                json.member("state", ReportedState.scheduled.rawValue)
                 json.member("id", timer.id)
                 json.member("type", timer.type)
                 json.member("subject", PersonalData.withoutAddresses(timer.subject))
@@ -172,7 +172,7 @@ struct LiveJobRoutes: Sendable {
     /// Makes a timer due. With a new id, adds a copy of the timer that is due instead. Repeating the request changes nothing.
     ///
     /// - Returns: Nil if there is no such timer.
-    private func runTimer(_ id: String, as newID: String?) async throws -> JobState? {
+    private func runTimer(_ id: String, as newID: String?) async throws -> ReportedState? {
         let now: Timestamp = .now
         return try await database.write(lock: .none, timeout: Self.timeout) { tx in
             guard try Timers.exists(id: id, in: tx) else { return nil }
@@ -185,7 +185,7 @@ struct LiveJobRoutes: Sendable {
         }
     }
 
-    private func forgetTimer(_ id: String) async throws -> JobState {
+    private func forgetTimer(_ id: String) async throws -> ReportedState {
         try await database.write(lock: .none, timeout: Self.timeout) { try Timers.removeSent(id: id, in: $0) }
         return .deadLettered
     }

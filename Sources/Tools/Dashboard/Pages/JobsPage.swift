@@ -38,8 +38,8 @@ extension DashboardPages {
         )
         var lists: [JobTables.List] = []
         var subjects: [String] = []
-        let named: [JobState] = JobState.listed.filter { $0.rawValue == address.query["state"] }
-        for jobState in named.isEmpty ? JobState.listed : named {
+        let named: [ReportedState] = ReportedState.listed.filter { $0.rawValue == address.query["state"] }
+        for jobState in named.isEmpty ? ReportedState.listed : named {
             let list: JobList = await JobList.read(jobState, of: services, selection, client)
             subjects = list.subjects
             func query(page: Int) -> String {
@@ -56,7 +56,8 @@ extension DashboardPages {
                 )
             )
         }
-        if subject == nil, let index = lists.firstIndex(where: { $0.state == JobState.retrying.rawValue && $0.hasRows })
+        if subject == nil,
+            let index = lists.firstIndex(where: { $0.state == ReportedState.retrying.rawValue && $0.hasRows })
         {
             let names: [String] = shown.filter { $0.retrying > 0 || !$0.isCounted }.map(\.name)
             // The list reports an order service that does not respond.

@@ -45,7 +45,7 @@ package struct MailAudit {
             for receipt in page.receipts {
                 let isSent = UnsentMessage(result: receipt.detail) == nil
                 // The receipt of a canceled job is `rejected`.
-                if isSent, receipt.state == JobState.done.rawValue, let id = UUIDv7(receipt.eventId) {
+                if isSent, receipt.state == ReportedState.done.rawValue, let id = UUIDv7(receipt.eventId) {
                     events.append(id)
                 }
             }

@@ -58,7 +58,7 @@ struct RestoredLog: Sendable {
     func lastReports(
         of service: String,
         about entries: [Entry]
-    ) async throws -> [ExactText: (state: JobState?, at: Timestamp)] {
+    ) async throws -> [ExactText: (state: ReportedState?, at: Timestamp)] {
         let select: SQLStatement = """
             SELECT service, event_id, state, at_ms FROM journey WHERE order_id \(in: entries.map(\.subject))
             ORDER BY at_ms, number
@@ -66,7 +66,7 @@ struct RestoredLog: Sendable {
         return try await database.read { tx in
             try tx.query(sql: select).filter { try $0.text("service") == service }
                 .keyed(by: "event_id") {
-                    (JobState(outcome: try $0.text("state")), Timestamp(milliseconds: try $0.integer("at_ms")))
+                    (ReportedState(outcome: try $0.text("state")), Timestamp(milliseconds: try $0.integer("at_ms")))
                 }
         }
     }

@@ -4,8 +4,8 @@ package import ServiceKit
 /// One event at one service that is running, waits for a retry, is a timer or a delayed event that is not due yet, or is done.
 package struct Job: Codable, Sendable {
     package var service: String
-    /// One of `JobState.listed`, or `done`.
-    package var state: JobState
+    /// One of `ReportedState.listed`, or `done`.
+    package var state: ReportedState
     package var id: String
     package var type: String
     package var subject: String?

@@ -5,7 +5,7 @@ package import ServiceKit
 package struct Journey: Sendable {
     package struct Entry: Codable, Equatable, Sendable {
         package var service: String
-        package var state: JobState
+        package var state: ReportedState
         /// 0 if it is unknown, because the entry is from a receipt.
         package var attempt: Int
         package var at: Timestamp

@@ -98,7 +98,7 @@ extension ServiceClient {
         id: String,
         newID: String? = nil,
         at service: String
-    ) async throws(CommandError) -> JobState? {
+    ) async throws(CommandError) -> ReportedState? {
         let body: [UInt8] = JSONWriter.object { json in
             json.member("id", id)
             json.member("new_id", newID)
@@ -107,7 +107,7 @@ extension ServiceClient {
     }
 
     /// Returns nil if the handler has returned already, and `unknown` also if the worker has not responded.
-    func stop(_ job: Job, at worker: WorkerAddress) async throws(CommandError) -> JobState? {
+    func stop(_ job: Job, at worker: WorkerAddress) async throws(CommandError) -> ReportedState? {
         let body: [UInt8] = JSONWriter.object { $0.member("id", job.id) }
         guard let response = try? await send(JobRequest.stop.path, to: worker, body: body, timeout: .seconds(30)) else {
             return .unknown
@@ -115,11 +115,11 @@ extension ServiceClient {
         return try Self.reply(in: response, from: job.service)
     }
 
-    private static func reply(in response: HTTPResponse, from service: String) throws(CommandError) -> JobState? {
+    private static func reply(in response: HTTPResponse, from service: String) throws(CommandError) -> ReportedState? {
         struct Body: Decodable { var state: String? }
         let text: String? = try decode(Body.self, response, to: "/live-jobs", from: service).state
         guard text != JobRequest.unchanged else { return nil }
-        return text.flatMap { JobState(rawValue: $0) } ?? .unknown
+        return text.flatMap { ReportedState(rawValue: $0) } ?? .unknown
     }
 
     func candidates(

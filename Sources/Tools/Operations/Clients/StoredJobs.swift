@@ -7,7 +7,7 @@ struct StoredJobs: Decodable, Sendable {
     var jobs: [Job]
 
     // If one job was requested, its receipt.
-    var state: JobState?
+    var state: ReportedState?
     var detail: String?
     var handledAt: Timestamp?
 }

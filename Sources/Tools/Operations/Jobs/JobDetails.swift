@@ -4,8 +4,8 @@ package import ServiceKit
 /// Everything that is known about one job, in any state.
 package struct JobDetails: Sendable {
     package let service: String
-    package private(set) var state: JobState = .unknown
-    package private(set) var stateText: String = JobState.unknown.rawValue
+    package private(set) var state: ReportedState = .unknown
+    package private(set) var stateText: String = ReportedState.unknown.rawValue
     /// Without personal data. Nil unless it is running, retrying or scheduled.
     package private(set) var job: Job?
     package private(set) var type: String?

@@ -63,8 +63,8 @@ package struct JobList: Sendable {
     /// Several orders can have the same reference, and each costs a request per service.
     private static let maxOrders: Int = 10
 
-    /// One of `JobState.listed`, or `done`.
-    package let state: JobState
+    /// One of `ReportedState.listed`, or `done`.
+    package let state: ReportedState
     /// Those that have run for the longest time, are due first, or have finished last.
     package private(set) var jobs: [Job] = []
     /// What the list leaves out, and how it differs from the broker's numbers.
@@ -88,7 +88,7 @@ package struct JobList: Sendable {
     }
 
     package static func read(
-        _ state: JobState,
+        _ state: ReportedState,
         of services: [Service],
         _ selection: Selection,
         _ client: ServiceClient

@@ -20,7 +20,7 @@ struct JobLookup {
     /// The job, if its event still waits in the order service.
     var delayed: (job: Job, event: DelayedEvent)?
 
-    var state: JobState {
+    var state: ReportedState {
         if running != nil { return .running }
         if retry != nil { return .retrying }
         if timer != nil { return .scheduled }

@@ -1,6 +1,6 @@
 /// Where a job is. ``JobPlaceFacts/place(of:)`` decides that.
 ///
-/// A `JobState` is what a program has last reported. A place also considers what has happened to the message since then.
+/// A `ReportedState` is what a program has last reported. A place also considers what has happened to the message since then.
 enum JobPlace: String, Sendable {
     /// It has a receipt, which can be that of a cancellation.
     case finished

@@ -13,7 +13,7 @@ struct JobPlaceFacts: Sendable {
     var running: Set<String> = []
     var retrying: Set<String> = []
     var inOutbox: Set<String> = []
-    var lastOutcomes: [String: (state: JobState, at: Timestamp)] = [:]
+    var lastOutcomes: [String: (state: ReportedState, at: Timestamp)] = [:]
 
     /// Where a job is now. An outcome alone never counts as proof that the job's message exists, because outcomes
     /// survive a purge.

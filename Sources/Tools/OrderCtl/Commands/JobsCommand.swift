@@ -2,7 +2,7 @@ import ArgumentParser
 import Operations
 import ServiceKit
 
-extension JobState: ExpressibleByArgument {
+extension ReportedState: ExpressibleByArgument {
     package static var allValueStrings: [String] { (listed + [.done]).map(\.rawValue) }
 
     package init?(argument: String) {
@@ -29,7 +29,7 @@ struct JobsCommand: AsyncParsableCommand {
         @Option(
             help: "Only the jobs in this state. Jobs that are done are listed only on request, if they have no order."
         )
-        var state: JobState?
+        var state: ReportedState?
         @Option(help: "Only the jobs of this type.", transform: textArgument) var type: String?
         @Option(
             help: "Only the jobs with this subject, or those of the order with this id or reference.",
@@ -55,7 +55,7 @@ struct JobsCommand: AsyncParsableCommand {
                 isOfAllServices: service == nil
             )
             var lists: [JobList] = []
-            for state in state.map({ [$0] }) ?? JobState.listed {
+            for state in state.map({ [$0] }) ?? ReportedState.listed {
                 lists.append(await JobList.read(state, of: services, selection, client))
             }
             if location.json {

@@ -1,6 +1,6 @@
 import ServiceKit
 
-extension JobState {
+extension ReportedState {
     /// The word for tables, pages and messages. Canceled and superseded jobs are stored as `rejected`, so only the detail of their
     /// result distinguishes them.
     func text(detail: String?) -> String {

@@ -1,5 +1,5 @@
 /// The state of a job, which is one event at one service. The raw values appear in outcomes, tables and responses.
-package enum JobState: String, Hashable, Sendable, Codable {
+package enum ReportedState: String, Hashable, Sendable, Codable {
     /// A timer that is not in the queue yet.
     case scheduled
     /// A timer whose time an operator has moved to now.
@@ -18,21 +18,21 @@ package enum JobState: String, Hashable, Sendable, Codable {
     case unknown
 
     /// The states that an outcome can have.
-    package static let outcomes: [JobState] = [.done, .rejected, .retrying, .deadLettered, .skipped, .replayed]
+    package static let outcomes: [ReportedState] = [.done, .rejected, .retrying, .deadLettered, .skipped, .replayed]
     /// The states for which there is a list of jobs.
-    package static let listed: [JobState] = [.running, .retrying, .scheduled]
+    package static let listed: [ReportedState] = [.running, .retrying, .scheduled]
 
     /// Whether the service has handled the event and will not change its result.
     package var isFinal: Bool { self == .done || self == .rejected }
 
     /// Nil unless the text is one of ``outcomes``.
     package init?(outcome text: String) {
-        guard let state = JobState(rawValue: text), Self.outcomes.contains(state) else { return nil }
+        guard let state = ReportedState(rawValue: text), Self.outcomes.contains(state) else { return nil }
         self = state
     }
 
     /// A state that a later release has added is `unknown`.
     package init(from decoder: any Decoder) throws {
-        self = JobState(rawValue: try String(from: decoder)) ?? .unknown
+        self = ReportedState(rawValue: try String(from: decoder)) ?? .unknown
     }
 }
