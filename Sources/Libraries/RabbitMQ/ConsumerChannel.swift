@@ -155,7 +155,8 @@ struct ConsumerChannel: BrokerChannel {
         guard let tag = unsettled.add(number) else {
             throw RabbitMQError(.malformed, during: .consume, "delivery tag \(number) is out of order")
         }
-        let delivery = Delivery(tag, isRedelivered: isRedelivered, message)
+        var delivery = Delivery(tag, isRedelivered: isRedelivered, message)
+        delivery.arrival = .now
         configuration.onArrival(delivery)
         arrived.append(delivery)
         suspiciousChecks = 0

@@ -100,6 +100,8 @@ public struct Delivery: Hashable, Sendable {
     /// The body.
     public let body: [UInt8]
 
+    /// When the consumer received it.
+    package internal(set) var arrival: ContinuousClock.Instant?
     package private(set) var shared: SharedProperties
     package var headers: FieldTable { shared.value.headers }
 

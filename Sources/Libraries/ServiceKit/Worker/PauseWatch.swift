@@ -51,10 +51,7 @@ struct PauseWatch: Service {
     /// Idle handlers return these deliveries, too, but all handlers can be occupied with long jobs.
     private func returnPrefetched() async {
         let waiting: [Delivery] = worker.consumer.takePrefetched()
-        for delivery in waiting {
-            worker.definition.barrier?.release(delivery.tag)
-            worker.definition.jobs?.arrivals.take(delivery.tag)
-        }
+        for delivery in waiting { worker.definition.barrier?.release(delivery.tag) }
         await worker.copies.returnToQueue(waiting.map { $0.restartingRetries() })
     }
 

@@ -25,7 +25,7 @@ extension Worker {
     }
 
     private func isPeriodicJob(_ event: EventEnvelope) async -> Bool {
-        guard definition.jobs != nil else { return false }
+        guard definition.hasScheduleSetting else { return false }
         let isRun = try? await database.read(timeout: .seconds(5)) { try RepeatingTimer.isRegularRun(event.id, in: $0) }
         return isRun == true
     }

@@ -19,12 +19,11 @@ extension Worker {
         self.logger = logger
         service = ServiceTopology(definition.service)
         pause = PauseState(definition.pause)
-        let types: [String]? = definition.jobs == nil ? nil : Array(definition.handlers.keys)
         let topology: Topology =
-            service.topology(exchange: settings.exchange, retry: settings.retry, types: types) + definition.topology
+            service.topology(exchange: settings.exchange, retry: settings.retry, types: definition.boundTypes)
+            + definition.topology
         var consuming = broker
-        // After a change of its prefetch, the broker counts a worker as several consumers; see `QueueReader`.
-        if definition.jobs != nil { consuming.markerQueuePrefix = service.markerQueuePrefix }
+        if definition.hasMarkerQueue { consuming.markerQueuePrefix = service.markerQueuePrefix }
         consumer = Consumer(
             settings: consuming,
             queue: service.queue,
@@ -32,10 +31,7 @@ extension Worker {
             topology: topology,
             isPaused: pause.isActive,
             logger: logger,
-            onArrival: { [barrier = definition.barrier, jobs = definition.jobs] delivery in
-                barrier?.note(delivery)
-                jobs?.arrivals.note(delivery.tag)
-            }
+            onArrival: { [barrier = definition.barrier] in barrier?.note($0) }
         )
         publisher = Publisher(settings: broker, topology: topology, logger: logger)
         reporter = settings.outcomesExchange.map { [publisher] in
@@ -55,14 +51,12 @@ extension Worker {
             concurrency: settings.concurrency,
             metrics: registry
         )
-        let servers = definition.handlers.compactMapValues { $0.server?.isDeclared == true ? $0.server?.breaker : nil }
         let relay = TimerRelay(
             service: definition.service,
             repeating: definition.repeatingTimers,
             pause: pause,
-            // In the mode `jobs`, a backlog occupies all handlers, so timers that wait for room would never be sent.
-            servers: definition.jobs == nil ? servers : [:],
-            isHandled: definition.jobs == nil ? nil : definition.isHandledElsewhere,
+            servers: definition.timerServers,
+            isHandled: definition.hasScheduleSetting ? definition.isHandledElsewhere : nil,
             database: database,
             databaseGuard: definition.databaseGuard,
             publisher: publisher,

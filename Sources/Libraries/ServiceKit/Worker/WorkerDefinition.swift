@@ -18,6 +18,14 @@ package struct WorkerDefinition: Sendable {
     var durableOutcomes: DurableOutcomes?
     var record: ServiceRecord?
     var barrier: DeliveryBarrier?
+    /// The types that reach the queue; nil for all.
+    var boundTypes: [String]?
+    /// Whether the worker has an empty queue of its own, by which tools count the workers.
+    var hasMarkerQueue: Bool = false
+    /// By the type of a timer, the server for whose capacity it waits.
+    var timerServers: [String: CircuitBreaker]
+    /// Whether the periodic jobs come from a setting. One that no worker handles then ends instead of being retried.
+    var hasScheduleSetting: Bool = false
     /// Nil unless `endpoint.mode` is `jobs`.
     var jobs: HTTPJobs?
     /// The pause at the worker's start.
@@ -32,6 +40,7 @@ package struct WorkerDefinition: Sendable {
     package init(service: String, handlers: [EventHandler]) {
         self.service = service
         self.handlers = Dictionary(uniqueKeysWithValues: handlers.map { ($0.eventType, $0) })
+        timerServers = self.handlers.compactMapValues { $0.server?.isDeclared == true ? $0.server?.breaker : nil }
     }
 
     func handler(for type: String) -> EventHandler? { handlers[type] ?? handlers[EventEnvelope.anyType] }
@@ -48,12 +57,10 @@ extension WorkerDefinition {
         self.init(service: service, handlers: setup.handlers)
         hasTimers = true
         repeatingTimers = setup.repeatingTimers
-        // Only for an HTTP service. In any other, a long database handler can block the timers, which is not an outage.
-        databaseGuard = setup.jobs == nil ? nil : setup.databaseGuard
         durableOutcomes = setup.durableOutcomes
         record = setup.record
         barrier = setup.barrier
-        jobs = setup.jobs
+        if let jobs = setup.jobs { use(jobs, databaseGuard: setup.databaseGuard) }
         isHandledElsewhere = { await leases.isHandled($0) }
         isJobOfRemovedType = { await leases.isJobOfRemovedType($0) }
         receipt = { [database = setup.database] id in

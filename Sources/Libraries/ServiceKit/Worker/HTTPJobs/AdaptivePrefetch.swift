@@ -24,14 +24,12 @@ final class AdaptivePrefetch: Sendable {
     private let consumer: Consumer
     private let copies: CopyPublisher
     private let concurrency: Int
-    private let arrivals: Arrivals
     private let sample: Mutex<Sample> = Mutex(Sample())
 
-    init(of worker: Worker, _ arrivals: Arrivals) {
+    init(of worker: Worker) {
         consumer = worker.consumer
         copies = worker.copies
         concurrency = worker.settings.concurrency
-        self.arrivals = arrivals
     }
 
     /// Records the time for which a delivery has occupied its slot.
@@ -61,7 +59,7 @@ final class AdaptivePrefetch: Sendable {
     /// Runs until it is canceled.
     func watch() async {
         while (try? await Task.sleep(for: Self.maxWait / 4)) != nil {
-            let arrival: ContinuousClock.Instant? = consumer.firstPrefetched(1).first.flatMap { arrivals[$0.tag] }
+            let arrival: ContinuousClock.Instant? = consumer.firstPrefetched(1).first?.arrival
             let isStalled: Bool = arrival.map { $0 + Self.maxWait < .now } ?? false
             if consumer.prefetch > concurrency {
                 guard isStalled || sample.withLock({ $0.end + Self.maxPause < .now }) else { continue }
@@ -82,8 +80,6 @@ final class AdaptivePrefetch: Sendable {
 
     /// Publishes copies. A `nack` would shuffle the jobs, and count like a crash.
     private func handBack() async {
-        let waiting: [Delivery] = consumer.takePrefetched()
-        for delivery in waiting { arrivals.take(delivery.tag) }
-        await copies.returnToQueue(waiting.map { $0.restartingRetries() })
+        await copies.returnToQueue(consumer.takePrefetched().map { $0.restartingRetries() })
     }
 }

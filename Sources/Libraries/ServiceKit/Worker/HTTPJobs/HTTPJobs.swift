@@ -22,7 +22,6 @@ package final class HTTPJobs: Sendable {
 
     package let recentCalls = RecentCalls()
     package let supersession: Supersession
-    let arrivals = Arrivals()
     /// Set by ``TypeBindings``. Until then, the worker is not ready, and does not announce its types.
     let hasBoundTypes: Atomic<Bool> = Atomic(false)
 
@@ -53,7 +52,7 @@ package final class HTTPJobs: Sendable {
 
     /// Handles the worker's deliveries until its consumer has ended and all receipts are stored, or until it is canceled.
     func run(in worker: Worker) async {
-        let prefetch: AdaptivePrefetch? = hasFixedPrefetch ? nil : AdaptivePrefetch(of: worker, arrivals)
+        let prefetch: AdaptivePrefetch? = hasFixedPrefetch ? nil : AdaptivePrefetch(of: worker)
         await withTaskGroup { group in
             group.addTask { await self.receipts.run { worker.consumer.hasPrefetched } }
             await withTaskGroup { watching in
@@ -84,7 +83,7 @@ package final class HTTPJobs: Sendable {
     private func handle(_ delivery: Delivery, in worker: Worker, _ prefetch: AdaptivePrefetch?) async {
         let start: ContinuousClock.Instant = .now
         // The broker allows 30 minutes for an ack. A job can also wait 5 minutes for its server, and 5 more are spare.
-        if let arrival = arrivals.take(delivery.tag), start > arrival + .seconds(1_200) - timeout,
+        if let arrival = delivery.arrival, start > arrival + .seconds(1_200) - timeout,
             let event = try? EventEnvelope(delivery), worker.definition.handler(for: event.type) != nil
         {
             return await moveToEndOfQueue(delivery, event, of: worker)
