@@ -397,7 +397,7 @@ paths:
           schema: { type: string }
       requestBody:
         required: true
-        description: At most 1 MiB.
+        description: At most 1 MiB, nested at most 32 levels deep.
         content:
           application/json:
             schema:

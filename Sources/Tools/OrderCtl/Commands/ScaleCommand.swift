@@ -10,7 +10,7 @@ struct ScaleCommand: AsyncParsableCommand {
         discussion: """
             Returns when the new workers are ready, and the surplus workers have finished their events in progress and \
             ended. The numbers apply until `up` stops. Workers that were started by hand are shown, but not changed. \
-            To pause a service, scale it to 0.
+            To stop a service for a while, use `orderctl pause`.
             """
     )
 
