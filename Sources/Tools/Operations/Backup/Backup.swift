@@ -35,6 +35,7 @@ package enum Backup {
             }
             try await database.checkBeforeBackup()
         }
+        try await checkRelease(of: system)
         let folder = BackupFolder(path: path)
         return try await untilInterrupted("Interrupted; no backup was made.") {
             try await folder.write { try await save(parts, of: system, in: folder) }
@@ -95,6 +96,17 @@ package enum Backup {
                 )
             }
             return parts
+        }
+    }
+
+    /// A restore needs the statuses of the orders, which data of format 2 lacks until the order service has migrated it.
+    private static func checkRelease(of system: SystemData) async throws {
+        let orders = try Database.open(system.database(of: OrderEvents.orderService), migrations: [])
+        defer { orders.close() }
+        guard try await orders.read({ try $0.timeOfMigration("orders-2") }) != nil else {
+            throw CommandError.negativeResult(
+                "The order service is from an earlier release. Stop all programs, and copy the databases instead."
+            )
         }
     }
 

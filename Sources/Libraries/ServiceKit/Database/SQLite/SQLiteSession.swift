@@ -1,7 +1,6 @@
 import FoundationEssentials
 import GRDB
 import GRDBSQLite
-import Glibc
 
 /// Runs statements on one connection, on its thread.
 final class SQLiteSession: WritingSession {
@@ -64,13 +63,13 @@ final class SQLiteSession: WritingSession {
     /// https://www.sqlite.org/lang_expr.html#varparam
     private func bind(_ arguments: [SQLValue], to statement: Statement) throws {
         let handle = unsafe statement.sqliteStatement
-        var mismatch: DatabaseError {
-            DatabaseError(.misuse, during: .statement, "the arguments do not match the placeholders")
-        }
+        let mismatch = DatabaseError(.misuse, during: .statement, "the arguments do not match the placeholders")
         var highest = 0
         for parameter in stride(from: 1, through: unsafe sqlite3_bind_parameter_count(handle), by: 1) {
-            let named: CInt = unsafe sqlite3_bind_parameter_name(handle, parameter).map { unsafe atoi($0 + 1) } ?? 0
-            let number = Int(named > 0 ? named : parameter)
+            var number = Int(parameter)
+            if let name = unsafe sqlite3_bind_parameter_name(handle, parameter) {
+                number = Int(unsafe String(cString: name + 1)) ?? number
+            }
             guard arguments.indices.contains(number - 1) else { throw mismatch }
             let code = unsafe arguments[number - 1].databaseValue.bind(to: handle, at: parameter)
             guard code == SQLITE_OK else { throw failure(code) }
