@@ -113,7 +113,7 @@ final class Notifier: Sendable {
             var pauses: [Int] = jobs.count == 1 ? [750, 200, 50] : []
             while true {
                 try await send(jobs.filter { $0.report == nil })
-                try await finish(jobs)
+                await finish(jobs)
                 guard jobs[0].report == nil, let pause = pauses.popLast() else { break }
                 try? await Task.sleep(for: .milliseconds(pause))
             }
@@ -261,7 +261,7 @@ final class Notifier: Sendable {
     // MARK: - Finish
 
     /// Logs the messages that were sent, and replaces the claims with receipts.
-    private func finish(_ jobs: [Job]) async throws {
+    private func finish(_ jobs: [Job]) async {
         var finished: [(job: Job, completion: NotificationClaims.Completion)] = []
         for job in jobs {
             guard let claim = job.claim, let action = job.action else { continue }
@@ -272,10 +272,9 @@ final class Notifier: Sendable {
                 logger.announce(message.announcement)
                 finished.append((job, (claim, .done(outlets[message.channel].transport.successNote))))
             case .skip(let reason):
-                count(.skipped)
                 finished.append((job, (claim, .done(UnsentMessage.skipped.result(because: reason)))))
             case .deadLetter(let error):
-                try await claims.release([claim], mayHaveBeenSent: false)
+                try? await claims.release([claim], mayHaveBeenSent: false)
                 end(job, .deadLetter(error), as: .failed)
             }
         }
@@ -294,7 +293,9 @@ final class Notifier: Sendable {
             switch result {
             case .success:
                 CrashPoint.reached(.effectCommitted)
+                if job.message == nil { count(.skipped) }
                 job.progress = .ended(HandlerReport(completion.result))
+            case .failure(let error) where job.message == nil: job.progress = .ended(HandlerReport(.failure(error)))
             // The receipt could not be written, so the next attempt sends the message again. The event is retried, not postponed,
             // because retries are limited in number, and so are the copies that the customer gets.
             case .failure(let error): job.progress = .ended(HandlerReport(.retry("\(error)")))

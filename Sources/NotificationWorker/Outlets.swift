@@ -24,7 +24,7 @@ struct Outlets: Sendable {
             ? .ok : .failing("messages are waiting for unavailable transports: \(unavailable.joined(separator: "; "))")
     }
 
-    /// Whether no message can wait or fail, and so delay the others in its batch.
+    /// Whether no message can wait, fail or lack an address. `Notifier` needs that for a batch of several events.
     var takesBatches: Bool { [email, sms].allSatisfy { $0.transport is LogTransport && $0.rates.isEmpty } }
 
     /// Nil if no transport has a server and no rate limit is set.

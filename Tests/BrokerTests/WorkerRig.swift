@@ -83,7 +83,7 @@ struct WorkerRig: Sendable {
     ) throws -> Worker {
         var definition = WorkerDefinition(service: service, handlers: handlers ?? [handler.handler])
         definition.barrier = barrier
-        definition.jobs = jobs
+        if let jobs { definition.use(jobs, databaseGuard: DatabaseGuard(logger: quiet, metrics: PrometheusRegistry())) }
         let settings = WorkerSettings(
             prefetch: prefetch,
             concurrency: concurrency,

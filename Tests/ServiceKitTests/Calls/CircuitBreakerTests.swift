@@ -265,7 +265,16 @@ struct DatabaseGuardTests {
     @Test("the events of a batch meet an outage one by one")
     func batch() async {
         let full = DatabaseError(.full, during: .commit, "x")
-        #expect(await databaseGuard().reports(ofBatch: 3) { throw full }.map(\.leavesBatch) == [true, true, true])
+        let runs = Atomic(0)
+        let shared = databaseGuard()
+        // The second failure opens the breaker, so the third batch does not run.
+        for _ in 1...3 {
+            let reports = await shared.reports(ofBatch: 2) {
+                guard runs.add(1, ordering: .relaxed).newValue > 2 else { throw full }
+                return [HandlerReport(.done), HandlerReport(.done)]
+            }
+            #expect(reports.map(\.leavesBatch) == [true, true])
+        }
         let single = await databaseGuard().reports(ofBatch: 1) { throw full }
         #expect(single.map(\.result) == [.postpone("\(full)", after: .seconds(1))] && !single[0].leavesBatch)
     }

@@ -64,15 +64,20 @@ public final class DatabaseGuard: Sendable {
         ofBatch count: Int,
         _ work: @Sendable () async throws -> [HandlerReport]
     ) async -> [HandlerReport] {
-        let isWaiting: Bool = count > 1 && breaker.outage != nil
-        return switch isWaiting ? .gaveUp(HandlerReport(.release)) : await value(of: work) {
+        guard count == 1 || breaker.outage == nil else { return Array(repeating: .leaveBatch, count: count) }
+        return switch await value(mayWait: count == 1, of: work) {
         case .returned(let reports): reports
         case .gaveUp(let report): Array(repeating: report.unlessInBatch(of: count), count: count)
         }
     }
 
     /// Like ``run(_:)``, for work that returns something other than the result of its event.
-    package func value<Value>(of work: @Sendable () async throws -> Value) async -> GuardedResult<Value> {
+    ///
+    /// - Parameter mayWait: False gives up after the first failure.
+    package func value<Value>(
+        mayWait: Bool = true,
+        of work: @Sendable () async throws -> Value
+    ) async -> GuardedResult<Value> {
         let call: GuardedResult<Result<Value, any Error>> = await breaker.call(for: nil, limits: []) { _ in
             do {
                 let value: Value = try await work()
@@ -81,7 +86,7 @@ public final class DatabaseGuard: Sendable {
             } catch let error as DatabaseError where error.isOutage {
                 outage.failed(["error": "\(error)"])
                 let result: HandlerResult = .postpone("\(error)", after: .seconds(1))
-                return .failed(CallFailure(.declaredOutage(result, mayWait: true), "\(error)"))
+                return .failed(CallFailure(.declaredOutage(result, mayWait: mayWait), "\(error)"))
             } catch {
                 return error is DatabaseError
                     ? .accepted(.failure(error), isCertain: false) : .inconclusive(.failure(error))

@@ -117,7 +117,9 @@ public final class BatchedWrite<Item: Sendable, Output: Sendable>: Sendable {
         var results: [Result<Output, any Error>] = []
         var outages: [DatabaseError] = []
         for entry in entries {
-            guard let result = entry.result.withLock({ $0.take() }) else { continue }
+            guard let result = entry.result.withLock({ $0.take() }) else {
+                throw DatabaseError.wrongCount(results.count, for: items.count)
+            }
             results.append(result)
             guard case .failure(let error as DatabaseError) = result else { continue }
             database.record(error)

@@ -9,8 +9,14 @@ package struct HandlerReport: Sendable {
     var pendingCommit: Commit?
     /// Whether the handler has asked for its `postpone` with ``ExternalContext/snooze(_:for:)``.
     var isSnooze: Bool = false
-    /// Whether the worker must call the handler again with only this event. The event can then wait without delaying its batch.
     private(set) var leavesBatch: Bool = false
+
+    /// Makes the worker call the handler again with only this event. The event can then wait without delaying its batch.
+    static var leaveBatch: HandlerReport {
+        var report = HandlerReport(.release)
+        report.leavesBatch = true
+        return report
+    }
 
     /// False if the event has only waited.
     var hasRun: Bool { result != .release && (note == nil || note?.failure != nil) }
@@ -31,12 +37,7 @@ package struct HandlerReport: Sendable {
     }
 
     /// This report for a single event. An event of a larger batch leaves that batch instead.
-    package func unlessInBatch(of count: Int) -> HandlerReport {
-        guard count > 1 else { return self }
-        var report = HandlerReport(.release)
-        report.leavesBatch = true
-        return report
-    }
+    package func unlessInBatch(of count: Int) -> HandlerReport { count > 1 ? .leaveBatch : self }
 }
 
 /// Marks a result that comes from a circuit breaker, and not from the handler.

@@ -5,8 +5,8 @@ import Synchronization
 /// cancellations that were ahead of it in the queue, because they may return the item that the order needs.
 ///
 /// Here, the cancellations are the *blockers*, and the orders are the *waiters*. The tasks that handle deliveries can overtake each
-/// other, so the connection's thread notes each blocker as it arrives. A deadlock would need all tasks to hold waiters, so that
-/// none is left for their blocker. That cannot happen, because the blocker came earlier, and so got its task first.
+/// other, so the connection's thread notes each blocker as it arrives. A deadlock would need waiters to use up `worker.concurrency`
+/// before their blocker starts. That cannot happen, because the worker takes deliveries in their order.
 ///
 /// The waiters form one line, so that buyers are served in turn. A waiter wakes the next one before its own handler runs, so
 /// their handlers run at about the same time, and can share one transaction. See `DeliveryBarrierTests` and `CanceledItemTests`.

@@ -112,20 +112,22 @@ extension Worker {
         // A task has one current span, so each traced event needs its own task.
         guard deliveries.count > 1, !isTraced else { return deliveries.map { [$0] } }
         var batches: [[Delivery]] = []
-        var indexOfType: [String?: Int] = [:]
-        var indexOfSubject: [String?: Int] = [:]
+        var openBatchOfType: [String?: Int] = [:]
+        var lastBatchOfSubject: [String?: Int] = [:]
         for delivery in deliveries {
             let type: String? = delivery.shared.value.event(body: delivery.body).type
             let subject: String? = delivery.shared.value.subject
-            if let index = indexOfType[type], index >= indexOfSubject[subject] ?? 0 {
+            if let index = openBatchOfType[type], index >= lastBatchOfSubject[subject] ?? 0 {
                 batches[index].append(delivery)
-                indexOfSubject[subject] = index
+                lastBatchOfSubject[subject] = index
             } else {
-                if type.flatMap(definition.handler)?.takesBatches == true { indexOfType[type] = batches.count }
-                indexOfSubject[subject] = batches.count
+                if type.flatMap(definition.handler)?.takesBatches == true { openBatchOfType[type] = batches.count }
+                lastBatchOfSubject[subject] = batches.count
                 batches.append([delivery])
             }
-            if let barrier = definition.barrier, type == barrier.blockingType { indexOfType[barrier.waitingType] = nil }
+            if let barrier = definition.barrier, type == barrier.blockingType {
+                openBatchOfType[barrier.waitingType] = nil
+            }
         }
         return batches
     }

@@ -17,7 +17,7 @@ internal import ServiceLifecycle
 /// The broker confirms a copy before the worker acks the original. A crash between these steps leaves both messages. That is safe,
 /// because a handler stores a receipt with its effect, and skips an event that has one.
 ///
-/// `Worker+Setup.swift` creates the parts, and `Worker+Run.swift` forms the batches, of up to `worker.concurrency` deliveries in all.
+/// `Worker+Setup.swift` creates the parts, and `Worker+Run.swift` takes up to `worker.concurrency` deliveries and forms the batches.
 package struct Worker: Service {
     let definition: WorkerDefinition
     let service: ServiceTopology
@@ -66,12 +66,14 @@ package struct Worker: Service {
                 }
             }
             guard let last = batch.last else { return }
+            // The blockers of the last delivery include those of the others.
             await definition.barrier?.wait(last.delivery.tag, type: last.event.type)
             await poisonMessages.beginConcurrentRuns(batch.count)
             let runs: [HandlerRun] = await runHandler(batch, mayDeferReceipt: true)
             for (job, run) in zip(batch.dropLast(), runs) {
                 group.addImmediateTask { await complete(job, after: run) }
             }
+            // This saves a batch of one the cost of a second task.
             await complete(last, after: runs[batch.count - 1])
         }
     }
@@ -87,7 +89,7 @@ package struct Worker: Service {
         }
     }
 
-    /// If a full queue has refused the delivery's copy, the worker handles the delivery again, before the prefetched ones.
+    /// If a full queue has refused the delivery's copy, the delivery returns to the front of the prefetched ones.
     func end(_ delivery: Delivery) {
         definition.barrier?.release(delivery.tag)
         inProgress.end(delivery)
