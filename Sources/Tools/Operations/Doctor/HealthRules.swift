@@ -179,7 +179,7 @@ extension HealthFacts {
             .warning(
                 "payments",
                 "a payment or refund was refused this week, because several orders have the reference \(reference)",
-                "orderctl orders --reference \(reference.shellQuoted)  # post it again with an order's id as the subject"
+                "orderctl orders --reference \(reference.shellQuoted)  # post it again with an order's id as the subject; this warning stays for a week"
             )
         }
     }

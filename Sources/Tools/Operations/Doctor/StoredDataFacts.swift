@@ -49,7 +49,10 @@ package struct StoredDataFacts: Sendable {
         guard known.errors.records?.cause != .unavailable else { return }
         ambiguousReferences = (try? await client.referencesOfAmbiguousPayments(timeout: timeout)) ?? []
         if known.retired.contains(StandardService.inventory.name) {
-            hasUndecidedOrders = (try? await client.orders([.status: "accepted"], limit: 1))?.orders.isEmpty == false
+            hasUndecidedOrders =
+                await withTimeout(timeout) {
+                    (try? await client.orders([.status: "accepted"], limit: 1))?.orders.isEmpty == false
+                } ?? false
         }
     }
 }

@@ -77,7 +77,11 @@ def assert_continued(system, results, has_service_leases):
 
     if has_service_leases:
         renew()
+    started = int(time.time() * 1000)
     with running(system, TYPES[:1]):
+        # Workers of 2.0.0 read this table during a deploy.
+        fresh = f"SELECT COUNT(*) FROM handler_leases WHERE type = '{TYPES[0]}' AND renewed_ms > {started}"
+        eventually("the old table has the lease", lambda: system.number("webhooks", fresh), 1)
         assert_kept(results, {event: journey(system, event) for event in results})
         await_done(system, post(system, TYPES[0], "handled"))
         if has_service_leases:
