@@ -267,11 +267,12 @@ struct DatabaseGuardTests {
         let full = DatabaseError(.full, during: .commit, "x")
         let runs = Atomic(0)
         let shared = databaseGuard()
-        // The second failure opens the breaker, so the third batch does not run.
-        for _ in 1...3 {
+        // The breaker opens while the first batch runs, so the second does not run.
+        for _ in 1...2 {
             let reports = await shared.reports(ofBatch: 2) {
-                guard runs.add(1, ordering: .relaxed).newValue > 2 else { throw full }
-                return [HandlerReport(.done), HandlerReport(.done)]
+                if runs.add(1, ordering: .relaxed).newValue > 1 { return [HandlerReport(.done), HandlerReport(.done)] }
+                for _ in 1...2 { _ = await shared.run { throw full } }
+                throw full
             }
             #expect(reports.map(\.leavesBatch) == [true, true])
         }
