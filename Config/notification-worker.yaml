@@ -28,6 +28,7 @@ http:
 
 worker:
   # With a mail server, a webhook or a rate, both default to a few more events than can be sent at the same time.
+  # With the transport log, the concurrency defaults to half of the prefetch, at least 64.
   # prefetch: 256       # maximum number of unacknowledged messages
   # concurrency: 64     # events handled at the same time
   # drain: 25s          # time to finish the events in progress when the worker stops

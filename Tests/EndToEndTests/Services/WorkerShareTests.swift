@@ -51,7 +51,7 @@ struct WorkerShareTests {
         ("JobWorker", ["JOBS_HANDLER": "limited"], 64, 64),
         ("JobWorker", ["JOBS_HANDLER": "database"], 256, 64),
         ("JobWorker", ["JOBS_HANDLER": "batch"], 256, 128),
-        ("notification-worker", [:], 256, 64),
+        ("notification-worker", [:], 256, 128),
         ("notification-worker", smtp, 8, 8),
         ("webhooks-worker", endpoint, 12, 12),
         // Its database handlers are not limited by the carrier.

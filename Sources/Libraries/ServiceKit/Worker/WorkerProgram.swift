@@ -87,7 +87,7 @@ public struct WorkerProgram<Settings: Sendable>: Sendable {
             if setup.jobs != nil { return worker }
             // Each round trip then serves more events, and no other server gets more requests at a time; see
             // `Config/bench scale`.
-            if hasDefaultConcurrency, setup.handlers.count == setup.batchHandlerCount {
+            if hasDefaultConcurrency, setup.handlers.allSatisfy(\.takesBatches) {
                 worker.concurrency = max(worker.concurrency, worker.prefetch / 2)
             }
             guard hasDefaultPrefetch, let useful = setup.usefulConcurrency(standard: worker.concurrency) else {

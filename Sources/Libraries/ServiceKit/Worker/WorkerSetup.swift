@@ -12,7 +12,6 @@ public final class WorkerSetup {
     package let workerSettings: WorkerSettings
     let attempts: RunningAttempts
     private(set) var handlers: [EventHandler] = []
-    private(set) var batchHandlerCount: Int = 0
     private var prefetchLimit: Int?
     private(set) var durableOutcomes: DurableOutcomes?
     private(set) var expiringTables: [DataRetention.Table] = [
@@ -169,7 +168,6 @@ public final class WorkerSetup {
         _ type: Event.Type,
         _ handle: @escaping @Sendable ([BatchedEvent<Event>], Transaction) throws -> [HandlerResult]
     ) {
-        batchHandlerCount += 1
         handlers.append(transactional.batch(type, handle))
     }
 
@@ -181,7 +179,6 @@ public final class WorkerSetup {
     ) {
         if durableOutcomes != nil { mistakes.append("only one handler can report durably") }
         durableOutcomes = DurableOutcomes(eventType: type.eventType, database: database)
-        batchHandlerCount += 1
         handlers.append(transactional.batch(type, durableOutcomes: durableOutcomes, handle))
     }
 
