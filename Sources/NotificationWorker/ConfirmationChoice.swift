@@ -32,7 +32,7 @@ struct ConfirmationChoice: Sendable {
         }
     }
 
-    /// Whether the event causes the confirmation only with the other setting.
+    /// Whether this is the one of `order.created` and `order.reserved` that `notification.confirm` does not name.
     func maySkip(_ event: CustomerEvent) -> Bool { event.trigger != nil && event.trigger != setting }
 
     /// Returns the result in each event's receipt, or nil if the event may need a message.

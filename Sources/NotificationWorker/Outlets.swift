@@ -24,7 +24,7 @@ struct Outlets: Sendable {
             ? .ok : .failing("messages are waiting for unavailable transports: \(unavailable.joined(separator: "; "))")
     }
 
-    /// Whether no message can wait, fail or lack an address. `Notifier` needs that for a batch of several events.
+    /// True if all messages go to the log without a rate limit. No message of a batch can then wait, fail or lack an address.
     var takesBatches: Bool { [email, sms].allSatisfy { $0.transport is LogTransport && $0.rates.isEmpty } }
 
     /// Nil if no transport has a server and no rate limit is set.

@@ -73,7 +73,7 @@ public final class DatabaseGuard: Sendable {
 
     /// Like ``run(_:)``, for work that returns something other than the result of its event.
     ///
-    /// - Parameter mayWait: False gives up after the first failure.
+    /// - Parameter mayWait: If false, the work does not run again after a failure.
     package func value<Value>(
         mayWait: Bool = true,
         of work: @Sendable () async throws -> Value

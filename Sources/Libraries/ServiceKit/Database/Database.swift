@@ -158,7 +158,7 @@ public final class Database: Sendable {
         }
     }
 
-    /// For the metric `database_last_error_age_seconds`.
+    /// Records the time of the error for the metric `database_last_error_age_seconds`.
     func record(_ error: DatabaseError) {
         if error.kind != .closed { lastErrors.withLock { $0[error.kind] = .now } }
     }

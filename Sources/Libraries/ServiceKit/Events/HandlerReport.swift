@@ -36,7 +36,7 @@ package struct HandlerReport: Sendable {
         if (error as? DatabaseError)?.isOutage == true { self = unlessInBatch(of: count) }
     }
 
-    /// This report for a single event. An event of a larger batch leaves that batch instead.
+    /// Returns this report if the batch has one event, and ``leaveBatch`` otherwise.
     package func unlessInBatch(of count: Int) -> HandlerReport { count > 1 ? .leaveBatch : self }
 }
 

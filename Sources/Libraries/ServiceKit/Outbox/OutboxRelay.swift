@@ -19,7 +19,7 @@ final class OutboxRelay: Sendable {
     /// Limits the total size of the events that are published together. A limit on their number is not enough, because a single
     /// order can have 1 MiB.
     private static let batchBytes = 4 << 20
-    /// A batch of at least this size shows load, unless it is full, which shows a backlog.
+    /// The relay waits after a batch of at least this size. It does not wait after a full batch, because more events are ready.
     private static let busySize: Int = 16
     private static let backoff = Backoff(base: .milliseconds(100), limit: .seconds(5))
 

@@ -106,8 +106,8 @@ extension Worker {
     /// Combines the deliveries of a type if their handler takes batches. A task and a change of threads for each event would
     /// make a worker a third slower in `Config/bench flow`.
     ///
-    /// The batches start in their order. So an event joins an earlier batch only if it then passes neither an event with the
-    /// same subject nor its blocker at the ``DeliveryBarrier``.
+    /// The batches start in their order, so an event that joins an earlier batch overtakes the events in between. It starts a new
+    /// batch instead if one of those has the same subject, or is its blocker at the ``DeliveryBarrier``.
     func batches(of deliveries: [Delivery]) -> [[Delivery]] {
         // A task has one current span, so each traced event needs its own task.
         guard deliveries.count > 1, !isTraced else { return deliveries.map { [$0] } }

@@ -41,7 +41,8 @@ package struct Worker: Service {
     /// results.
     var isTraced: Bool { OTLPTracer.isEnabled && reporter != nil }
 
-    /// Call it for each delivery that is taken from the consumer, and pass the result to `process` or `end`.
+    /// Counts a delivery as in progress. Call it for each one that is taken from the consumer, and pass
+    /// the result to `process` or `end`.
     func begin(_ delivery: Delivery) -> Delivery {
         metrics.countResubscriptions(consumer.resubscriptions)
         let delivery: Delivery = delivery.restartingRetries()
@@ -49,7 +50,8 @@ package struct Worker: Service {
         return delivery
     }
 
-    /// Each delivery ends in a task of its own, so that one that waits, for example for room in the dead letters, delays no other.
+    /// Settles the deliveries in separate tasks. One of them can then wait, for example for room in the dead letters, without
+    /// delaying the others.
     ///
     /// - Parameter deliveries: They have the same type.
     func process(_ deliveries: [Delivery]) async {

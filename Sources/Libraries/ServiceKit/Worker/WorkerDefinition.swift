@@ -22,7 +22,7 @@ package struct WorkerDefinition: Sendable {
     var boundTypes: [String]?
     /// Whether the worker has an empty queue of its own, by which tools count the workers.
     var hasMarkerQueue: Bool = false
-    /// By the type of a timer, the server for whose capacity it waits.
+    /// By the type of a timer, the server that its handler calls. The timer is sent only if that server can take more events.
     var timerServers: [String: CircuitBreaker]
     /// Whether the periodic jobs come from a setting. One that no worker handles then ends instead of being retried.
     var hasScheduleSetting: Bool = false

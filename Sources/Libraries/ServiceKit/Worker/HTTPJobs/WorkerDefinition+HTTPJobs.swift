@@ -1,5 +1,5 @@
 extension WorkerDefinition {
-    /// Changes everything that the mode `jobs` needs in the parts that all workers have.
+    /// Sets the properties in which a worker in the mode `jobs` differs from other workers.
     mutating func use(_ jobs: HTTPJobs, databaseGuard: DatabaseGuard) {
         self.jobs = jobs
         boundTypes = Array(handlers.keys)
@@ -8,7 +8,7 @@ extension WorkerDefinition {
         // A backlog occupies all handlers, so timers that wait for room at their server would never be sent.
         timerServers = [:]
         hasScheduleSetting = true
-        // In any other service, a long database handler can block the timers, which is not an outage.
+        // A failure to send timers counts as an outage only here. In other services, a long database handler can block the timers.
         self.databaseGuard = databaseGuard
     }
 }
