@@ -23,7 +23,7 @@ admin:                  # /health/live, /health/ready, /metrics, /receipts, /sta
   # port: 0             # 0: a free port, which the log shows; off: no admin server
 
 http:
-  # API keys of the admin server, in the format of order-service.yaml. With local, a GET to localhost needs no key.
+  # API keys of the admin server, in the format of order-service.yaml. With local, direct GET requests need no key.
   # keys: local
 
 worker:

@@ -23,7 +23,7 @@ admin:                  # /health/live, /health/ready, /metrics, /receipts, /sto
   # port: 0             # 0: a free port, which the log shows; off: no admin server
 
 http:
-  # API keys of the admin server, in the format of order-service.yaml. With local, a GET to localhost needs no key.
+  # API keys of the admin server, in the format of order-service.yaml. With local, direct GET requests need no key.
   # keys: local
 
 worker:
@@ -43,7 +43,7 @@ retry:
   # delays: 1s,5s,30s,2m,10m
 
 catalog:
-  # file: Config/catalog.csv   # the products to start with; later starts add new products, and replace those of the sample. sample: built in
+  # file: Config/catalog.csv   # the products to start with; later starts add only new products. sample: built in
   # columns: none              # headers that are not recognized: sku=Artikelnummer,stock=Bestand
 
 otel:

@@ -23,12 +23,11 @@ admin:                  # /health/live, /health/ready, /metrics, /receipts
   # port: 0             # 0: a free port, which the log shows; off: no admin server
 
 http:
-  # API keys of the admin server, in the format of order-service.yaml. With local, a GET to localhost needs no key.
+  # API keys of the admin server, in the format of order-service.yaml. With local, direct GET requests need no key.
   # keys: local
 
 worker:
   # With a mail server, a webhook or a rate, both default to a few more events than can be sent at the same time.
-  # With the transport log, the concurrency defaults to half of the prefetch, at least 64.
   # prefetch: 256       # maximum number of unacknowledged messages
   # concurrency: 64     # events handled at the same time
   # drain: 25s          # time to finish the events in progress when the worker stops
@@ -49,7 +48,7 @@ notification:
   # transport: log                    # log: only log emails; file: write a maildir; smtp: send them to a mail server;
                                       # webhook or sms: send every message as a text message
   # directory: .run/mail              # maildir for the file transport
-  # from: Orders <orders@localhost>   # sender of the emails; required for the transport smtp
+  # from: Orders <orders@localhost>   # sender of the emails
   # templates: Config/templates       # <kind>.<language>.text, .html and .sms, and webhook.json, each with .mustache
   # language: en                      # if the customer's language is unknown or has no templates
   # rate: unlimited                   # messages per second through each transport of this process, 0.1 to 10000

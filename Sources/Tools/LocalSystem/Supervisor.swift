@@ -47,6 +47,8 @@ package actor Supervisor {
     private var brokerPID: Int32?
     private var isAnnounced = false
     private var isFileOutdated = false
+    /// Whether the order service and the dashboard are held back until an operator has dealt with a refused database.
+    private var waitsForOperator = false
 
     /// How long the broker may take to accept declarations, and then the programs to become ready.
     private static let startTimeout = Duration.seconds(120)
@@ -243,7 +245,12 @@ package actor Supervisor {
         func canStart(_ service: String) -> Bool {
             plan.programs.contains { $0.service == service && failures.all[$0.name] == nil }
         }
-        while missing.contains(where: canStart), .now < limit {
+        defer { waitsForOperator = false }
+        while true {
+            let refused: [String] = refusedWorkers(of: missing)
+            guard !refused.isEmpty || missing.contains(where: canStart) && .now < limit else { break }
+            if !refused.isEmpty, !waitsForOperator { printer.print(waitNote(for: refused)) }
+            waitsForOperator = !refused.isEmpty
             try await Task.sleep(for: .milliseconds(25))
             for worker in programs.values where missing.contains(worker.program.service) {
                 guard let reported = await awaited.ofWorker(at: "http://127.0.0.1:\(worker.port)") else { continue }
@@ -257,6 +264,21 @@ package actor Supervisor {
             )
         }
         return types
+    }
+
+    /// Such a worker exits before it knows its types, and starts after `orderctl database accept`. Inventory and analytics
+    /// handle only built-in types, so the order service need not wait for them.
+    private func refusedWorkers(of services: Set<String>) -> [String] {
+        let services = services.subtracting([StandardService.inventory.name, StandardService.analytics.name])
+        return plan.programs.filter { services.contains($0.service) }.map(\.name)
+            .filter { failures.all[$0]?.reason.contains(DatabaseID.refusalText) == true }
+    }
+
+    private func waitNote(for workers: [String]) -> String {
+        let startOver = " To start over with an empty shop, stop `up`, and delete \(plan.directory)."
+        return "The order service does not start before \(workers.joined(separator: ", ")), because it needs the types "
+            + "of events of each worker. `orderctl doctor` lists the commands that accept the new databases."
+            + (node == nil ? "" : startOver)
     }
 
     private func supervise(_ program: UpPlan.Program) async throws {
@@ -387,8 +409,10 @@ package actor Supervisor {
                 blockedSince[name] = readiness == .blocked ? blockedSince[name] ?? .now : nil
             }
             // Other commands cannot use the system until it is announced.
+            let held: [String] = waitsForOperator ? plan.programs.filter { !$0.isWorker }.map(\.name) : []
             let isWaiting: Bool = missing.contains { name in
-                failures.all[name] == nil && blockedSince[name].map { .now < $0 + .seconds(5) } ?? true
+                failures.all[name] == nil && !held.contains(name)
+                    && blockedSince[name].map { .now < $0 + .seconds(5) } ?? true
             }
             if !isWaiting || isLast { break }
             try await Task.sleep(for: .milliseconds(100))
@@ -396,7 +420,7 @@ package actor Supervisor {
         for name in missing {
             if let failure = failures.all[name] { printer.print("\(name) cannot start: \(failure.reason)") }
         }
-        guard missing.count < plan.programs.count else {
+        guard missing.count < plan.programs.count || waitsForOperator else {
             throw CommandError.unavailable("No program has become ready; see the log above.")
         }
         if !missing.contains(OrderEvents.orderService) { await waitForAnnouncements(except: missing) }

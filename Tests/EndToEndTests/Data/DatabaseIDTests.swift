@@ -193,6 +193,30 @@ struct DatabaseIDTests {
         }
     }
 
+    @Test(
+        "under up, the order service waits for the types of a refused worker, and doctor prints the remedy",
+        .sqliteOnly
+    )
+    func typesOfRefusedWorker() async throws {
+        let directory = try TemporaryDirectory("lost")
+        try await OrderSystem.run(in: directory) { _ in }
+        for suffix in ["", "-wal", "-shm"] {
+            try? FileManager.default.removeItem(atPath: directory.text(of: "notification.db\(suffix)"))
+        }
+        var environment = try TestBroker.current().host.environment
+        environment["NOTIFICATION_CONFIRM"] = "reserved"
+        try await ProgramUnderTest.with("orderctl", ["up", "--directory", directory.text], environment: environment) {
+            up in
+            _ = try await up.line(containing: "Not ready yet: order-service")
+            let doctor = try await ProgramUnderTest.run("orderctl", ["doctor", "--directory", directory.text])
+            let command = try #require(doctor.output.firstMatch(of: /→ orderctl (database accept .*?)  #/), "\(doctor)")
+            let accepted = try await ProgramUnderTest.run("orderctl", command.1.split(separator: " ").map(String.init))
+            #expect(accepted.exit == .code(0), "\(accepted)")
+            _ = try await up.line(containing: "event.types is order.reserved")
+            _ = try await up.line(containing: "established", "order-service publish")
+        }
+    }
+
     @Test("a restore replaces the databases that the broker has recorded", .sqliteOnly)
     func restore() async throws {
         try await Terminals.run { shop in

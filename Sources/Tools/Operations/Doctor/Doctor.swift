@@ -52,10 +52,23 @@ package struct Doctor {
         health.stored = await StoredDataFacts(known, client, consumers: consumers, timeout: .seconds(5))
         let shared = health.findings
         // The comparison of the topology also finds missing queues.
-        findings = shared + findings + ofBroker.filter { !shared.contains($0) }
+        findings = startFailures + shared + findings + ofBroker.filter { !shared.contains($0) }
         findings += newHTTPServices(known) + SettingsFileChecks(location: location).findings
         for index in findings.indices { findings[index].remedy = findings[index].remedy.map(adapted) }
         return findings
+    }
+
+    /// They come first, because they explain why a service does not respond.
+    private var startFailures: [Finding] {
+        location.startFailures.sorted { $0.key < $1.key }
+            .map { name, failure in
+                let lines: [String] = failure.reason.split(separator: "\n").map { String($0).withoutOuterSpaces }
+                let remedy: String =
+                    failure.reason.contains(DatabaseID.refusalText)
+                    ? "\(lines.last ?? "")  # to continue without the recorded database's data"
+                    : "orderctl doctor  # after you have fixed the cause, which is in the log of `up`"
+                return .problem(name, "cannot start: \(lines.first ?? "")", remedy)
+            }
     }
 
     private func commonError(of service: String) async -> String {

@@ -32,6 +32,8 @@ package struct SystemLocation: Sendable {
     private(set) var workerEnvironments: [String: [String: String]] = [:]
     private var workers: [String: [String]] = [:]
     private var processes: [UpFile.Process] = []
+    /// The programs of `up` that keep ending soon after their start, by name.
+    private(set) var startFailures: [String: UpFile.StartFailure] = [:]
     private var supervisedOrderService: String?
     /// All programs that were started by hand in the directory, including those of other systems.
     private var instances: [InstanceFolder.Instance] = []
@@ -208,6 +210,7 @@ extension SystemLocation {
             location.workers.merge(up.workers.filter { $0.key != "analytics" || analyticsURL == nil }) { $1 }
             location.startedByHand = location.instances.filter(\.hasJoinedUp)
             location.processes = up.processes
+            location.startFailures = up.failures ?? [:]
             location.scalableServices = up.scalableServices
             location.workerEnvironments = up.environments ?? [:]
             location.dashboard.source = .systemDirectory
