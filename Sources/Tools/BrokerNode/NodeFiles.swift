@@ -14,6 +14,7 @@ struct NodeFiles {
     private var environmentFile: FilePath { home.appending("rabbitmq-env.conf") }
     private var mnesia: FilePath { home.appending("mnesia") }
     private var ownConfiguration: FilePath { home.appending("conf.d") }
+    private var ownSettings: FilePath { ownConfiguration.appending("50-node.conf") }
 
     /// The output of all starts of the node.
     var output: Data { FileManager.default.contents(atPath: outputPath.string) ?? Data() }
@@ -29,6 +30,17 @@ struct NodeFiles {
             // Without the file, only the error message of RabbitMQ shows that a version is incompatible.
             try? PrivateFile.write("\(newValue)".utf8, to: home.appending("version"))
         }
+    }
+
+    /// Where the directory was at the last start, if that path no longer leads to it.
+    var formerHome: String? {
+        let written = FileManager.default.contents(atPath: ownSettings.string) ?? Data()
+        let line = /definitions\.local\.path = (.*)\/definitions\.json/
+        guard let former = String(decoding: written, as: UTF8.self).firstMatch(of: line).map({ String($0.1) }) else {
+            return nil
+        }
+        let resolved = [former, home.string].map { URL(filePath: $0).resolvingSymlinksInPath().path }
+        return resolved[0] == resolved[1] ? nil : former
     }
 
     /// Writes the configuration; data and logs stay.
@@ -54,7 +66,7 @@ struct NodeFiles {
                 definitions.rendered(with: settings.logins),
                 to: home.appending("definitions.json")
             )
-            try PrivateFile.write(configuration.utf8, to: ownConfiguration.appending("50-node.conf"))
+            try PrivateFile.write(configuration.utf8, to: ownSettings)
             // Erlang refuses a cookie that others can read.
             let cookie = home.appending(".erlang.cookie")
             if !files.fileExists(atPath: cookie.string) {

@@ -43,6 +43,7 @@ package actor RabbitMQNode {
     package func start() async throws(NodeError) {
         if let installationProblem = Self.installationProblem { throw NodeError(.notInstalled, installationProblem) }
         guard pid == nil else { return }
+        try checkPlace()
         try files.prepare()
         try await checkVersion()
         try await BrokerPlugin.compile(into: files.plugins, environment: files.environment)
@@ -130,6 +131,17 @@ package actor RabbitMQNode {
         // The first error that is a sentence, not an Erlang term or a stack trace.
         let reason = text.firstMatch(of: /\[error\] <[0-9.]+> +(?:ERROR: )?(?!BOOT FAILED)([A-Z][^{\n]*)\n/)
         return NodeError(.died, "\(error)\(reason.map { ": \($0.1)" } ?? ""); its log is in \(files.logs)")
+    }
+
+    /// RabbitMQ 3.10 stores the absolute path of each quorum queue. After a move, it starts, but no queue works. After a copy, it
+    /// uses the files of the original.
+    private func checkPlace() throws(NodeError) {
+        guard files.dataVersion?.numbers.first == 3, let former = files.formerHome else { return }
+        throw NodeError(
+            .directory,
+            "its data was in \(former), and RabbitMQ 3 cannot use it in another place. Move the folder back, or run "
+                + "`orderctl backup` and then `orderctl restore --force` here"
+        )
     }
 
     /// Refuses data of a later series: 3.10 even starts with the data of 4.3, but without its queues.

@@ -218,6 +218,27 @@ struct UpTests {
         #expect(try await processes(of: rabbitmq).isEmpty)
     }
 
+    @Test("a moved directory keeps its queues, or up says how to get them back")
+    func movedDirectory() async throws {
+        let (old, new) = (try TemporaryDirectory("order-system"), try TemporaryDirectory("order-system"))
+        try await ProgramUnderTest.with("orderctl", ["up", "--directory", old.text]) { up in
+            _ = try await up.line(containing: "Everything is ready", within: .seconds(120))
+        }
+        let moved = new.text(of: "moved")
+        try FileManager.default.moveItem(atPath: old.text, toPath: moved)
+        if try String(contentsOfFile: "\(moved)/rabbitmq/version", encoding: .utf8).hasPrefix("3.") {
+            let refused = try await ProgramUnderTest.run("orderctl", ["up", "--directory", moved])
+            #expect(refused.exit == .code(69) && refused.error.contains("its data was in \(old.text)/rabbitmq"))
+            for arguments in [["backup", new.text(of: "backup")], ["restore", new.text(of: "backup"), "--force"]] {
+                let finished = try await ProgramUnderTest.run("orderctl", arguments + ["--directory", moved])
+                try #require(finished.exit == .code(0), "\(finished)")
+            }
+        }
+        try await ProgramUnderTest.with("orderctl", ["up", "--directory", moved]) { up in
+            _ = try await up.line(containing: "Everything is ready", within: .seconds(120))
+        }
+    }
+
     @Test("with invalid settings for any program, up names each variable and exits with 78 before the broker starts")
     func badSettings() async throws {
         let directory = try TemporaryDirectory("order-system")
