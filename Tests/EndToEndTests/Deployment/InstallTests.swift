@@ -128,7 +128,8 @@ struct InstallTests {
         let blocks = try ["Guides/Package", "Guides/Containers"].flatMap { try DocumentationTests.page($0).blocks }
             .filter { $0.text.contains("rewards") }
         let machine = try Machine([
-            "systemctl": #"echo "$*" >"$MACHINE/started""#, "rabbitmqctl": "", "rabbitmq-plugins": "",
+            "systemctl": #"[ "$1" = is-active ] || echo "$*" >"$MACHINE/started""#, "rabbitmqctl": "",
+            "rabbitmq-plugins": "",
             "order-events-ctl": "",
             "chgrp": "", "install": #"case "$*" in *'-o rabbitmq'*) ;; *) exec /usr/bin/install "$@" ;; esac"#,
             "orderctl": #"[ "$2" = fix ] || exec '\#(PackageLayout.programs)/orderctl' "$@""#,
@@ -157,6 +158,19 @@ struct InstallTests {
                 + "if command -v docker-compose; then docker-compose config; else docker compose config; fi"
         )
         for part in ["/logins/rewards", "/logins/inventory", "REWARDS_URL"] { #expect(compose.contains(part)) }
+    }
+
+    @Test("order-events-setup fails with the message of a program that has exited")
+    func setupWithRefusedDatabase() async throws {
+        let machine = try Machine([
+            "systemctl": #"[ "$*" != 'is-active order-events-inventory@1.service' ] || echo failed"#,
+            "journalctl": "echo another database", "rabbitmqctl": "", "rabbitmq-plugins": "", "order-events-ctl": "",
+            "chgrp": "", "install": #"case "$*" in *'-o rabbitmq'*) ;; *) exec /usr/bin/install "$@" ;; esac"#,
+            "orderctl": #"[ "$2" = fix ] || exec '\#(PackageLayout.programs)/orderctl' "$@""#,
+        ])
+        let finished = try await machine.run("debian/order-events-setup")
+        #expect(finished.exit == .code(78) && !finished.output.contains("is started"))
+        #expect(finished.error.contains("order-events-inventory@1.service has exited:\nanother database"))
     }
 
     @Test("order-events-setup enables the broker, and the plugins that the other brokers have")
