@@ -76,6 +76,10 @@ ROWS = [
         )
     ),
     Row("django.enqueue", "enqueue 2,000 Django tasks and commit", "/s", "Celery, no results", 2),
+    *(
+        Row(f"django.{age}.page", f"a page with one task, CONN_MAX_AGE={age}", "ms", "Celery, no results", None, False)
+        for age in (0, 60)
+    ),
     Row("django.unposted", "tasks that this commit left to tasks.resend", "", NONE, None),
     Row("django.20000", "20,000 Django tasks, default settings", "/s", "2,000 tasks", 0.9),
     Row("reserved", "orders until all effects, with order.reserved", "/s", "without it", 0.75),

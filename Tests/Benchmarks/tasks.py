@@ -7,6 +7,7 @@ tasks.py FOLDER BENCH_PID POSTGRES_URL CONN_MAX_AGE TASKS ours PROGRAM ORDER_SER
 import contextlib
 import json
 import os
+import statistics
 import sys
 import time
 from collections.abc import Callable, Iterator
@@ -15,7 +16,7 @@ import busy
 import django
 from django.apps import apps
 from django.core.management import call_command
-from django.db import transaction
+from django.db import close_old_connections, transaction
 from job_runs import (
     SECRET,
     celery_command,
@@ -31,6 +32,7 @@ from job_runs import (
 
 PROCESSES = 2
 WARM_UP_TASKS = 20
+PAGES = 50
 Enqueue = Callable[[int], object]
 
 
@@ -111,14 +113,26 @@ def measure(enqueue: Enqueue, count: int, bench: int) -> dict:
     }
 
 
+def page_milliseconds(enqueue: Enqueue) -> float:
+    """The median time that one task adds to a page on an idle system, including a new connection if the page needs one."""
+    times = []
+    for number in range(PAGES):
+        close_old_connections()
+        jobs, start = finished(), time.monotonic()
+        enqueue(number)
+        times.append(time.monotonic() - start)
+        wait_for_jobs(jobs + 1)
+    return statistics.median(times) * 1000
+
+
 def main() -> None:
     bench, postgresql, age, count, side, *arguments = sys.argv[2:]
     os.environ["DJANGO_SETTINGS_MODULE"] = "Peers.django_project.settings"
     os.environ.update(TASKS_SIDE=side, TASKS_POSTGRES_URL=postgresql, TASKS_CONN_MAX_AGE=age)
     sides = {"ours": ours, "celery": celery, "celery-results": celery, "tasks-db": tasks_db}
     with sides[side](*arguments) as enqueue:
-        result = measure(enqueue, int(count), int(bench))
-    if repeats := finished() - WARM_UP_TASKS - int(count):
+        result = measure(enqueue, int(count), int(bench)) | {"page": page_milliseconds(enqueue)}
+    if repeats := finished() - WARM_UP_TASKS - int(count) - PAGES:
         sys.exit(f"{repeats} tasks ran twice")
     print(json.dumps(result))
 

@@ -116,14 +116,23 @@ class Row(models.Model):
 
     @staticmethod
     def mark_posted(job_ids: dict[uuid.UUID, str]) -> None:
+        """On PostgreSQL, the commit does not wait for the disk. If a crash undoes it, the rows are only posted again."""
         connection = connections[database()]
+        statement = "UPDATE order_events_row SET failed_posts = %s, job_id = %s WHERE id = %s"
+        if connection.vendor == "postgresql" and connection.get_autocommit():
+            statement += " AND set_config('synchronous_commit', 'off', true) = 'off'"
         # The order prevents a deadlock between two processes that post the same rows.
         values = [
             (Row.NEEDS_NO_POST, job_ids[each], Row._meta.pk.get_db_prep_value(each, connection))
             for each in sorted(job_ids)
         ]
-        with transaction.atomic(using=database()), connection.cursor() as cursor:
-            cursor.executemany("UPDATE order_events_row SET failed_posts = %s, job_id = %s WHERE id = %s", values)
+        with connection.cursor() as cursor:
+            # Most pages enqueue one task, and a transaction would take two more round trips.
+            if len(values) == 1:
+                cursor.execute(statement, values[0])
+                return
+            with transaction.atomic(using=database()):
+                cursor.executemany(statement, values)
 
     def task(self) -> "Task[..., Any]":
         task = import_task(self.path)
@@ -216,6 +225,14 @@ def parse_id(row_id: object) -> uuid.UUID | None:
 def find(row_id: object) -> Row | None:
     statement = f"SELECT {', '.join(FIELDS)} FROM order_events_row WHERE id = %s"
     return next(iter(Row.objects.raw(statement, prepared(("id", parse_id(row_id))), using=database())), None)
+
+
+def unposted_among(ids: list[uuid.UUID]) -> dict[uuid.UUID, Row]:
+    """The rows have only the fields that a post needs."""
+    statement = f"""SELECT id, path, queue, run_after FROM order_events_row
+        WHERE id IN ({", ".join(["%s"] * len(ids))}) AND failed_posts >= {Row.NEEDS_POST}"""
+    found = Row.objects.raw(statement, prepared(*[("id", each) for each in ids]), using=database())
+    return {row.id: row for row in found}
 
 
 def execute(statement: str, *parameters: tuple[str, object]) -> int:

@@ -14,7 +14,7 @@ from django.db.models import F
 
 from .client import Answer, PostError, send
 from .compat import task_backends
-from .models import RecurringWork, Row, database, recurring_work, rows
+from .models import RecurringWork, Row, database, recurring_work, rows, unposted_among
 
 logger = logging.getLogger("order_events")
 BATCH = 500
@@ -87,7 +87,7 @@ def post(alias: str, ids: list[UUID], deadline: float) -> Outcome:
     """Posts those of the rows that exist and are unposted, in the given order, until the monotonic time `deadline`."""
     outcome = Outcome()
     while ids and time.monotonic() < deadline:
-        found = rows().unposted().only("path", "queue", "run_after").in_bulk(ids[:BATCH])
+        found = unposted_among(ids[:BATCH])
         batch, ids = [found[each] for each in ids[:BATCH] if each in found], ids[BATCH:]
         if not batch:
             continue

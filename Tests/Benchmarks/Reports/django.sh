@@ -9,6 +9,7 @@
 #   django-tasks-db has two db_worker processes, which look for tasks every 0.1 s.
 # The rate of enqueueing includes the commit, with its posts or messages. Our commit posts for at most a second, so the report
 # also gives the number of tasks that it has left unposted. Ours also runs 20,000 tasks.
+# Afterwards, 50 pages enqueue one task each.
 
 round_django() {
   local -x RABBITMQ_URL=${RABBITMQ_URL%/}/django PYTHONPATH=$PWD/Sources/Django
@@ -19,6 +20,7 @@ round_django() {
   for age in 0 60; do
     measure_our_tasks "$age" 2000
     for other in celery celery-results tasks-db; do note "django.$age.$other" ours rate "$work/tasks"; done
+    note "django.$age.page" ours page "$work/tasks"
     if [ "$age" = 0 ]; then
       note django.enqueue ours enqueue "$work/tasks"
       note django.unposted ours unposted "$work/tasks"
@@ -27,6 +29,7 @@ round_django() {
     measure_tasks "$age" 2000 celery
     if accepts_peer "django.$age.celery" "$work/tasks"; then
       note "django.$age.celery" yardstick rate "$work/tasks"
+      note "django.$age.page" yardstick page "$work/tasks"
       [ "$age" != 0 ] || note django.enqueue yardstick enqueue "$work/tasks"
     fi
     for other in celery-results tasks-db; do
