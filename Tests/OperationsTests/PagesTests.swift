@@ -1,3 +1,4 @@
+import Synchronization
 import TestSupport
 import Testing
 
@@ -17,6 +18,20 @@ struct PagesTests {
         }
         for try await _ in pages where cursors.count == wanted { break }
         #expect(cursors == expected)
+    }
+
+    @Test("a prefetched page is requested once, before the loop gets to it")
+    func prefetching() async throws {
+        let cursors = Mutex("")
+        var pages = PrefetchedPages { cursor in
+            cursors.withLock { $0 += cursor ?? "-" }
+            return Receipt.Page(receipts: [], next: ["-": "a", "a": "b"][cursor ?? "-"])
+        }
+        #expect(try await pages.next()?.next == "a")
+        try await eventually("the second page is requested") { cursors.withLock { $0 } == "-a" }
+        var rest: [String?] = []
+        while let page = try await pages.next() { rest.append(page.next) }
+        #expect(rest == ["b", nil] && cursors.withLock { $0 } == "-ab")
     }
 
     private static let filters: [(OrderFilter.Values, String)] = [

@@ -1,6 +1,7 @@
 """Jobs whose type no worker handles, or whose replay waits."""
 
 import concurrent.futures
+import re
 import threading
 import unittest
 
@@ -145,6 +146,26 @@ class Unhandled(JobsTest):
             self.system.orderctl(*replay[:-1])
             self.check(late)
             self.check(done)
+
+    def test_the_audit_finds_the_orders_between_a_removal_and_its_rollback(self):
+        def deploy(events):
+            self.system.orderctl("scale", "invoice=0")
+            self.system.execute("invoice", "DELETE FROM service_leases;")
+            self.configure(events=events)
+            self.system.orderctl("scale", "invoice=1")
+
+        with self.handler("uvicorn"), self.up():
+            self.start_standard_workers()
+            self.place()
+            self.first_call(type="order.created")
+            deploy("invoice.requested")
+            self.place()
+            self.check(self.job())
+            deploy("order.created,invoice.requested")
+            hint = r"1 event order.created from a time when its handler was removed.* run: orderctl (.*)"
+            found = eventually("a hint", lambda: re.search(hint, self.system.orderctl("audit")), ignoring=AssertionError)
+            self.system.orderctl(*found[1].split())
+            eventually("the second order is handled", lambda: len(self.calls(type="order.created")), 2)
 
     def test_a_waiting_replay_delays_only_those_of_its_service(self):
         def replay(service, job):

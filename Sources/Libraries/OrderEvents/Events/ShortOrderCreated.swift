@@ -56,7 +56,10 @@ public struct ShortOrderCreated: EventPayload, Hashable {
 
     /// Reads the body of an event; unknown members are ignored.
     public init(json body: [UInt8], version: Int) throws {
-        let fields = try JSONObject(body: body)
+        try self.init(JSONObject(body: body))
+    }
+
+    package init(_ fields: JSONObject) throws {
         id = try fields.string("id")
         userID = try fields.integer("user_id")
         productID = try fields.integer("product_id")

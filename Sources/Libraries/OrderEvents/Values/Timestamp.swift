@@ -33,13 +33,12 @@ public struct Timestamp: Hashable, Sendable, Comparable {
         return Timestamp(milliseconds: Int64(clamping: milliseconds))
     }
 
+    private static let dayComponents: Set<Calendar.Component> = [.year, .month, .day]
+
     /// The time as RFC 3339 with milliseconds, always 24 characters: `2026-01-02T03:04:05.678Z`.
     public var text: String {
         // `ISO8601Format` gets half of all milliseconds wrong, and appending them to its result takes 0.9 µs.
-        let date = Self.calendar.dateComponents(
-            [.year, .month, .day],
-            from: Date(timeIntervalSince1970: Double(seconds))
-        )
+        let date = Self.calendar.dateComponents(Self.dayComponents, from: Date(timeIntervalSince1970: Double(seconds)))
         let time = milliseconds % 86_400_000
         var text = Array("0000-00-00T00:00:00.000Z".utf8)
         func write(_ number: Int64, endingBefore end: Int) {

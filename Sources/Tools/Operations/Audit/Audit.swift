@@ -30,7 +30,8 @@ package struct Audit {
         since: Timestamp?,
         installation: Installation
     ) {
-        scope = AuditScope(client: ServiceClient(location), readsQueues: readsQueues, since: since)
+        let client = ServiceClient(location, connections: 8).waitingForRateLimit()
+        scope = AuditScope(client: client, readsQueues: readsQueues, since: since)
         self.accepted = accepted ?? []
         self.isComplete = isComplete
         report.installation = installation
@@ -130,7 +131,10 @@ package struct Audit {
         var progress = Progress("events compared")
         var previous = start
         var count = 0
-        for try await page in client.eventPages(query, after: start) {
+        let pages = PrefetchedPages(after: start) { [client] in
+            try await client.events(query, after: $0, limit: LoggedEvent.pageSize)
+        }
+        for try await page in pages {
             for event in page.events {
                 if event.type == Order.Created.eventType { recordOrder(event) }
                 orders.record(event)

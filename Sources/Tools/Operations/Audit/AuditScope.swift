@@ -28,6 +28,8 @@ struct AuditScope {
     }
 
     func receipts(of service: String, after id: String?) -> ReceiptReader {
-        ReceiptReader(after: id, skipsGaps: since != nil) { try await client.receipts(of: service, after: $0) }
+        ReceiptReader(after: id, skipsGaps: since != nil) { [client] in
+            try await client.receipts(of: service, after: $0)
+        }
     }
 }

@@ -84,9 +84,9 @@ struct AuditSums: Equatable {
 extension LoggedEvent {
     /// Every event of an order contains the whole order.
     fileprivate var order: Order? {
-        if let fields = data.object, fields["items"] != nil { return try? Order(fields) }
+        guard let fields = data.object else { return nil }
+        if fields["items"] != nil { return try? Order(fields) }
         return type == Order.Rejected.eventType
-            ? try? Order.Rejected(json: data.bytes, version: version).order
-            : try? Order.Created(json: data.bytes, version: version).order
+            ? try? Order.Rejected(json: data.bytes, version: version).order : try? Order(ShortOrderCreated(fields))
     }
 }

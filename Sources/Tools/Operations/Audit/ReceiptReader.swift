@@ -1,15 +1,17 @@
 /// Reads the receipts of a service in the order of their event ids.
 struct ReceiptReader {
-    private let read: (String?) async throws -> Receipt.Page
+    private let read: @Sendable (String?) async throws -> Receipt.Page
+    private var pages: PrefetchedPages<Receipt.Page>
     private var receipts: ArraySlice<Receipt> = []
     private var next: String?
     private var isLast = false
     private let skipsGaps: Bool
 
     /// - Parameter skipsGaps: If true, each page begins at the event that is asked for, so `before` is incomplete.
-    init(after id: String?, skipsGaps: Bool = false, read: @escaping (String?) async throws -> Receipt.Page) {
+    init(after id: String?, skipsGaps: Bool = false, read: @escaping @Sendable (String?) async throws -> Receipt.Page) {
         self.read = read
         self.skipsGaps = skipsGaps
+        pages = PrefetchedPages(after: id, read: read)
         next = id
     }
 
@@ -24,8 +26,10 @@ struct ReceiptReader {
             }
             guard receipts.isEmpty, !isLast else { return (nil, before) }
             // A prefix of an id sorts before it.
-            let page = try await read(skipsGaps ? max(next ?? "", String(event.dropLast())) : next)
-            (receipts, next, isLast) = (page.receipts[...], page.next, page.next == nil)
+            let page = try await skipsGaps ? read(max(next ?? "", String(event.dropLast()))) : pages.next()
+            receipts = (page?.receipts ?? [])[...]
+            next = page?.next
+            isLast = next == nil
         }
     }
 }

@@ -78,7 +78,8 @@ struct StatusAudit {
         _ body: (UUIDv7, ListedOrder) async throws -> Void
     ) async throws {
         guard let oldest else { return }
-        for try await page in client.orderPages(filters) {
+        let pages = PrefetchedPages { [client] in try await client.orders(filters, after: $0, limit: 500) }
+        for try await page in pages {
             for listed in page.orders {
                 guard let id = UUIDv7(listed.order.id), id >= oldest else { return }
                 try await body(id, listed)

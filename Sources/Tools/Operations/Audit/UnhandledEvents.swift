@@ -14,8 +14,8 @@ struct UnhandledEvents {
     var open: [String: [Entry]] = [:]
     /// The ids of the copies that an operator has sent with an edited body, by service.
     private(set) var editedCopies: [String: Set<String>] = [:]
-    /// How many events are older than their handler, by service.
-    private var earlierEvents: [String: Int] = [:]
+    /// The events that arrived while the service had no handler for them.
+    private var unexpected = UnexpectedEvents()
     /// Nil if the dashboard has no database, or if it cannot be read.
     private var repairs: RepairHistory?
     /// The repairs are read only when the first event without a receipt is found.
@@ -32,7 +32,7 @@ struct UnhandledEvents {
         orders: inout AuditedOrders,
         report: inout AuditReport
     ) async throws {
-        defer { addHintOnEarlierEvents(of: service, to: &report) }
+        defer { report.hints += unexpected.hints(for: service, report.installation) }
         var reading: Reading? = try await read(service, in: scope, report: &report)
         for _ in 0..<BrokerStatistics.secondsForAudit {
             guard let last = reading, !last.lost.isEmpty || unmatchedReceipts > 0 else { break }
@@ -47,6 +47,8 @@ struct UnhandledEvents {
         for event in reading.lost.isEmpty ? [] : reading.queuedOrMissing {
             reading.lastOutcomes[event.id] = try await scope.client.reports(about: event, of: service).last
         }
+        // The outcomes can change which events are presumed to be lost.
+        removeUnexpected(from: &reading, in: scope)
         reading.add(to: &report)
     }
 
@@ -61,19 +63,17 @@ struct UnhandledEvents {
         await readRepairs(at: scope.client.location, &report)
         let kept = withoutDiscarded(entries, of: service, dead: queues.dead, &report)
         var reading = Reading(service: service, queues: queues, events: kept.map(\.event))
-        let earlier: Set<String> = reading.removeLostEvents { !scope.isExpected($0, by: service) }
-        earlierEvents[service, default: 0] += earlier.count
-        open[service] = kept.filter { !earlier.contains($0.event.id) }
+        open[service] = kept
+        removeUnexpected(from: &reading, in: scope)
         return reading
     }
 
-    private func addHintOnEarlierEvents(of service: String, to report: inout AuditReport) {
-        guard let count = earlierEvents[service], count > 0 else { return }
-        let replay: String = report.installation.adapted("orderctl events replay --to \(service) --type <type>")
-        report.hints.append(
-            "\(service) has not handled \(counted(count, "event")) from before it had a handler for the type. "
-                + "If it needs them, run: \(replay)"
-        )
+    private mutating func removeUnexpected(from reading: inout Reading, in scope: AuditScope) {
+        let service: String = reading.service
+        let removed: [LoggedEvent] = reading.removeLostEvents { !scope.isExpected($0, by: service) }
+        for event in removed { unexpected.add(event, at: service) }
+        let ids = Set(removed.map(\.id))
+        open[service]?.removeAll { ids.contains($0.event.id) }
     }
 
     /// - Parameter receipt: The state in the event's receipt; nil if it has none.
@@ -84,7 +84,13 @@ struct UnhandledEvents {
         _ orders: inout AuditedOrders,
         _ report: inout AuditReport
     ) {
-        guard let receipt else { return open[service, default: []].append(entry) }
+        guard let receipt else {
+            // A service that was added late lacks a receipt for most events, and only the sums need the bodies.
+            var entry = entry
+            if !AuditSums.services.contains(service) { entry.event.data = .null }
+            return open[service, default: []].append(entry)
+        }
+        unexpected.noteReceipt(for: entry.event, at: service)
         report.count(receipt == "done" ? .done : .refused, service)
         orders.recordReceipt(for: entry.event, of: service, isDone: receipt == "done")
     }
@@ -197,11 +203,12 @@ extension UnhandledEvents {
             return Array(open.prefix(verdict.count))
         }
 
-        /// Returns the ids of the removed events.
-        mutating func removeLostEvents(where isExcused: (LoggedEvent) -> Bool) -> Set<String> {
-            let ids = Set(lost.filter(isExcused).map(\.id))
+        /// Returns the removed events.
+        mutating func removeLostEvents(where isExcused: (LoggedEvent) -> Bool) -> [LoggedEvent] {
+            let removed: [LoggedEvent] = lost.filter(isExcused)
+            let ids = Set(removed.map(\.id))
             events.removeAll { ids.contains($0.id) }
-            return ids
+            return removed
         }
 
         /// Returns false unless the event needs no receipt, because a filter has skipped it, or a copy has replaced it.
