@@ -78,7 +78,15 @@ package struct CatchUp: Sendable {
 }
 
 /// Compares the event log with the receipts, page by page.
-private struct Reconciliation {
+private struct Reconciliation: Sendable {
+    /// The events of a page that one service handles.
+    private struct Share {
+        let service: String
+        let events: [RestoredLog.Entry]
+        let receipts: [ExactText: HandlerResult]
+        let withoutReceipt: [RestoredLog.Entry]
+    }
+
     private static let inventory: String = StandardService.inventory.name
     /// An order can have a megabyte.
     private static let batchSize: Int = 100
@@ -96,15 +104,15 @@ private struct Reconciliation {
         // Inventory gets cancellations first and undecided orders last, so that sold orders find their stock.
         var (decided, undecided): ([RestoredLog.Entry], [RestoredLog.Entry]) = ([], [])
         var progress = Progress("events compared")
-        var (last, total) = ("", 0)
-        while case let all = try await log.page(after: last), let end = all.last {
-            for service in workers.keys.sorted() {
-                let horizon = try await horizon(of: service)
-                let page = all.filter { !horizon.covers($0.id) && expected[service]?.start(of: $0.type) != nil }
-                let receipts = try await receipts(for: page.map(\.id), of: service)
-                var missing = try await missing(page.filter { receipts[$0.id] == nil }, of: service, &earlier, send)
+        var total = 0
+        var all = try await log.page(after: "")
+        while let end = all.last {
+            async let following = log.page(after: end.id)
+            for share in try await shares(of: all) {
+                let (service, receipts) = (share.service, share.receipts)
+                var missing = try await missing(share.withoutReceipt, of: service, &earlier, send)
                 if service == Self.inventory {
-                    let orders = page.filter { $0.type == Order.Created.eventType }
+                    let orders = share.events.filter { $0.type == Order.Created.eventType }
                     try await sendDecisions(about: orders, receipts, send)
                     try await sendLostRejections(of: orders, receipts, send)
                     decided += missing.filter { $0.type == Order.Created.eventType && $0.isDecided }
@@ -113,12 +121,29 @@ private struct Reconciliation {
                 }
                 try await sendEvents(missing, to: service, send)
             }
-            (last, total) = (end.id, total + all.count)
+            total += all.count
             progress.advance(to: total)
+            all = try await following
         }
         progress.finish()
         try await sendEvents(decided + undecided, to: Self.inventory, send)
         return earlier
+    }
+
+    /// Reads the databases of all services at the same time. The result is in the order of their names.
+    private func shares(of page: [RestoredLog.Entry]) async throws -> [Share] {
+        try await withThrowingTaskGroup(of: Share.self) { group in
+            for (service, types) in expected {
+                group.addTask {
+                    let horizon = try await horizon(of: service)
+                    let events = page.filter { !horizon.covers($0.id) && types.start(of: $0.type) != nil }
+                    let receipts = try await receipts(for: events.map(\.id), of: service)
+                    let rest = events.filter { receipts[$0.id] == nil }
+                    return Share(service: service, events: events, receipts: receipts, withoutReceipt: rest)
+                }
+            }
+            return try await group.reduce(into: []) { $0.append($1) }.sorted { $0.service < $1.service }
+        }
     }
 
     /// Retention has deleted the receipts of earlier events. A worker of an earlier release has no horizon.
@@ -129,11 +154,12 @@ private struct Reconciliation {
     }
 
     /// The receipt of an edited event is that of its last copy.
-    private func receipts(for ids: [String], of service: String) async throws -> [String: HandlerResult] {
-        let copies = ids.map { repairs.lastCopy(of: $0, for: service) }
-        let all = Array(Set(ids + copies))
-        let results = try await workers[service]?.read { try EventReceipts.results(of: all, in: $0) } ?? [:]
-        return zip(ids, copies).reduce(into: [:]) { $0[$1.0] = results[$1.1] ?? results[$1.0] }
+    private func receipts(for ids: [String], of service: String) async throws -> [ExactText: HandlerResult] {
+        let edits = ids.map { (id: $0, copy: repairs.lastCopy(of: $0, for: service)) }.filter { $0.id != $0.copy }
+        let all = ids + edits.map(\.copy)
+        var results = try await workers[service]?.read { try EventReceipts.results(of: all, in: $0) } ?? [:]
+        for edit in edits { results[edit.id] = results[edit.copy] ?? results[edit.id] }
+        return results
     }
 
     /// Selects the events without a receipt that the service has to handle.
@@ -197,7 +223,7 @@ private struct Reconciliation {
 
     private func sendDecisions(
         about orders: [RestoredLog.Entry],
-        _ receipts: [String: HandlerResult],
+        _ receipts: [ExactText: HandlerResult],
         _ send: CatchUp.Send
     ) async throws {
         let outcomes: [Outcome] = orders.filter { $0.status == .accepted }
@@ -220,7 +246,7 @@ private struct Reconciliation {
 
     private func sendLostRejections(
         of orders: [RestoredLog.Entry],
-        _ receipts: [String: HandlerResult],
+        _ receipts: [ExactText: HandlerResult],
         _ send: CatchUp.Send
     ) async throws {
         guard let inventory = workers[Self.inventory].map(RestoredInventory.init) else { return }
