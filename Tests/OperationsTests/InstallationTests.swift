@@ -23,6 +23,7 @@ struct InstallationTests {
                 .containers, "rabbitmqctl set_permissions a '.*' && orderctl topology apply",
                 "docker compose exec rabbitmq rabbitmqctl set_permissions a '.*' && docker compose exec operator orderctl topology apply"
             ),
+            (.containers, "curl http://a:9100/metrics", "docker compose exec operator curl http://a:9100/metrics"),
             (.other, "orderctl up  # starts", "orderctl up  # starts"),
         ]
     )

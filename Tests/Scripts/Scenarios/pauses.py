@@ -128,7 +128,8 @@ class Tools(PauseTest):
             self.assertIn("the service is paused", self.system.orderctl("jobs", "list", "invoice"))
             self.assertEqual(self.started, [])
 
-            self.assertIn("is not paused", self.dashboard("pause", b"service=invoice&action=resume"))
+            page = self.dashboard("pause", b"service=invoice&action=resume")
+            self.assertRegex(page, "(?s)invoice is resumed.*invoice is not paused")
             eventually("the job runs", self.called, [job])
             page = self.dashboard("pause", b"service=invoice&action=pause&duration=&reason=by+button")
             self.assertIn("paused until it is resumed: by button", page)

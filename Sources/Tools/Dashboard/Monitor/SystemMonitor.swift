@@ -33,6 +33,7 @@ actor SystemMonitor {
         /// Events handled per second, by all workers; nil if that is unknown.
         var rate: Double?
         var pause: ServicePause?
+        var isPauseKnown = false
         /// The age of the oldest event that a worker holds.
         var oldest: Duration?
 
@@ -335,6 +336,7 @@ extension SystemMonitor.Service {
         self.init(name: service.name, types: record?.types, running: service.running, metrics: service.metrics)
         hasTimers = record?.hasTimers ?? !service.instances.isEmpty
         pause = service.pause
+        isPauseKnown = service.isPauseKnown
         isQueueMissing = facts.queues[name] == .missing
         hasOutage = facts.queues.contains {
             $0.key.split(separator: ".").first == service.name[...] && !$0.value.isKnown

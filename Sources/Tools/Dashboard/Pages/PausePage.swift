@@ -10,6 +10,7 @@ extension DashboardPages {
         let service: String
         /// Nil unless the service is paused.
         let pause: String?
+        let isUnknown: Bool
         let mayChange: Bool
         /// The result of the form.
         let notice: String?
@@ -25,6 +26,7 @@ extension DashboardPages {
             root: address.root,
             service: service.name,
             pause: service.pause?.text,
+            isUnknown: !service.isPauseKnown,
             mayChange: address.mayChange,
             notice: try await notice(at: address)
         )

@@ -32,6 +32,7 @@ package struct HealthFacts: Sendable {
         var timedOut: [String] = []
         /// Also nil if it is unknown.
         package var pause: ServicePause?
+        package var isPauseKnown = false
         var record: ServiceRecord?
         /// See ``LongRetries``.
         var hasLongRetries = false
@@ -125,13 +126,18 @@ extension HealthFacts {
                 group.addTask {
                     var service = service
                     service.hasLongRetries = await LongRetries.exist(at: service.name, lengths: lengths, client)
-                    service.pause = try? await ServicePause.find(
-                        of: service.name,
-                        running: service.running,
-                        workers: queues[service.name]?.workers,
-                        record: service.record,
-                        at: location
-                    )
+                    do {
+                        service.pause = try await ServicePause.find(
+                            of: service.name,
+                            running: service.running,
+                            workers: queues[service.name]?.workers,
+                            record: service.record,
+                            at: location
+                        )
+                        service.isPauseKnown = true
+                    } catch {
+                        service.isPauseKnown = false
+                    }
                     return service
                 }
             }

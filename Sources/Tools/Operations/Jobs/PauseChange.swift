@@ -17,7 +17,7 @@ package struct PauseChange: Sendable {
         package var notes: [String] = []
 
         package var summary: String {
-            guard let pause else { return "\(service) is not paused." }
+            guard let pause else { return "\(service) is resumed." }
             return "\(service) is \(pause.text). \(counted(running, "job")) still \(running == 1 ? "runs" : "run")."
         }
     }

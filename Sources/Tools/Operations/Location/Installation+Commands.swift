@@ -18,6 +18,8 @@ extension Installation {
         }
         // This command needs root, so it does not go through `order-events-ctl`.
         if line.hasPrefix(ProgramFolder.own.commandToFixBroker) { return line }
+        // Only other containers can reach the address of a worker.
+        if self == .containers, line.hasPrefix("curl http") { return "docker compose exec operator \(line)" }
         // The first alternative skips a quoted argument.
         let commands =
             /[ ]'[^']*'|orderctl up |orderctl |rabbitmqctl |rabbitmq-queues |sudo systemctl start rabbitmq-server/

@@ -9,7 +9,9 @@ struct StoredPause: Sendable {
     func read() async throws -> ServicePause? {
         let result: Result<ServicePause?, any Error>? = await withTimeout(.seconds(2)) {
             do {
-                return .success(try await withDatabase { try await ServicePause.read(of: service, in: $0) })
+                return .success(
+                    try await withDatabase(for: "services") { try await ServicePause.read(of: service, in: $0) }
+                )
             } catch {
                 return .failure(error)
             }
@@ -19,10 +21,20 @@ struct StoredPause: Sendable {
     }
 
     func apply(_ change: ServicePause.Change) async throws -> ServicePause? {
-        try await withDatabase { try await ServicePause.apply(change, to: service, in: $0) }
+        try await withDatabase(for: command(for: change)) { try await ServicePause.apply(change, to: service, in: $0) }
     }
 
-    private func withDatabase(_ body: (Database) async throws -> ServicePause?) async throws -> ServicePause? {
+    private func command(for change: ServicePause.Change) -> String {
+        guard case .pause(let milliseconds, let reason) = change else { return "resume \(service)" }
+        return "pause \(service)" + (milliseconds.map { " --for \(Duration.milliseconds($0).text)" } ?? "")
+            + (reason.map { " --reason=\($0.shellQuoted)" } ?? "")
+    }
+
+    /// - Parameter command: The arguments of `orderctl` with which a container that has the login can do the same.
+    private func withDatabase(
+        for command: String,
+        _ body: (Database) async throws -> ServicePause?
+    ) async throws -> ServicePause? {
         let system = try SystemData(directory: location.namedDirectory)
         let place: DatabaseLocation = try system.database(of: service)
         let elsewhere = "If its database is elsewhere, name it in \(SystemData.variable(of: service))."
@@ -44,7 +56,7 @@ struct StoredPause: Sendable {
             return try await body(database)
         } catch let error as DatabaseError {
             let advice: String? = try? await BlockingExecutor.run {
-                try system.adviceOnContainer(toOpen: service, for: "pause …  # or resume")
+                try system.adviceOnContainer(toOpen: service, for: command)
             }
             throw CommandError.unavailable(advice ?? "Cannot use \(place): \(error). \(elsewhere)")
         }
