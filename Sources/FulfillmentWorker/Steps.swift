@@ -107,7 +107,7 @@ struct Steps {
             guard let booked = Shipment(orderID: id, carrierReply: reply.body) else {
                 return .deadLetter(
                     "the carrier returned \(reply.status) without a tracking number or URL; the parcel may be booked. "
-                        + "If it is, run `orderctl ship`, and discard this dead letter; otherwise, replay it. "
+                        + "If it is, run `orderctl ship \(id)`, and discard this dead letter; otherwise, replay it. "
                         + "The response: \(reply.quotation(hidingSecretsOf: request))"
                 )
             }

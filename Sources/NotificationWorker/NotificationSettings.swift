@@ -93,7 +93,7 @@ struct NotificationSettings: Sendable {
         }
         // Mail servers accept the default sender, and then discard the email or treat it as spam.
         if transport == .smtp, !reader.isSet("notification.from") {
-            reader.refuseMissing("notification.from", because: "must be set for the transport smtp")
+            reader.refuseMissing("notification.from", because: "must be set to send emails over SMTP")
         }
 
         webhookURL = reader.url("webhook.url", "URL that receives the text messages")

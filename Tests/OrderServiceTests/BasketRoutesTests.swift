@@ -94,7 +94,7 @@ struct BasketRoutesTests {
     @Test("a short order applies its currency, and publishes version 1")
     func shortForm() async throws {
         let rig = try await OrderRig(currency: "GBP")
-        let response = try await rig.post(OrderRig.good.dropLast() + #","currency":"EUR","phone":""}"#)
+        let response = try await rig.post(OrderRig.good.dropLast() + #","currency":"EUR","phone":"","reference":null}"#)
         #expect(response.status == 201)
         _ = try await rig.post(OrderRig.good)
         let events = try await events(rig)

@@ -223,7 +223,8 @@ struct FulfillmentTests {
         try await shop.run { worker throws in
             try await worker.deliver(Paid(subject: order.id))
             let results = try await worker.advance(by: .zero)
-            #expect("\(results)".contains(/deadLetter.*may be booked.*orderctl ship/))
+            #expect("\(results)".contains(/deadLetter.*may be booked/))
+            #expect("\(results)".contains("orderctl ship \(order.id)"))
             #expect(shop[order.id].status == "reserved" && shop[order.id].bookings.count == 1)
         }
     }

@@ -346,8 +346,9 @@ private final class HTTPExchange {
             case CURLE_OPERATION_TIMEDOUT where sendCount == 0: .notSentInTime
             default: sendCount == 0 ? .unreachable : .outcomeUnknown
             }
-        let wasAborted = code == CURLE_ABORTED_BY_CALLBACK
-        let reason = wasAborted ? "the connection was closed before the response" : CurlHandle.message(code)
+        // If a reused connection ends, libcurl connects again, and reports only the failure of that attempt.
+        let wasClosed = code == CURLE_ABORTED_BY_CALLBACK || code == CURLE_COULDNT_CONNECT && sendCount > 0
+        let reason = wasClosed ? "the connection was closed before the response" : CurlHandle.message(code)
         return HTTPClientError(kind, request, reason, code: code)
     }
 }

@@ -77,7 +77,7 @@ extension OrderDraft {
             "must be quantity times price, which is \(order.total.decimalText(in: order.currency))\(remedy)"
         ) { order.items.isEmpty || amount($0) == order.total ? $0 : nil }
         for name in Self.basketMembers where object[name] != nil {
-            _ = reader.value(name, isRequired: true, "cannot be combined with product_id\(remedy)") { _ in Never?.none }
+            _ = reader.value(name, "cannot be combined with product_id\(remedy)") { _ in Never?.none }
         }
     }
 

@@ -11,6 +11,7 @@ package enum SettingsCheck {
     private static let placeholders: [String: (key: String, value: String)] = [
         "endpoint.secret": ("endpoint.secret", "whsec_" + String(repeating: "A", count: 32)),
         "endpoint.secret.file": ("endpoint.secret", "whsec_" + String(repeating: "A", count: 32)),
+        "shipping.manual": ("carrier.url", "https://carrier.invalid"),
         "smtp.url": ("smtp.url", "smtps://mail.invalid"),
         "smtp.user": ("smtp.password", "placeholder"),
         "webhook.url": ("webhook.url", "https://gateway.invalid"),

@@ -142,7 +142,7 @@ package struct UpPlan: Sendable {
                 guard !isChosenByUser, !respected.contains(key) else { return nil }
                 let remedy =
                     isDatabase
-                    ? "keeps the databases in \(directory), unless DATABASE_URL names a PostgreSQL server"
+                    ? "keeps the databases in its directory, unless DATABASE_URL names a PostgreSQL server"
                     : fixed.contains(key) ? "sets it" : "sets it, unless you set \(variable)"
                 return "\(key) in \(location) is ignored: `up` \(remedy)."
             }

@@ -105,6 +105,7 @@ class Connections(JobsTest):
                 job = self.system.request("POST", "/events/batch", batch).body["results"][1]["event"]["id"]
                 eventually(f"{plan} has ended", lambda job=job: self.state(job) != "pending")
                 self.assertEqual((self.state(job), requests.count(job)), (state, count), plan)
+            self.assertIn("closed before the response", self.system.orderctl("events", "show", job))
 
 
 if __name__ == "__main__":

@@ -97,7 +97,7 @@ class Data(JobsTest):
             order = self.reserved(customer_id="K-1", name="Ann Byron")
             refused = self.command("erase", "--customer", "K-1")
             self.assertEqual((refused.returncode, self.order(order).get("name")), (1, "Ann Byron"))
-            self.assertRegex(refused.stderr, "1 open order .* --force")
+            self.assertRegex(refused.stderr, "1 open order .* --force.* services retire fulfillment")
             self.assertIn("--force", self.system.orderctl("erase", "--customer", "K-1", "--dry-run"))
             self.system.orderctl("cancel", order)
             self.erase("--customer", "K-1")

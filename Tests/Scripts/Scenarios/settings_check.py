@@ -28,6 +28,7 @@ class Check(unittest.TestCase):
             (service, SERVICE, ["--strict"], 0, r"invoices-worker +valid; not checked: endpoint.secret"),
             (service, SERVICE + "  secret.file: .env.d/invoices.secret\n", ["--strict"], 0, "invoices-worker +valid"),
             ("notification-worker.yaml", MAIL, ["--strict"], 0, "notification-worker +valid; not checked: smtp.password"),
+            ("fulfillment-worker.yaml", "payment:\n  deadline: 1h\n", ["--strict"], 0, "valid; not checked: carrier.url"),
             (service, misspelled, [], 0, "did you mean order.created"),
             (service, misspelled, ["--strict"], 1, "did you mean order.created"),
             (service, SERVICE + "  secret: short\n", [], 1, "endpoint.secret: must be whsec_"),

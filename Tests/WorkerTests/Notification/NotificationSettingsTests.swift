@@ -44,7 +44,12 @@ struct NotificationSettingsTests {
     @Test("a transport needs the address of its server")
     func missingServer() {
         let smtp = problems(["NOTIFICATION_TRANSPORT": "smtp"])
-        #expect(smtp == ["smtp.url", "notification.from"].map { "\($0): must be set for the transport smtp" })
+        #expect(
+            smtp == [
+                "smtp.url: must be set for the transport smtp",
+                "notification.from: must be set to send emails over SMTP",
+            ]
+        )
         for name in ["sms", "webhook"] { #expect(problems(["NOTIFICATION_TRANSPORT": name]).count == 2) }
         let sms = problems(["NOTIFICATION_SMS_TRANSPORT": "webhook", "WEBHOOK_URL": "http://h/x"])
         #expect(sms == ["webhook.secret: must be set for the transport webhook"])

@@ -145,7 +145,8 @@ package struct APIKeys: Sendable {
         guard let key else {
             let advice =
                 admission == .local && !request.isLocal
-                ? " Behind a proxy, or with a Host other than localhost, create one with `orderctl key`." : ""
+                ? " On this machine, a direct request to 127.0.0.1 needs none. Other clients get one from `orderctl key --name <client>`."
+                : ""
             let detail: String =
                 request.bearerToken == nil
                 ? "This call requires an API key: Authorization: Bearer <key>.\(advice)"

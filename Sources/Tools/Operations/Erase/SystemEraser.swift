@@ -44,10 +44,14 @@ package struct SystemEraser {
         let open = report.paidUnshipped + report.unpaidOpen
         guard open == 0 || report.dryRun || isForced else {
             let orders = counted(open, report.unpaidOpen == 0 ? "paid order" : "open order")
+            let unused =
+                " Unpaid orders count because fulfillment ships them after a payment. If you no longer use that service, "
+                + "run: \(Installation.current.orderctl) services retire fulfillment"
             throw CommandError.negativeResult(
                 "Nothing was erased, because \(orders) of this customer would lose "
                     + "the address before the shipment. Ship or cancel such orders first, or add --force. "
                     + "With --dry-run, the command lists the customer's orders."
+                    + (report.unpaidOpen == 0 ? "" : unused)
             )
         }
         jobs = Set(found.jobs).subtracting(found.orderEvents)
