@@ -139,8 +139,8 @@ package actor RabbitMQNode {
         guard files.dataVersion?.numbers.first == 3, let former = files.formerHome else { return }
         throw NodeError(
             .directory,
-            "its data was in \(former), and RabbitMQ 3 cannot use it in another place. Move the folder back, or run "
-                + "`orderctl backup` and then `orderctl restore --force` here"
+            "its data was in \(former), and RabbitMQ 3 cannot use it in another place. Move the folder back. To run the "
+                + "system in another place, first run `orderctl backup <folder>` while it runs, and then `orderctl restore <folder> --force` in the new place"
         )
     }
 

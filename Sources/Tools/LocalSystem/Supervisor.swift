@@ -243,7 +243,9 @@ package actor Supervisor {
             )
         }
         func canStart(_ service: String) -> Bool {
-            plan.programs.contains { $0.service == service && failures.all[$0.name] == nil }
+            plan.programs.contains {
+                $0.service == service && supervised.contains($0.name) && failures.all[$0.name] == nil
+            }
         }
         defer { waitsForOperator = false }
         while true {
@@ -275,9 +277,10 @@ package actor Supervisor {
     }
 
     private func waitNote(for workers: [String]) -> String {
-        let startOver = " To start over with an empty shop, stop `up`, and delete \(plan.directory)."
-        return "The order service does not start before \(workers.joined(separator: ", ")), because it needs the types "
-            + "of events of each worker. `orderctl doctor` lists the commands that accept the new databases."
+        let startOver = " To delete all orders and start over, stop `up`, and delete \(plan.directory)."
+        return
+            "The order service and the dashboard wait for \(workers.joined(separator: ", ")) to report their types of events. "
+            + "Restore a backup, or accept the new databases with the commands that `orderctl doctor` prints."
             + (node == nil ? "" : startOver)
     }
 
@@ -285,6 +288,7 @@ package actor Supervisor {
         try await keepRunning(program.name, service: program.service) { try await self.run(program) }
         supervised.remove(program.name)
         failures.remove(program.name)
+        if !Task.isCancelled { saveFile() }
         if surplus.remove(program.name) != nil { printer.print("\(program.name) has stopped.") }
     }
 

@@ -223,16 +223,20 @@ struct UpTests {
         let (old, new) = (try TemporaryDirectory("order-system"), try TemporaryDirectory("order-system"))
         try await ProgramUnderTest.with("orderctl", ["up", "--directory", old.text]) { up in
             _ = try await up.line(containing: "Everything is ready", within: .seconds(120))
+            let backup = try await ProgramUnderTest.run(
+                "orderctl",
+                ["backup", new.text(of: "backup"), "--directory", old.text]
+            )
+            try #require(backup.exit == .code(0), "\(backup)")
         }
         let moved = new.text(of: "moved")
         try FileManager.default.moveItem(atPath: old.text, toPath: moved)
         if try String(contentsOfFile: "\(moved)/rabbitmq/version", encoding: .utf8).hasPrefix("3.") {
             let refused = try await ProgramUnderTest.run("orderctl", ["up", "--directory", moved])
             #expect(refused.exit == .code(69) && refused.error.contains("its data was in \(old.text)/rabbitmq"))
-            for arguments in [["backup", new.text(of: "backup")], ["restore", new.text(of: "backup"), "--force"]] {
-                let finished = try await ProgramUnderTest.run("orderctl", arguments + ["--directory", moved])
-                try #require(finished.exit == .code(0), "\(finished)")
-            }
+            let arguments = ["restore", new.text(of: "backup"), "--force", "--directory", moved]
+            let restore = try await ProgramUnderTest.run("orderctl", arguments)
+            try #require(restore.exit == .code(0), "\(restore)")
         }
         try await ProgramUnderTest.with("orderctl", ["up", "--directory", moved]) { up in
             _ = try await up.line(containing: "Everything is ready", within: .seconds(120))

@@ -49,7 +49,10 @@ struct AddedServiceTests {
             }
             let clean = try await audit(system)
             #expect(clean.findings.isEmpty && clean.services["fulfillment"]?["dead"] == 1, "\(clean)")
-            #expect(clean.hints.count == 1 && clean.hints[0].hasPrefix("fulfillment has not handled 2 events"))
+            let earlier = clean.hints.count {
+                $0.contains(/^fulfillment has not handled 1 .* event that arrived before/)
+            }
+            #expect(earlier == 2 && clean.hints.count == 2, "\(clean.hints)")
 
             try await loseSecondPayment(of: orders.shipped, system)
             let findings = try await audit(system).findings

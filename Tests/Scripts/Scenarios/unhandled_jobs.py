@@ -150,7 +150,7 @@ class Unhandled(JobsTest):
     def test_the_audit_finds_the_orders_between_a_removal_and_its_rollback(self):
         def deploy(events):
             self.system.orderctl("scale", "invoice=0")
-            self.system.execute("invoice", "DELETE FROM service_leases;")
+            self.system.execute("invoice", "DELETE FROM service_leases; DELETE FROM job_types;")
             self.configure(events=events)
             self.system.orderctl("scale", "invoice=1")
 
@@ -162,7 +162,7 @@ class Unhandled(JobsTest):
             self.place()
             self.check(self.job())
             deploy("order.created,invoice.requested")
-            hint = r"1 event order.created from a time when its handler was removed.* run: orderctl (.*)"
+            hint = r"1 order.created event that arrived while its handler was removed.* run: orderctl (.*)"
             found = eventually("a hint", lambda: re.search(hint, self.system.orderctl("audit")), ignoring=AssertionError)
             self.system.orderctl(*found[1].split())
             eventually("the second order is handled", lambda: len(self.calls(type="order.created")), 2)

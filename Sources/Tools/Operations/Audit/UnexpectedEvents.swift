@@ -36,9 +36,9 @@ struct UnexpectedEvents {
         groups.filter { $0.key.handler.service == service }.sorted { $0.value.since < $1.value.since }
             .map { group, events in
                 let type: String = group.handler.type
-                let time = group.isGap ? "a time when its handler was removed" : "before it had a handler for the type"
+                let time = group.isGap ? "while its handler was removed" : "before it had a handler for the type"
                 let selection = "--type \(type.shellQuoted) --since \(events.since) --until \(events.until)"
-                return "\(service) has not handled \(counted(events.count, "event")) \(type) from \(time). "
+                return "\(service) has not handled \(counted(events.count, "\(type) event")) that arrived \(time). "
                     + "If it needs them, run: \(installation.adapted("orderctl events replay --to \(service) \(selection)"))"
             }
     }

@@ -2,6 +2,7 @@ import ArgumentParser
 import BrokerNode
 import LocalSystem
 import Operations
+import OrderEvents
 import SystemPackage
 
 struct UpCommand: AsyncParsableCommand {
@@ -74,7 +75,7 @@ struct UpCommand: AsyncParsableCommand {
             : "Not ready yet: \(missing.joined(separator: ", ")); see the log above. Everything else is ready."
         let login = plan.node.map { "   login \($0.user) / \($0.password)" } ?? ""
         let orderService = plan.location.orderService
-        return """
+        let summary = """
 
             \(state) State is kept in \(plan.directory); Ctrl-C stops everything.
 
@@ -82,6 +83,10 @@ struct UpCommand: AsyncParsableCommand {
               Order service   \(orderService)\
             \(hasManagementUI ? "\n  Management UI   \(plan.location.management)\(login)" : "")
 
+            """
+        guard !missing.contains(OrderEvents.orderService) else { return summary }
+        return """
+            \(summary)
             Place an order:
 
               curl -i \(orderService)/orders -H 'Content-Type: application/json' \\
