@@ -16,6 +16,8 @@ struct AuditedOrders {
         var revenue: Effect = Effect()
         /// According to inventory's receipt.
         var decision: OrderStatus?
+        /// As the order service has listed it with the order's first event.
+        var status: OrderStatus?
         var hasRejectionEvent: Bool = false
         var hasCancellationEvent: Bool = false
     }
@@ -26,18 +28,25 @@ struct AuditedOrders {
 
     var oldestID: UUIDv7? { orders.keys.min() }
 
+    /// The oldest order whose status was not the expected one when its event was read.
+    var oldestUnconfirmedID: UUIDv7? {
+        orders.lazy.filter { id, facts in expectation(missedBy: facts.status, of: id) != nil }.map(\.key).min()
+    }
+
     /// Whether inventory has rejected an order, but the event log does not contain the rejection yet.
     var lacksRejections: Bool { orders.values.contains { $0.decision == .rejected && !$0.hasRejectionEvent } }
 
-    /// Nil if inventory has not decided.
-    func expectedStatus(of order: UUIDv7) -> OrderStatus? {
-        orders[order].flatMap { $0.hasCancellationEvent ? .canceled : $0.decision }
+    /// The status that an order should have instead; nil if its status is right, or if inventory has not decided.
+    func expectation(missedBy status: OrderStatus?, of order: UUIDv7) -> OrderStatus? {
+        let expected: OrderStatus? = orders[order].flatMap { $0.hasCancellationEvent ? .canceled : $0.decision }
+        // An order can be canceled at any time, also during the audit.
+        return status?.decision == expected || status == .canceled ? nil : expected
     }
 
     mutating func record(_ event: LoggedEvent) {
         guard let id = UUIDv7(event.subject) else { return }
         payments.record(event)
-        if event.type == Order.Created.eventType, orders[id] == nil { orders[id] = Facts() }
+        if event.type == Order.Created.eventType { orders[id, default: Facts()].status = event.orderStatus }
         if event.type == Order.Rejected.eventType { orders[id, default: Facts()].hasRejectionEvent = true }
         if event.type == Order.Canceled.eventType { orders[id, default: Facts()].hasCancellationEvent = true }
     }

@@ -13,13 +13,12 @@ struct StatusAudit {
     func run(_ report: inout AuditReport) async throws {
         var undecided: Set<UUIDv7> = []
         var unknown = 0
-        try await forEachOrder(from: orders.oldestID) { id, listed in
+        // The events have shown the statuses, so only the sums of payments need all orders.
+        let oldest: UUIDv7? = try await client.countsPayments() ? orders.oldestID : orders.oldestUnconfirmedID
+        try await forEachOrder(from: oldest) { id, listed in
             try await orders.payments.check(listed, client, &report)
             let status: OrderStatus = listed.status
-            // An order can be canceled at any time, also during the audit.
-            guard let expected = orders.expectedStatus(of: id), status.decision != expected, status != .canceled else {
-                return
-            }
+            guard let expected = orders.expectation(missedBy: status, of: id) else { return }
             switch (status, expected) {
             case (_, .canceled): add(id, "the status is \(status), but the order was canceled", to: &report)
             case (.accepted, _): undecided.insert(id)
