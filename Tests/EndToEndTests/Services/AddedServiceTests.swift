@@ -50,7 +50,7 @@ struct AddedServiceTests {
             let clean = try await audit(system)
             #expect(clean.findings.isEmpty && clean.services["fulfillment"]?["dead"] == 1, "\(clean)")
             let earlier = clean.hints.count {
-                $0.contains(/^fulfillment has not handled 1 .* event that arrived before/)
+                $0.contains(/^fulfillment has not handled 1 .* event that arrived while/)
             }
             #expect(earlier == 2 && clean.hints.count == 2, "\(clean.hints)")
 

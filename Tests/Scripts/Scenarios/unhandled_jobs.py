@@ -162,7 +162,7 @@ class Unhandled(JobsTest):
             self.place()
             self.check(self.job())
             deploy("order.created,invoice.requested")
-            hint = r"1 order.created event that arrived while its handler was removed.* run: orderctl (.*)"
+            hint = r"1 order.created event that arrived while it had no handler.* run: orderctl (.*)"
             found = eventually("a hint", lambda: re.search(hint, self.system.orderctl("audit")), ignoring=AssertionError)
             self.system.orderctl(*found[1].split())
             eventually("the second order is handled", lambda: len(self.calls(type="order.created")), 2)

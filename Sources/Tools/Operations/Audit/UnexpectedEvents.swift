@@ -10,7 +10,8 @@ struct UnexpectedEvents {
 
     private struct Group: Hashable {
         let handler: Handler
-        /// Whether the service had handled the type before, as it has after a deploy that was rolled back.
+        /// Whether an earlier event has a receipt. After a rollback, the gap then gets its own command, which leaves out the
+        /// events from before the service existed.
         let isGap: Bool
     }
 
@@ -36,10 +37,10 @@ struct UnexpectedEvents {
         groups.filter { $0.key.handler.service == service }.sorted { $0.value.since < $1.value.since }
             .map { group, events in
                 let type: String = group.handler.type
-                let time = group.isGap ? "while its handler was removed" : "before it had a handler for the type"
                 let selection = "--type \(type.shellQuoted) --since \(events.since) --until \(events.until)"
-                return "\(service) has not handled \(counted(events.count, "\(type) event")) that arrived \(time). "
-                    + "If it needs them, run: \(installation.adapted("orderctl events replay --to \(service) \(selection)"))"
+                return
+                    "\(service) has not handled \(counted(events.count, "\(type) event")) that arrived while it had no handler "
+                    + "for the type. If it needs them, run: \(installation.adapted("orderctl events replay --to \(service) \(selection)"))"
             }
     }
 }
