@@ -133,8 +133,7 @@ package actor RabbitMQNode {
         return NodeError(.died, "\(error)\(reason.map { ": \($0.1)" } ?? ""); its log is in \(files.logs)")
     }
 
-    /// RabbitMQ 3.10 stores the absolute path of each quorum queue. After a move, it starts, but no queue works. After a copy, it
-    /// uses the files of the original.
+    /// RabbitMQ 3.10 stores the absolute path of each quorum queue. After a move, it starts, but no queue works.
     private func checkPlace() throws(NodeError) {
         guard files.dataVersion?.numbers.first == 3, let former = files.formerHome else { return }
         throw NodeError(

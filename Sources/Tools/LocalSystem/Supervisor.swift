@@ -228,6 +228,8 @@ package actor Supervisor {
     }
 
     /// Asks one worker of each service. Its admin server does not depend on the broker or the order service.
+    ///
+    /// The wait for a refused worker has no timeout, because orders that are accepted without its types never get those events.
     private func awaitedTypes() async throws -> Set<String> {
         let (awaited, limit) = (AwaitedTypes(at: plan.location), ContinuousClock.now + Self.typesTimeout)
         var missing = Set(plan.programs.filter(\.isWorker).map(\.service))

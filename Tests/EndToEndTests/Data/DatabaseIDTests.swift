@@ -16,6 +16,15 @@ struct DatabaseIDTests {
         return url.map { ["DATABASE_URL": $0] } ?? [:]
     }
 
+    private func stoppedSystem(withoutDatabaseOf service: String) async throws -> TemporaryDirectory {
+        let directory = try TemporaryDirectory("lost")
+        try await OrderSystem.run(in: directory) { _ in }
+        for suffix in ["", "-wal", "-shm"] {
+            try? FileManager.default.removeItem(atPath: directory.text(of: "\(service).db\(suffix)"))
+        }
+        return directory
+    }
+
     /// Starts a program in another folder, and returns the message with which it exits.
     private func refusal(of name: String, _ shop: Terminals, _ settings: [String: String]) async throws -> String {
         let program = try await shop.launch(name, settings, in: "other")
@@ -173,11 +182,7 @@ struct DatabaseIDTests {
         .sqliteOnly
     )
     func lostUnderUp() async throws {
-        let directory = try TemporaryDirectory("lost")
-        try await OrderSystem.run(in: directory) { _ in }
-        for suffix in ["", "-wal", "-shm"] {
-            try? FileManager.default.removeItem(atPath: directory.text(of: "analytics.db\(suffix)"))
-        }
+        let directory = try await stoppedSystem(withoutDatabaseOf: "analytics")
         let environment = try TestBroker.current().host.environment
         try await ProgramUnderTest.with("orderctl", ["up", "--directory", directory.text], environment: environment) {
             up in
@@ -198,11 +203,7 @@ struct DatabaseIDTests {
         .sqliteOnly
     )
     func typesOfRefusedWorker() async throws {
-        let directory = try TemporaryDirectory("lost")
-        try await OrderSystem.run(in: directory) { _ in }
-        for suffix in ["", "-wal", "-shm"] {
-            try? FileManager.default.removeItem(atPath: directory.text(of: "notification.db\(suffix)"))
-        }
+        let directory = try await stoppedSystem(withoutDatabaseOf: "notification")
         var environment = try TestBroker.current().host.environment
         environment["NOTIFICATION_CONFIRM"] = "reserved"
         try await ProgramUnderTest.with("orderctl", ["up", "--directory", directory.text], environment: environment) {

@@ -30,14 +30,14 @@ struct AuditedOrders {
 
     /// The oldest order whose status was not the expected one when its event was read.
     var oldestUnconfirmedID: UUIDv7? {
-        orders.lazy.filter { id, facts in expectation(missedBy: facts.status, of: id) != nil }.map(\.key).min()
+        orders.lazy.filter { id, facts in expectedStatus(insteadOf: facts.status, of: id) != nil }.map(\.key).min()
     }
 
     /// Whether inventory has rejected an order, but the event log does not contain the rejection yet.
     var lacksRejections: Bool { orders.values.contains { $0.decision == .rejected && !$0.hasRejectionEvent } }
 
     /// The status that an order should have instead; nil if its status is right, or if inventory has not decided.
-    func expectation(missedBy status: OrderStatus?, of order: UUIDv7) -> OrderStatus? {
+    func expectedStatus(insteadOf status: OrderStatus?, of order: UUIDv7) -> OrderStatus? {
         let expected: OrderStatus? = orders[order].flatMap { $0.hasCancellationEvent ? .canceled : $0.decision }
         // An order can be canceled at any time, also during the audit.
         return status?.decision == expected || status == .canceled ? nil : expected

@@ -1,6 +1,7 @@
 /// The pages of a list that is read to its end. Each page is requested while the caller works on the previous one.
 ///
-/// Otherwise, the audit and the services would take turns, and leave a processor idle.
+/// Otherwise, the audit and the services would take turns. With a million orders, an audit then used less than
+/// one processor.
 struct PrefetchedPages<Page: PagedResponse & Sendable>: AsyncSequence, AsyncIteratorProtocol {
     private let read: @Sendable (String?) async throws -> Page
     private let start: String?

@@ -18,7 +18,7 @@ struct StatusAudit {
         try await forEachOrder(from: oldest) { id, listed in
             try await orders.payments.check(listed, client, &report)
             let status: OrderStatus = listed.status
-            guard let expected = orders.expectation(missedBy: status, of: id) else { return }
+            guard let expected = orders.expectedStatus(insteadOf: status, of: id) else { return }
             switch (status, expected) {
             case (_, .canceled): add(id, "the status is \(status), but the order was canceled", to: &report)
             case (.accepted, _): undecided.insert(id)

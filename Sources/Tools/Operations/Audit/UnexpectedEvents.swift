@@ -1,7 +1,7 @@
 import ServiceKit
 
-/// The events that arrived while a service had no handler for their type. They are no loss, because an operator may have
-/// removed the type on purpose.
+/// The events that arrived while a service had no handler for their type. They do not count as lost, because an operator may
+/// have removed the type on purpose.
 struct UnexpectedEvents {
     private struct Handler: Hashable {
         let service: String

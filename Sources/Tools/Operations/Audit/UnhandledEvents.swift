@@ -14,7 +14,6 @@ struct UnhandledEvents {
     var open: [String: [Entry]] = [:]
     /// The ids of the copies that an operator has sent with an edited body, by service.
     private(set) var editedCopies: [String: Set<String>] = [:]
-    /// The events that arrived while the service had no handler for them.
     private var unexpected = UnexpectedEvents()
     /// Nil if the dashboard has no database, or if it cannot be read.
     private var repairs: RepairHistory?

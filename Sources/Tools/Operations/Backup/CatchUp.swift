@@ -80,7 +80,7 @@ package struct CatchUp: Sendable {
 /// Compares the event log with the receipts, page by page.
 private struct Reconciliation: Sendable {
     /// The events of a page that one service handles.
-    private struct Share {
+    private struct ServicePage {
         let service: String
         let events: [RestoredLog.Entry]
         let receipts: [ExactText: HandlerResult]
@@ -108,11 +108,11 @@ private struct Reconciliation: Sendable {
         var all = try await log.page(after: "")
         while let end = all.last {
             async let following = log.page(after: end.id)
-            for share in try await shares(of: all) {
-                let (service, receipts) = (share.service, share.receipts)
-                var missing = try await missing(share.withoutReceipt, of: service, &earlier, send)
+            for page in try await servicePages(of: all) {
+                let (service, receipts) = (page.service, page.receipts)
+                var missing = try await missing(page.withoutReceipt, of: service, &earlier, send)
                 if service == Self.inventory {
-                    let orders = share.events.filter { $0.type == Order.Created.eventType }
+                    let orders = page.events.filter { $0.type == Order.Created.eventType }
                     try await sendDecisions(about: orders, receipts, send)
                     try await sendLostRejections(of: orders, receipts, send)
                     decided += missing.filter { $0.type == Order.Created.eventType && $0.isDecided }
@@ -131,15 +131,15 @@ private struct Reconciliation: Sendable {
     }
 
     /// Reads the databases of all services at the same time. The result is in the order of their names.
-    private func shares(of page: [RestoredLog.Entry]) async throws -> [Share] {
-        try await withThrowingTaskGroup(of: Share.self) { group in
+    private func servicePages(of page: [RestoredLog.Entry]) async throws -> [ServicePage] {
+        try await withThrowingTaskGroup(of: ServicePage.self) { group in
             for (service, types) in expected {
                 group.addTask {
                     let horizon = try await horizon(of: service)
                     let events = page.filter { !horizon.covers($0.id) && types.start(of: $0.type) != nil }
                     let receipts = try await receipts(for: events.map(\.id), of: service)
                     let rest = events.filter { receipts[$0.id] == nil }
-                    return Share(service: service, events: events, receipts: receipts, withoutReceipt: rest)
+                    return ServicePage(service: service, events: events, receipts: receipts, withoutReceipt: rest)
                 }
             }
             return try await group.reduce(into: []) { $0.append($1) }.sorted { $0.service < $1.service }

@@ -65,7 +65,7 @@ package struct Doctor {
                 let lines: [String] = failure.reason.split(separator: "\n").map { String($0).withoutOuterSpaces }
                 let remedy: String =
                     failure.reason.contains(DatabaseID.refusalText)
-                    ? "\(lines.last ?? "")  # gives up the recorded database. The order service may be waiting for this program"
+                    ? "\(lines.last ?? "")  # continues without the data of the recorded database"
                     : "orderctl doctor  # after you have fixed the cause, which is in the log of `up`"
                 return .problem(name, "cannot start: \(lines.first ?? "")", remedy)
             }
