@@ -6,7 +6,6 @@ struct PrefetchedPages<Page: PagedResponse & Sendable>: AsyncSequence, AsyncIter
     private let read: @Sendable (String?) async throws -> Page
     private let start: String?
     private var isFinished = false
-    /// Unstructured because it outlives the call of `next`. If the caller stops early, it ends with its request.
     private var request: Task<Page, any Error>?
 
     init(after start: String? = nil, read: @escaping @Sendable (String?) async throws -> Page) {
@@ -20,6 +19,7 @@ struct PrefetchedPages<Page: PagedResponse & Sendable>: AsyncSequence, AsyncIter
         guard !isFinished else { return nil }
         let page = if let request { try await request.value } else { try await read(start) }
         isFinished = page.next == nil
+        // Unstructured because it outlives this call. If the caller stops early, it ends with its request.
         request = page.next.map { [read] cursor in Task { try await read(cursor) } }
         return page
     }
