@@ -215,6 +215,12 @@ struct DatabaseIDTests {
             #expect(accepted.exit == .code(0), "\(accepted)")
             _ = try await up.line(containing: "event.types is order.reserved")
             _ = try await up.line(containing: "established", "order-service publish")
+            _ = try await up.line(containing: "established", "notification-worker consume")
+            let repaired = try await ProgramUnderTest.run("orderctl", ["doctor", "--directory", directory.text])
+            #expect(
+                repaired.output.contains("order service") && !repaired.output.contains("cannot start"),
+                "\(repaired)"
+            )
         }
     }
 

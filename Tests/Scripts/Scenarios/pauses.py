@@ -135,6 +135,13 @@ class Tools(PauseTest):
             self.assertIn("paused until it is resumed: by button", page)
             self.assertEqual(self.metric(GAUGE, "invoice"), float("inf"))
 
+    def test_the_dashboard_offers_both_buttons_if_the_pause_is_unknown(self):
+        with self.up(events=TYPE):
+            self.system.orderctl("scale", "invoice=0")
+            self.system.execute("invoice", "ALTER TABLE service_pauses RENAME TO unreadable;")
+            unknown = "(?s)unknown whether invoice is paused.*>Pause</button>.*>Resume</button>"
+            eventually("the page says so", lambda: re.search(unknown, self.dashboard("pause?service=invoice")))
+
     def test_the_last_state_holds_if_the_pause_cannot_be_read(self):
         with self.up(events=TYPE):
             self.pause()

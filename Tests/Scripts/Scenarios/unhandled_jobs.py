@@ -151,13 +151,16 @@ class Unhandled(JobsTest):
         def deploy(events):
             self.system.orderctl("scale", "invoice=0")
             self.system.execute("invoice", "DELETE FROM service_leases; DELETE FROM job_types;")
-            self.configure(events=events)
+            self.configure(delays="1h", events=events)
             self.system.orderctl("scale", "invoice=1")
 
-        with self.handler("uvicorn"), self.up():
+        with self.handler("uvicorn"), self.up(delays="1h"):
             self.start_standard_workers()
             self.place()
             self.first_call(type="order.created")
+            # The audit first presumes that this older job is lost, and that the order is in the retry queue.
+            failed = self.job(status=500)
+            eventually("the job waits for its retry", lambda: self.state(failed), "retrying")
             deploy("invoice.requested")
             self.place()
             self.check(self.job())

@@ -145,7 +145,7 @@ package struct APIKeys: Sendable {
         guard let key else {
             let advice =
                 admission == .local && !request.isLocal
-                ? " A direct request whose Host is localhost or 127.0.0.1 needs none. Other clients get one from `orderctl key --name <client> --scopes \(scope.rawValue)`."
+                ? " Behind a proxy, or with a Host other than localhost, every call does. Create one with `orderctl key --name <client> --scopes \(scope.rawValue)`."
                 : ""
             let detail: String =
                 request.bearerToken == nil

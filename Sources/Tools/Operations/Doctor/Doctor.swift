@@ -52,15 +52,21 @@ package struct Doctor {
         health.stored = await StoredDataFacts(known, client, consumers: consumers, timeout: .seconds(5))
         let shared = health.findings
         // The comparison of the topology also finds missing queues.
-        findings = startFailures + shared + findings + ofBroker.filter { !shared.contains($0) }
+        findings = startFailures(health) + shared + findings + ofBroker.filter { !shared.contains($0) }
         findings += newHTTPServices(known) + SettingsFileChecks(location: location).findings
         for index in findings.indices { findings[index].remedy = findings[index].remedy.map(adapted) }
         return findings
     }
 
     /// They come first, because they explain why a service does not respond.
-    private var startFailures: [Finding] {
-        location.startFailures.sorted { $0.key < $1.key }
+    private func startFailures(_ health: HealthFacts) -> [Finding] {
+        // `up` keeps a failure until the program has run for some seconds.
+        let ready: [String] = (health.services + [health.orderService])
+            .flatMap { service in
+                service.instances.filter { $0.readiness == .ready }
+                    .compactMap { location.process(of: service.name, at: $0.address)?.name }
+            }
+        return location.startFailures.filter { !ready.contains($0.key) }.sorted { $0.key < $1.key }
             .map { name, failure in
                 let lines: [String] = failure.reason.split(separator: "\n").map { String($0).withoutOuterSpaces }
                 let remedy: String =
