@@ -250,6 +250,8 @@ private struct HTTPTransfers {
 /// One request, and the part of its response that has arrived.
 private final class HTTPExchange {
     private static let headerLimit = 256 << 10
+    /// `CURLE_TOO_LARGE`, which Debian 12's libcurl does not define. That of Debian 13 returns it after 5,000 headers.
+    private static let tooManyHeaders = CURLcode(rawValue: 100)
 
     private let request: HTTPRequest
     var response = HTTPResponse()
@@ -341,7 +343,7 @@ private final class HTTPExchange {
     func error(_ code: CURLcode) -> HTTPClientError {
         let kind: HTTPClientError.Kind =
             switch code {
-            case CURLE_WRITE_ERROR where isTooLarge: .tooLarge
+            case CURLE_WRITE_ERROR where isTooLarge, Self.tooManyHeaders: .tooLarge
             case CURLE_URL_MALFORMAT, CURLE_UNSUPPORTED_PROTOCOL: .badRequest
             case CURLE_OPERATION_TIMEDOUT where sendCount == 0: .notSentInTime
             default: sendCount == 0 ? .unreachable : .outcomeUnknown
