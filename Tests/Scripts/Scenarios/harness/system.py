@@ -15,7 +15,7 @@ PROGRAMS = Path(os.environ.get("PROGRAMS", ROOT / ".build/debug")).resolve()
 RELEASES = ROOT / "Tests/CompatibilityTests/Releases"
 WORKERS = ["inventory", "notification", "analytics"]
 # The worker of an HTTP service is not ready if a job is due at its start, and the test has not started the handler yet.
-READY = r"Everything is ready|Not ready yet: ((invoices?|tasks|reports)-worker-\d+,? ?)+;"
+READY = r"Everything is ready|Not ready yet: ((invoices?|tasks|idle|reports)-worker-\d+,? ?)+;"
 NO_WORKERS = [f"--{service}-workers=0" for service in WORKERS]
 
 
