@@ -202,9 +202,10 @@ class Deploys(JobsTest):
         both, stop, kept, voided = "invoice.requested,invoice.voided", threading.Event(), [], []
 
         def load():
-            while not stop.wait(0.1) and len(kept) < 3000:
-                kept.append(self.job())
-                voided.append(self.post("invoice.voided", {}))
+            """Two workers get the jobs in turn, so if the types alternated, each worker would see only one."""
+            while not stop.wait(0.2) and len(kept) < 3000:
+                kept.extend(self.job() for _ in range(2))
+                voided.extend(self.post("invoice.voided", {}) for _ in range(2))
 
         def outcomes(name):
             return self.metric(f'worker_events_total(?={{[^}}]*"{name}")', "invoice")
