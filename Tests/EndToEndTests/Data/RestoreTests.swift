@@ -25,9 +25,11 @@ struct RestoreTests {
         }
         let archive = "\(PackageLayout.root)/Tests/CompatibilityTests/Releases/3e845a6/postgresql/backup.tar.gz"
         try await shell("mkdir -p backups/monday && tar xf '\(archive)' -C backups/monday --strip-components=1")
-        try await system.runWorker(of: "inventory") { _ in }
         let blocks = try DocumentationPage("Sources/Manual/Guides/Backup.md").blocks
         let steps = try #require(blocks.first { $0.heading.contains("Restore inventory alone") }).text
+        // The system begins with the database of the backup, so that the broker records its id. The worker adds the newer tables.
+        try await shell("psql \"$DATABASE_URL\" -c 'CREATE SCHEMA inventory'\n" + steps)
+        try await system.runWorker(of: "inventory") { _ in }
 
         try await shell(steps.split(separator: "\n").filter { !$0.contains("DROP TABLE") }.joined(separator: "\n"))
         let refused = try await system.start("inventory-worker")
