@@ -127,6 +127,7 @@ def use_delayed_events() -> None:
 
 def use_jobs(order: str) -> None:
     assert call("list_retrying_jobs", "inventory", limit=5).count == 0
+    assert call("list_done_jobs", "inventory", type_="order.created").outcomes == [], "each has an order"
     entry = next(entry for entry in call("show_order", order).journey if entry.service == "inventory")
     assert call("show_last_outcome", "inventory", event_id=entry.event_id).outcome.state == "done"
     events = models.ListLastOutcomesBody(event_ids=[entry.event_id, "unknown"])
