@@ -224,7 +224,8 @@ class Losses(DjangoTest):
     def test_a_task_that_enqueues_thousands_ends_a_second_after_its_commit(self):
         with self.shop.connected(self.system):
             task = self.shop.enqueue(f"flood.enqueue({FLOOD})")
-            self.await_row(task, status="SUCCESSFUL")
+            # If the task holds SQLite's lock for over 5 s, the response is an error page instead of the row.
+            eventually("it ends", lambda: self.shop.row(task)["status"], "SUCCESSFUL", ignoring=TypeError)
             row = self.shop.row(task)
             # The rest is for a busy machine.
             self.assertLess(seconds(row["finished_at"]) - float(row["return_value"]), 2)

@@ -87,14 +87,7 @@ class Shop(contextlib.ExitStack):
         return self.python(f"print({call}.id)")
 
     def row(self, result_id):
-        """Waits, because the page fails while a task holds SQLite's lock for over 5 s."""
-
-        def read():
-            response = http("GET", f"{self.address}/rows/{result_id}")
-            assert response.status == 200, response
-            return response.body
-
-        return eventually(f"the page of the row {result_id}", read, ignoring=AssertionError)
+        return http("GET", f"{self.address}/rows/{result_id}").body
 
     def emails(self, start):
         lines = (self.folder / "emails").read_text().splitlines() if (self.folder / "emails").exists() else []
