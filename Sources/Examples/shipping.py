@@ -98,12 +98,14 @@ def fail(tag: int, properties: BasicProperties, body: bytes, attempt: int, error
         channel.basic_reject(tag, requeue=is_temporary)
         return outcome
     headers = {name: value for name, value in (properties.headers or {}).items() if not name.startswith(BROKER_HEADERS)}
-    now = time.strftime("%Y-%m-%dT%H:%M:%S.000Z", time.gmtime())
+    # The header and the outcome get the same time, so that a replay can tell this failure from the next one.
+    at = outcome["at"] = int(time.time() * 1000)
+    now = time.strftime(f"%Y-%m-%dT%H:%M:%S.{at % 1000:03}Z", time.gmtime(at // 1000))
     headers |= {"retry-attempt": attempt, "retry-error": outcome["detail"], "retry-last-failed-at": now}
     if is_temporary and attempt <= len(DELAYS):
         name, delay = DELAYS[attempt - 1]
-        key, at = f"retry.{name}", int(time.time() * 1000)
-        outcome |= {"state": "retrying", "at": at, "next_at": at + delay}
+        key = f"retry.{name}"
+        outcome |= {"state": "retrying", "next_at": at + delay}
     else:
         key = "dead"
         headers["dead-letter-reason"] = "exhausted" if is_temporary else "permanent"

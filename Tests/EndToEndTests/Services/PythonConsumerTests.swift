@@ -75,6 +75,62 @@ struct PythonConsumerTests {
         }
     }
 
+    @Test("a replay directly after a rejection reports the next one, although the broker records only whole seconds")
+    func rejectedAgainAtOnce() async throws {
+        try await Terminals.run { shop in
+            try await shop.startReady("order-service")
+            try await shop.paste("orderctl topology apply counter")
+            let program = """
+                import os, pika, time
+                channel = pika.BlockingConnection(pika.URLParameters(os.environ["RABBITMQ_URL"])).channel()
+                for number, (method, _, _) in enumerate(channel.consume("counter")):
+                    if number == 0:
+                        time.sleep(1 - time.time() % 1)
+                    channel.basic_reject(method.delivery_tag, requeue=False)
+                """
+            _ = try await shop.launch(Scenario.systemPython, arguments: ["-c", program])
+            try await shop.order()
+            try await eventually("it is a dead letter") { try await shop.messages(in: "counter.dead") == 1 }
+            let replay = try await shop.orderctl("dead-letters", "replay", "counter", "--rate", "10")
+            #expect(replay.exit == .code(1) && replay.error.contains("1 of 1 failed again"), "\(replay)")
+        }
+    }
+
+    @Test("a replay does not take the outcome of an earlier rejection for its own result")
+    func earlierOutcome() async throws {
+        try await BackOffice.run { office in
+            let system = office.system
+            try await system.scale("jobs=0")
+            let id = try await office.post("fail")
+            func state() async throws -> String {
+                try await system.send(to: "\(system.state().order_service)/events/\(id)/state?service=jobs").text
+            }
+            let program = """
+                import json, os, pika, time
+                channel = pika.BlockingConnection(pika.URLParameters(os.environ["RABBITMQ_URL"])).channel()
+                channel.confirm_delivery()
+                method, event, _ = next(channel.consume("jobs"))
+                time.sleep(1.1 - time.time() % 1)
+                outcome = {"event_id": event.message_id, "event_type": event.type, "state": "dead-lettered",
+                           "attempt": 1, "at": int(time.time() * 1000)}
+                channel.basic_reject(method.delivery_tag, requeue=False)
+                channel.basic_publish("orders.outcomes", "", json.dumps({"service": "jobs", "outcomes": [outcome]}),
+                                      pika.BasicProperties(type="worker.outcomes", message_id="1"))
+                """
+            let consumer = try await ProgramUnderTest.run(
+                Scenario.systemPython,
+                ["-c", program],
+                environment: ["RABBITMQ_URL": try system.state().rabbitmq]
+            )
+            try #require(consumer.exit == .code(0), "\(consumer)")
+            try await eventually("it is a dead letter") { try await system.messages(in: "jobs.dead") == 1 }
+            try await eventually("it is finished") { try await state().contains(#""finished":true"#) }
+            let replay = try await system.orderctl("dead-letters", "replay", "jobs", "--rate", "10")
+            #expect(replay.exit == .code(0) && replay.output.contains("1 of 1 replayed"), "\(replay)")
+            try await eventually("it is pending") { try await state().contains(#""state":"pending""#) }
+        }
+    }
+
     @Test(
         "the documented Python program packs each reserved order once although it is killed",
         // With Debian's pika, and with the current one.

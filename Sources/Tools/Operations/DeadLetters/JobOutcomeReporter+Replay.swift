@@ -9,7 +9,7 @@ extension JobOutcomeReporter {
     package func reportAsReplayed(_ letters: [DeadLetter]) async -> Bool {
         let outcomes: [Outcome] = letters.compactMap { letter in
             guard let id = letter.id, let type = letter.type, !OrderEvents.builtInTypes.contains(type),
-                let time = letter.lastFailedAt.flatMap({ Timestamp($0) })
+                let time = Timestamp.latest(forFailureAt: letter.lastFailedAt)
             else { return nil }
             return Outcome(
                 eventID: id,

@@ -235,7 +235,8 @@ package struct ReplayEngine: Sendable {
                 reportsOutcomes = reportsOutcomes || !results.isEmpty
                 // The result of a later cancellation is not the result of this message.
                 let own = results.filter { $0.eventId == nil || $0.eventId == message.key }
-                guard let result = own.last(where: { $0.at.text > message.failedAt }) else { continue }
+                let failedAt: Timestamp = .latest(forFailureAt: message.failedAt) ?? Timestamp(milliseconds: 0)
+                guard let result = own.last(where: { $0.at > failedAt }) else { continue }
                 waiting.removeAll { $0 == message }
                 if result.isFailure { failures.append(result.detail ?? "no reason") }
                 if result.state == .retrying { retrying += 1 }
