@@ -98,10 +98,10 @@ def fail(tag: int, properties: BasicProperties, body: bytes, attempt: int, error
         channel.basic_reject(tag, requeue=is_temporary)
         return outcome
     headers = {name: value for name, value in (properties.headers or {}).items() if not name.startswith(BROKER_HEADERS)}
-    # The header and the outcome get the same time, so that a replay can tell this failure from the next one.
-    at = outcome["at"] = int(time.time() * 1000)
-    now = time.strftime(f"%Y-%m-%dT%H:%M:%S.{at % 1000:03}Z", time.gmtime(at // 1000))
-    headers |= {"retry-attempt": attempt, "retry-error": outcome["detail"], "retry-last-failed-at": now}
+    at = int(time.time() * 1000)
+    outcome["at"] = at
+    failed_at = time.strftime(f"%Y-%m-%dT%H:%M:%S.{at % 1000:03}Z", time.gmtime(at // 1000))
+    headers |= {"retry-attempt": attempt, "retry-error": outcome["detail"], "retry-last-failed-at": failed_at}
     if is_temporary and attempt <= len(DELAYS):
         name, delay = DELAYS[attempt - 1]
         key = f"retry.{name}"

@@ -75,20 +75,27 @@ struct PythonConsumerTests {
         }
     }
 
-    @Test("a replay directly after a rejection reports the next one, although the broker records only whole seconds")
-    func rejectedAgainAtOnce() async throws {
+    @Test(
+        "a replay directly after a failure reports a second failure, although the consumer reports no outcomes",
+        arguments: ["rejection", "copy without a time"]
+    )
+    func failsAgainAtOnce(failure: String) async throws {
         try await Terminals.run { shop in
             try await shop.startReady("order-service")
             try await shop.paste("orderctl topology apply counter")
             let program = """
-                import os, pika, time
+                import os, pika, sys, time
                 channel = pika.BlockingConnection(pika.URLParameters(os.environ["RABBITMQ_URL"])).channel()
-                for number, (method, _, _) in enumerate(channel.consume("counter")):
+                for number, (method, event, body) in enumerate(channel.consume("counter")):
                     if number == 0:
-                        time.sleep(1 - time.time() % 1)
-                    channel.basic_reject(method.delivery_tag, requeue=False)
+                        time.sleep(1 - time.time() % 1)  # so that the replay can begin within the same second
+                    if sys.argv[1] == "rejection":
+                        channel.basic_reject(method.delivery_tag, requeue=False)
+                    else:
+                        channel.basic_publish("counter.failures", "dead", body, event)
+                        channel.basic_ack(method.delivery_tag)
                 """
-            _ = try await shop.launch(Scenario.systemPython, arguments: ["-c", program])
+            _ = try await shop.launch(Scenario.systemPython, arguments: ["-c", program, failure])
             try await shop.order()
             try await eventually("it is a dead letter") { try await shop.messages(in: "counter.dead") == 1 }
             let replay = try await shop.orderctl("dead-letters", "replay", "counter", "--rate", "10")
@@ -96,8 +103,11 @@ struct PythonConsumerTests {
         }
     }
 
-    @Test("a replay does not take the outcome of an earlier rejection for its own result")
-    func earlierOutcome() async throws {
+    @Test(
+        "a replay does not take the outcome of the failure before it for its own result",
+        arguments: ["rejection", "copy without a time", "copy with an earlier time"]
+    )
+    func earlierOutcome(failure: String) async throws {
         try await BackOffice.run { office in
             let system = office.system
             try await system.scale("jobs=0")
@@ -106,20 +116,27 @@ struct PythonConsumerTests {
                 try await system.send(to: "\(system.state().order_service)/events/\(id)/state?service=jobs").text
             }
             let program = """
-                import json, os, pika, time
+                import datetime, json, os, pika, sys, time
                 channel = pika.BlockingConnection(pika.URLParameters(os.environ["RABBITMQ_URL"])).channel()
                 channel.confirm_delivery()
-                method, event, _ = next(channel.consume("jobs"))
-                time.sleep(1.1 - time.time() % 1)
+                method, event, body = next(channel.consume("jobs"))
+                time.sleep(1.1 - time.time() % 1)  # so that the outcome is later than the broker's whole second
+                if sys.argv[1] == "copy with an earlier time":
+                    earlier = datetime.datetime.now(datetime.timezone.utc) - datetime.timedelta(milliseconds=20)
+                    event.headers["retry-last-failed-at"] = earlier.isoformat(timespec="milliseconds")
                 outcome = {"event_id": event.message_id, "event_type": event.type, "state": "dead-lettered",
                            "attempt": 1, "at": int(time.time() * 1000)}
-                channel.basic_reject(method.delivery_tag, requeue=False)
+                if sys.argv[1] == "rejection":
+                    channel.basic_reject(method.delivery_tag, requeue=False)
+                else:
+                    channel.basic_publish("jobs.failures", "dead", body, event)
+                    channel.basic_ack(method.delivery_tag)
                 channel.basic_publish("orders.outcomes", "", json.dumps({"service": "jobs", "outcomes": [outcome]}),
                                       pika.BasicProperties(type="worker.outcomes", message_id="1"))
                 """
             let consumer = try await ProgramUnderTest.run(
                 Scenario.systemPython,
-                ["-c", program],
+                ["-c", program, failure],
                 environment: ["RABBITMQ_URL": try system.state().rabbitmq]
             )
             try #require(consumer.exit == .code(0), "\(consumer)")

@@ -139,10 +139,12 @@ package struct DeadLetterQueue: Sendable {
         return result
     }
 
-    /// Otherwise, the next failure could get the same time as the last one, and would not be noticed. Waits at most a second.
+    /// Waits at most a second, so that the result of the replay gets a later time than anything about the failure before it.
+    ///
+    /// A failure in the future was recorded with another clock, and is ignored.
     private static func waitUntilFailuresArePast(_ letters: [DeadLetter]) async {
         let now: Int64 = Timestamp.now.milliseconds
-        let waits: [Int64] = letters.compactMap { Timestamp.latest(forFailureAt: $0.lastFailedAt) }
+        let waits: [Int64] = letters.compactMap { Timestamp.endOfFailure(recordedAt: $0.lastFailedAt) }
             .map { $0.milliseconds + 1 - now }
         guard let wait = waits.filter({ (1...1_000).contains($0) }).max() else { return }
         try? await Task.sleep(for: .milliseconds(wait))

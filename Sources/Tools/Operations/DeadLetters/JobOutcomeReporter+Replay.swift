@@ -1,4 +1,4 @@
-import OrderEvents
+package import OrderEvents
 import ServiceKit
 
 extension JobOutcomeReporter {
@@ -6,18 +6,18 @@ extension JobOutcomeReporter {
     ///
     /// - Returns: Whether the broker has confirmed the outcomes. A replay does not depend on that, so the timeout is short.
     @discardableResult
-    package func reportAsReplayed(_ letters: [DeadLetter]) async -> Bool {
+    package func reportAsReplayed(_ letters: [DeadLetter], startedAt start: Timestamp) async -> Bool {
         let outcomes: [Outcome] = letters.compactMap { letter in
-            guard let id = letter.id, let type = letter.type, !OrderEvents.builtInTypes.contains(type),
-                let time = Timestamp.latest(forFailureAt: letter.lastFailedAt)
-            else { return nil }
+            guard let id = letter.id, let type = letter.type, !OrderEvents.builtInTypes.contains(type) else {
+                return nil
+            }
             return Outcome(
                 eventID: id,
                 eventType: type,
                 subject: letter.orderID,
                 state: .replayed,
                 attempt: max(1, letter.attempts),
-                at: time
+                at: .endOfFailure(recordedAt: letter.lastFailedAt) ?? start
             )
         }
         return await report(outcomes, within: .seconds(3))

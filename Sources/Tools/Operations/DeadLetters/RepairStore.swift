@@ -27,6 +27,9 @@ package struct RepairStore: Sendable {
         /// The progress, or why it stopped.
         package var note: String
 
+        /// All of its messages have failed before this time.
+        var requestedAt: Timestamp { UUIDv7(id)?.timestamp ?? .now }
+
         package init(
             _ service: String,
             id: String = UUIDv7.next().description,
@@ -50,6 +53,11 @@ package struct RepairStore: Sendable {
 
         /// Differs after each failure, so that a message that has failed again is not replayed again.
         var identity: String { "\(key) \(failedAt)" }
+
+        /// For a message that has been replayed. If it has no time, any dead letter with its key counts.
+        func hasFailedAgain(as letter: DeadLetter) -> Bool {
+            key == letter.key && (failedAt.isEmpty || failedAt < letter.lastFailedAt ?? "")
+        }
     }
 
     package struct Discarded: Sendable {

@@ -198,7 +198,7 @@ package struct ReplayEngine: Sendable {
                     try await Task.sleep(until: deadline)
                 }
                 await JobOutcomeReporter(service: replay.service, location: location)
-                    .reportAsReplayed(found.prefix(done.count).map(\.letter))
+                    .reportAsReplayed(found.prefix(done.count).map(\.letter), startedAt: replay.requestedAt)
                 return done
             }
         }
@@ -235,7 +235,7 @@ package struct ReplayEngine: Sendable {
                 reportsOutcomes = reportsOutcomes || !results.isEmpty
                 // The result of a later cancellation is not the result of this message.
                 let own = results.filter { $0.eventId == nil || $0.eventId == message.key }
-                let failedAt: Timestamp = .latest(forFailureAt: message.failedAt) ?? Timestamp(milliseconds: 0)
+                let failedAt: Timestamp = .endOfFailure(recordedAt: message.failedAt) ?? replay.requestedAt
                 guard let result = own.last(where: { $0.at > failedAt }) else { continue }
                 waiting.removeAll { $0 == message }
                 if result.isFailure { failures.append(result.detail ?? "no reason") }
@@ -258,8 +258,7 @@ package struct ReplayEngine: Sendable {
         if !unreported.isEmpty {
             let (errors, isIdle) = try await DeadLetterQueue.withLock(of: service, at: location) { queue, reader in
                 let errors: [String] = try await queue.read { letter in
-                    unreported.contains { $0.key == letter.key && $0.failedAt < letter.lastFailedAt ?? "" }
-                        ? letter.error ?? "no reason" : nil
+                    unreported.contains { $0.hasFailedAgain(as: letter) } ? letter.error ?? "no reason" : nil
                 }
                 return (errors, try await reader.counts(of: service)?.ready == 0)
             }

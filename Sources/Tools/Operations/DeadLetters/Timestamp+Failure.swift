@@ -1,11 +1,11 @@
 import OrderEvents
 
 extension Timestamp {
-    /// The latest time at which a failure can have happened, given the time in its dead letter.
+    /// The time until which an outcome still belongs to a dead letter's failure; nil if the dead letter has no valid time.
     ///
-    /// The broker records only whole seconds, and a service in another language may do so, too.
-    static func latest(forFailureAt recorded: String?) -> Timestamp? {
-        guard let time = recorded.flatMap({ Timestamp($0) }) else { return nil }
-        return time.milliseconds.isMultiple(of: 1_000) ? time + .milliseconds(999) : time
+    /// The outcome can have a later time than the dead letter, because the broker records only whole seconds, and a service
+    /// in another language may read its clock twice.
+    static func endOfFailure(recordedAt text: String?) -> Timestamp? {
+        text.flatMap { Timestamp($0) }.map { $0 + .milliseconds(999) }
     }
 }
