@@ -591,7 +591,7 @@ components:
               subject: { type: string, description: 'The CloudEvents subject, such as the id of the order.' }
               state:
                 enum: [done, rejected, retrying, dead-lettered, skipped, replayed]
-                description: Only the tools report `replayed`, with the time at which that dead letter failed.
+                description: Only the tools report `replayed`, with a time between the dead letter's failure and its replay.
               attempt: { type: integer, minimum: 1 }
               at: { type: integer, format: int64, description: Milliseconds since 1970. }
               next_at:

@@ -25,7 +25,7 @@ struct Journey {
     mutating func record(_ outcome: Outcome, of service: String) -> Bool {
         let earlier = entries.filter { $0.service == service && $0.eventID == outcome.eventID }
             .sorted { ($0.at, $0.attempt) > ($1.at, $1.attempt) }
-        if outcome.state == .replayed { return markAsReplayed(earlier.first, failedAt: outcome.at) }
+        if outcome.state == .replayed { return markAsReplayed(earlier.first, failedBy: outcome.at) }
         var entry = JourneyEntry(
             number: 0,
             service: service,
@@ -49,7 +49,7 @@ struct Journey {
     }
 
     /// Changes nothing if the result of the replay has arrived first.
-    private mutating func markAsReplayed(_ last: JourneyEntry?, failedAt time: Timestamp) -> Bool {
+    private mutating func markAsReplayed(_ last: JourneyEntry?, failedBy time: Timestamp) -> Bool {
         guard let last, last.state == .deadLettered, last.at <= time, !last.isReplayed,
             let index = entries.firstIndex(of: last)
         else { return false }

@@ -103,6 +103,26 @@ struct PythonConsumerTests {
         }
     }
 
+    @Test("a replay in steps does not take an equal dead letter without a time for a second failure")
+    func equalDeadLetters() async throws {
+        try await Terminals.run { shop in
+            try await shop.startReady("order-service")
+            try await shop.paste("orderctl topology apply counter")
+            let program = """
+                import os, pika
+                channel = pika.BlockingConnection(pika.URLParameters(os.environ["RABBITMQ_URL"])).channel()
+                for _ in range(2):
+                    channel.basic_publish("counter.failures", "dead", "{}")
+                for method, _, _ in channel.consume("counter"):
+                    channel.basic_ack(method.delivery_tag)
+                """
+            _ = try await shop.launch(Scenario.systemPython, arguments: ["-c", program])
+            try await eventually("both are dead letters") { try await shop.messages(in: "counter.dead") == 2 }
+            let replay = try await shop.orderctl("dead-letters", "replay", "counter", "--rate", "10")
+            #expect(replay.exit == .code(0) && replay.output.contains("2 of 2 replayed"), "\(replay)")
+        }
+    }
+
     @Test(
         "a replay does not take the outcome of the failure before it for its own result",
         arguments: ["rejection", "copy without a time", "copy with an earlier time"]

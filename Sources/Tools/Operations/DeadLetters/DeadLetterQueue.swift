@@ -1,4 +1,3 @@
-import OrderEvents
 package import RabbitMQ
 import ServiceKit
 import Synchronization
@@ -112,7 +111,6 @@ package struct DeadLetterQueue: Sendable {
     ) async -> Result {
         var result = Result()
         for batch in Self.inReplayOrder(letters).batches(of: Self.replayBatchSize) {
-            await Self.waitUntilFailuresArePast(batch)
             let copies = batch.map { letter in
                 // The default exchange routes the copy only to the queue with this name.
                 var copy = letter.message.copy(exchange: "", routingKey: topology.queue)
@@ -137,17 +135,6 @@ package struct DeadLetterQueue: Sendable {
         result.failed = letters.count - result.replayed.count
         await awaitAcks(of: result.replayed, &result)
         return result
-    }
-
-    /// Waits at most a second, so that the result of the replay gets a later time than anything about the failure before it.
-    ///
-    /// A failure in the future was recorded with another clock, and is ignored.
-    private static func waitUntilFailuresArePast(_ letters: [DeadLetter]) async {
-        let now: Int64 = Timestamp.now.milliseconds
-        let waits: [Int64] = letters.compactMap { Timestamp.endOfFailure(recordedAt: $0.lastFailedAt) }
-            .map { $0.milliseconds + 1 - now }
-        guard let wait = waits.filter({ (1...1_000).contains($0) }).max() else { return }
-        try? await Task.sleep(for: .milliseconds(wait))
     }
 
     /// A copy for the queue of the service, with another body. It is a new event, with an id of its own.

@@ -1,4 +1,5 @@
 package import OrderEvents
+import RabbitMQ
 package import ServiceKit
 
 /// Replays with their progress, discarded messages, and a log of the operators' actions.
@@ -27,8 +28,8 @@ package struct RepairStore: Sendable {
         /// The progress, or why it stopped.
         package var note: String
 
-        /// All of its messages have failed before this time.
-        var requestedAt: Timestamp { UUIDv7(id)?.timestamp ?? .now }
+        /// The time of the request, which is in the id. All of its messages had failed by then.
+        var requestedAt: Timestamp { UUIDv7(id)?.timestamp ?? Timestamp(milliseconds: 0) }
 
         package init(
             _ service: String,
@@ -54,9 +55,14 @@ package struct RepairStore: Sendable {
         /// Differs after each failure, so that a message that has failed again is not replayed again.
         var identity: String { "\(key) \(failedAt)" }
 
-        /// For a message that has been replayed. If it has no time, any dead letter with its key counts.
-        func hasFailedAgain(as letter: DeadLetter) -> Bool {
-            key == letter.key && (failedAt.isEmpty || failedAt < letter.lastFailedAt ?? "")
+        /// Whether the dead letter is a new failure of this message, and not an equal one that still awaits its replay.
+        func hasFailedAgain(as letter: DeadLetter, in replay: Replay) -> Bool {
+            guard key == letter.key else { return false }
+            if failedAt < letter.lastFailedAt ?? "" { return true }
+            // For a dead letter without a time, the id of the replay is the time at which the copy was sent.
+            guard failedAt.isEmpty, let sentAt = letter.message.properties.headers[EventHeaders.replayID]?.integer
+            else { return false }
+            return sentAt > replay.requestedAt.milliseconds
         }
     }
 

@@ -115,6 +115,7 @@ package struct ReplayEngine: Sendable {
     /// Replays the messages that are not done yet.
     func perform(_ replay: RepairStore.Replay, _ messages: [RepairStore.ReplayMessage]) async throws {
         let location = try await locate()
+        try await FailureWindow.waitUntilClosed(forFailuresAt: messages.map(\.failedAt))
         var messages = messages
         var next = messages.firstIndex { !$0.isDone } ?? messages.count
         while next < messages.count {
@@ -198,7 +199,7 @@ package struct ReplayEngine: Sendable {
                     try await Task.sleep(until: deadline)
                 }
                 await JobOutcomeReporter(service: replay.service, location: location)
-                    .reportAsReplayed(found.prefix(done.count).map(\.letter), startedAt: replay.requestedAt)
+                    .reportAsReplayed(found.prefix(done.count).map(\.letter), requestedAt: replay.requestedAt)
                 return done
             }
         }
@@ -235,8 +236,8 @@ package struct ReplayEngine: Sendable {
                 reportsOutcomes = reportsOutcomes || !results.isEmpty
                 // The result of a later cancellation is not the result of this message.
                 let own = results.filter { $0.eventId == nil || $0.eventId == message.key }
-                let failedAt: Timestamp = .endOfFailure(recordedAt: message.failedAt) ?? replay.requestedAt
-                guard let result = own.last(where: { $0.at > failedAt }) else { continue }
+                let failureEnd: Timestamp = FailureWindow.end(ofFailureAt: message.failedAt) ?? replay.requestedAt
+                guard let result = own.last(where: { $0.at > failureEnd }) else { continue }
                 waiting.removeAll { $0 == message }
                 if result.isFailure { failures.append(result.detail ?? "no reason") }
                 if result.state == .retrying { retrying += 1 }
@@ -258,7 +259,8 @@ package struct ReplayEngine: Sendable {
         if !unreported.isEmpty {
             let (errors, isIdle) = try await DeadLetterQueue.withLock(of: service, at: location) { queue, reader in
                 let errors: [String] = try await queue.read { letter in
-                    unreported.contains { $0.hasFailedAgain(as: letter) } ? letter.error ?? "no reason" : nil
+                    unreported.contains { $0.hasFailedAgain(as: letter, in: replay) }
+                        ? letter.error ?? "no reason" : nil
                 }
                 return (errors, try await reader.counts(of: service)?.ready == 0)
             }

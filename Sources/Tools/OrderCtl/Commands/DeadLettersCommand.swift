@@ -78,12 +78,13 @@ struct DeadLettersCommand: AsyncParsableCommand {
                 letters,
                 queue,
                 location in
-                try await BrokerSession.withPublisher(location.broker) { publisher in
+                let requestedAt = Timestamp.now
+                try await FailureWindow.waitUntilClosed(forFailuresAt: letters.map(\.lastFailedAt))
+                return try await BrokerSession.withPublisher(location.broker) { publisher in
                     var progress = Progress("dead letters replayed", total: letters.count)
-                    let start = Timestamp.now
                     let result = await queue.replay(letters, through: publisher) { progress.advance(to: $0) }
                     let reporter = JobOutcomeReporter(service: service.name, location: location)
-                    if await !reporter.reportAsReplayed(result.replayed, startedAt: start) {
+                    if await !reporter.reportAsReplayed(result.replayed, requestedAt: requestedAt) {
                         Console.error(
                             "The broker did not confirm the report to the order service, so the state of a posted "
                                 + "event may stay dead-lettered until its next result."
