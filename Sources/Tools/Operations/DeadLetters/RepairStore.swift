@@ -59,7 +59,7 @@ package struct RepairStore: Sendable {
         func hasFailedAgain(as letter: DeadLetter, in replay: Replay) -> Bool {
             guard key == letter.key else { return false }
             if failedAt < letter.lastFailedAt ?? "" { return true }
-            // For a dead letter without a time, the id of the replay is the time at which the copy was sent.
+            // If a dead letter has no time, the header `replay-id` of its replayed copy is the time of sending.
             guard failedAt.isEmpty, let sentAt = letter.message.properties.headers[EventHeaders.replayID]?.integer
             else { return false }
             return sentAt > replay.requestedAt.milliseconds
