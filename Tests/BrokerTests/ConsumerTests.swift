@@ -86,7 +86,7 @@ struct ConsumerTests {
         let (publisher, consumer) = try pair("consumer.deleted", prefetch: 10)
         let inspector = BrokerAdmin(settings: try .suite(), logger: quiet)
         try await running(publisher, consumer, inspector) {
-            try await eventually("the consumer works") { consumer.status.isOpen }
+            try await eventually("both have declared the queue") { consumer.status.isOpen && publisher.status.isOpen }
             try await inspector.deleteQueue("consumer.deleted", within: .seconds(20))
             try await eventually("the consumer is back on a new queue") {
                 try await inspector.queue("consumer.deleted", within: .seconds(20))?.consumers == 1
