@@ -169,8 +169,8 @@ struct WorkerTests {
             try await running(rig.worker(logger: log.logger)) {
                 #expect(await rig.publish(id: "1") == .confirmed)
                 try await eventually("it is done") { rig.handler.contexts.count == 1 }
-                // If the worker's publisher declared the queue just after the deletion, the broker would not tell the
-                // consumer; see "Repairs" in Broker.md.
+                // RabbitMQ 3.10 may not cancel the consumer if the worker's publisher declares the queue just after its
+                // deletion; see "Repairs" in Broker.md.
                 try await eventually("both connections have declared the queue") {
                     log.lines(containing: "Broker connection established").count == 2
                 }
