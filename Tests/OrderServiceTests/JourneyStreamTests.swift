@@ -194,7 +194,10 @@ struct JourneyStreamTests {
             try await eventually("the client is connected") { rig.streams.count == 1 }
             // 15 MB, which is three times what the sockets hold.
             let count = 300
-            try await record(rig, order, 1..<count + 1, detail: String(repeating: "x", count: 50_000))
+            // In parts, because PostgreSQL ends a transaction whose client needs 5 s to prepare a statement.
+            for first in stride(from: 1, through: count, by: 10) {
+                try await record(rig, order, first..<first + 10, detail: String(repeating: "x", count: 50_000))
+            }
             // In a debug build they take 8 s of processor time, and beside other suites this test gets a tenth of a core.
             let timeout: Duration = .seconds(90)
             try await eventually(within: timeout, "the client is disconnected") { rig.streams.count == 0 }
