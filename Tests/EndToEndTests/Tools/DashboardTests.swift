@@ -2,7 +2,9 @@ import BrokerNode
 import Curl
 import FoundationEssentials
 import Glibc
+import Operations
 import OrderEvents
+import RabbitMQ
 import ServiceKit
 import TestSupport
 import Testing
@@ -233,11 +235,7 @@ struct DashboardTests {
             }
             let orders = try await request("GET", "orders?user_id=7", on: system).text
             #expect(orders.contains(#"&amp;user_id=7">Older orders"#), "the next page has the same filter")
-            let group = try await eventualValue("the listed dead letters are back in their queue") {
-                try await request("GET", "failures", on: system).text
-                    .firstMatch(of: /failures\/inventory\/([0-9a-f]+)/)?
-                    .1
-            }
+            let group = try await firstGroup(on: system)
             let form = "action=replay&rate=40&seen=9999"
 
             // The product does not exist, so the first step fails and the replay stops.
@@ -276,6 +274,35 @@ struct DashboardTests {
             try await !system.deadLetters(of: "inventory").isEmpty
         }
         #expect(try await request("GET", "failures", on: system).text.contains("stopped by operator"))
+    }
+
+    @Test("the page that can stop a replay does not wait until the queue is free", .broker)
+    func pageDuringReplay() async throws {
+        try await OrderSystem.run { system in
+            for _ in 0..<2 { _ = try await system.place(#"{"user_id":1,"product_id":4242,"quantity":1,"price":2}"#) }
+            try await eventually("both have failed") { try await system.deadLetters(of: "inventory").count == 2 }
+            let group = try await firstGroup(on: system)
+            let path = "failures/inventory/\(group)"
+            #expect(try await request("POST", path, "action=replay&seen=9999", on: system).status == 303)
+            let page = try await eventualValue("the lock is free") { try await failuresWhileLocked(on: system) }
+            #expect(page.contains(path))
+        }
+    }
+
+    /// Holds the lock of the dead letters, as a batch of a replay does. Throws if the replay has it at the moment.
+    private func failuresWhileLocked(on system: OrderSystem) async throws -> String {
+        let settings = BrokerSettings(endpoints: [try Endpoint(url: system.host.url)], connectionName: "reader")
+        let lock = QueueDeclaration("inventory.lock", lifetime: .exclusive, arguments: ["x-queue-type": "classic"])
+        return try await BrokerSession.withAdmin(settings) { broker in
+            try await broker.apply(Topology(queues: [lock]), within: .seconds(20))
+            return (try? await request("GET", "failures", on: system).text) ?? "no response"
+        }
+    }
+
+    private func firstGroup(on system: OrderSystem) async throws -> Substring {
+        try await eventualValue("the listed dead letters are back in their queue") {
+            try await request("GET", "failures", on: system).text.firstMatch(of: /failures\/inventory\/([0-9a-f]+)/)?.1
+        }
     }
 
     @Test("discarded messages can be restored, and an edited message is a new event", .broker)
