@@ -284,18 +284,21 @@ struct DashboardTests {
             let group = try await firstGroup(on: system)
             let path = "failures/inventory/\(group)"
             #expect(try await request("POST", path, "action=replay&seen=9999", on: system).status == 303)
-            let page = try await eventualValue("the lock is free") { try await failuresWhileLocked(on: system) }
-            #expect(page.contains(path))
+            let isListed = try await eventualValue("the lock is free") { try await listsWhileLocked(path, on: system) }
+            #expect(isListed)
         }
     }
 
     /// Holds the lock of the dead letters, as a batch of a replay does. Throws if the replay has it at the moment.
-    private func failuresWhileLocked(on system: OrderSystem) async throws -> String {
+    private func listsWhileLocked(_ path: String, on system: OrderSystem) async throws -> Bool {
         let settings = BrokerSettings(endpoints: [try Endpoint(url: system.host.url)], connectionName: "reader")
         let lock = QueueDeclaration("inventory.lock", lifetime: .exclusive, arguments: ["x-queue-type": "classic"])
         return try await BrokerSession.withAdmin(settings) { broker in
             try await broker.apply(Topology(queues: [lock]), within: .seconds(20))
-            return (try? await request("GET", "failures", on: system).text) ?? "no response"
+            let listed: Void? = try? await eventually("the last reader's messages are back in their queue") {
+                try await request("GET", "failures", on: system).text.contains(path)
+            }
+            return listed != nil
         }
     }
 
