@@ -194,11 +194,11 @@ struct JourneyStreamTests {
             try await eventually("the client is connected") { rig.streams.count == 1 }
             // 15 MB, which is three times what the sockets hold.
             let count = 300
-            // In parts, because PostgreSQL ends a transaction whose client needs 5 s to prepare a statement.
+            // In parts, because PostgreSQL terminates a session that is idle in a transaction for 5 s.
             for first in stride(from: 1, through: count, by: 10) {
                 try await record(rig, order, first..<first + 10, detail: String(repeating: "x", count: 50_000))
             }
-            // In a debug build they take 8 s of processor time, and beside other suites this test gets a tenth of a core.
+            // In a debug build the entries take 8 s of processor time, and beside other suites this test gets a tenth of a core.
             let timeout: Duration = .seconds(90)
             try await eventually(within: timeout, "the client is disconnected") { rig.streams.count == 0 }
             latch.open()

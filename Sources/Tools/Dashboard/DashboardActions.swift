@@ -207,7 +207,7 @@ struct DashboardActions: Sendable {
         case "replay":
             let replay = RepairStore.Replay(service, cause: cause, rate: min(max(form.rate ?? 50, 1), 1_000), by: user)
             try await pages.store.add(replay, letters.map(RepairStore.ReplayMessage.init))
-            // The queue has not changed yet. Without the last result, pages would wait for each batch of the replay.
+            // Keeps the cached failures, which pages show while the replay holds the lock of the dead letters.
             return .redirect(from: request, to: "failures")
         case "discard":
             try await DeadLetterRepair(location: pages.location(), store: pages.store, user: user)
