@@ -1,7 +1,7 @@
 import TestSupport
 import Testing
 
-@Suite("What the tools report about HTTP jobs", .serialized, .broker, .tags(.core, .long))
+@Suite("What the tools report about HTTP jobs", .serialized, .broker, .tags(.long))
 struct JobAdviceTests {
     @Test("messages name the cause, and their advice works")
     func messages() async throws {

@@ -2,7 +2,7 @@ import FoundationEssentials
 import TestSupport
 import Testing
 
-@Suite("The backend for Django's tasks", .serialized, .broker, .tags(.core, .postgreSQL))
+@Suite("The backend for Django's tasks", .serialized, .broker, .tags(.core, .postgreSQL, .long))
 struct DjangoTests {
     /// `Tests/Scripts/django-6` sets the variable.
     private let python: String = ProcessInfo.processInfo.environment["TEST_PYTHON"] ?? Scenario.pythonWithPackages

@@ -8,7 +8,7 @@ import RabbitMQ
 import TestSupport
 import Testing
 
-@Suite("Events without a receipt that are not missing", .serialized, .broker, .tags(.core, .postgreSQL, .long))
+@Suite("Events without a receipt that are not missing", .serialized, .broker, .tags(.postgreSQL, .long))
 struct DoctorFalseAlarmTests {
     @Test("dead, discarded, edited, running, queued, retrying, skipped and earlier events raise no alarm")
     func explained() async throws {

@@ -1,7 +1,7 @@
 import TestSupport
 import Testing
 
-@Suite("False alarms and wrong states", .serialized, .broker, .tags(.core, .postgreSQL, .long))
+@Suite("False alarms and wrong states", .serialized, .broker, .tags(.postgreSQL, .long))
 struct FalseAlarmTests {
     @Test("the tools report what is true", arguments: ["Ages", "Clock", "DelayedEvents"])
     func scenario(testCase: String) async throws {

@@ -1,7 +1,7 @@
 import TestSupport
 import Testing
 
-@Suite("Failures that could look like success", .serialized, .broker, .tags(.core, .postgreSQL, .long))
+@Suite("Failures that could look like success", .serialized, .broker, .tags(.postgreSQL, .long))
 struct ReportedFailureTests {
     @Test("each is reported", arguments: ["Commands", "Dashboard", "Warnings"])
     func scenario(testCase: String) async throws {
