@@ -94,13 +94,13 @@ core_on_sqlite() {
 
 core_on_postgresql() { TEST_MEMORY='' SERVERS=Tests/Scripts/postgresql each main_job fault_script; }
 
-# Restoring the shop's backup of each release takes minutes. The tests of the single features restore backups, too.
+# `backup` takes minutes, so it runs only on SQLite. The other tests restore backups too, but not into an empty broker.
 upgrades_on_postgresql() {
   TEST_SUITES=core SERVERS=Tests/Scripts/postgresql tests --filter '^CompatibilityTests.UpgradeTests' --skip '/backup\('
 }
 
 django_on_postgresql() {
-  TEST_SUITES=core SERVERS=Tests/Scripts/postgresql tests --filter '^EndToEndTests.DjangoTests/rules'
+  TEST_SUITES=core SERVERS=Tests/Scripts/postgresql tests --filter '^EndToEndTests.DjangoTests/(faults|rules)'
 }
 
 core_on_rabbitmq_4() {

@@ -1,7 +1,7 @@
 import TestSupport
 import Testing
 
-@Suite("Periodic jobs", .serialized, .broker, .tags(.postgreSQL, .long))
+@Suite("Periodic jobs", .serialized, .broker, .tags(.core, .postgreSQL, .long))
 struct PeriodicJobTests {
     @Test("runs neither pile up nor starve", arguments: ["OneWorker", "ThreeWorkers", "Operator"])
     func scenario(testCase: String) async throws {
