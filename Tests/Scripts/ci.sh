@@ -94,7 +94,7 @@ core_on_sqlite() {
 
 core_on_postgresql() { TEST_MEMORY='' SERVERS=Tests/Scripts/postgresql each main_job fault_script; }
 
-# `backup` takes minutes, so it runs only on SQLite. The other tests restore backups too, but not into an empty broker.
+# The test `backup` takes minutes, so CI runs it only on SQLite. The others restore too, but not into an empty broker.
 upgrades_on_postgresql() {
   TEST_SUITES=core SERVERS=Tests/Scripts/postgresql tests --filter '^CompatibilityTests.UpgradeTests' --skip '/backup\('
 }

@@ -27,7 +27,7 @@ def erase(system, reviews, codes):
 
 
 def pending(system):
-    """The links to people. The ids of receipts also stay after a complete erasure, if their worker was busy or slow."""
+    """Counts the rows that identify a person. Rows for receipts do not, and outlast an erasure if a worker is busy."""
     return system.number("order-service", "SELECT COUNT(*) FROM pending_erasures WHERE order_id NOT LIKE 'receipt %'")
 
 
